@@ -30,7 +30,7 @@ const streamWrite: Shape<StreamWrite> = {
     expected.write(writer, write.expected)
     records.write(writer, write.records)
   },
-  read: (reader) => ({ stream: reader.string(), expected: expected.read(reader), records: records.read(reader) }),
+  read: (reader) => ({ stream: reader.name(), expected: expected.read(reader), records: records.read(reader) }),
 }
 const writes = notEmpty(list(streamWrite, 13), 'writes')
 const append: Shape<AppendBody> = {

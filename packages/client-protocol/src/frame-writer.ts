@@ -18,7 +18,9 @@ export const frameBytesMax = 16 * 1024 * 1024
 /** Collects the messages of one turn into one frame. */
 export class FrameWriter<M> {
   readonly #write: (writer: ByteWriter, message: M) => void
-  #writer = new ByteWriter(firstFrameBytes)
+  /** Undefined while the frame is empty, so that an idle connection holds no buffer. */
+  #writer: ByteWriter | undefined
+  #expectedBytes = roomBytesMin
 
   constructor(write: (writer: ByteWriter, message: M) => void) {
     this.#write = write
@@ -26,33 +28,36 @@ export class FrameWriter<M> {
 
   /** The number of bytes collected so far. */
   get length(): number {
-    return this.#writer.length
+    return this.#writer?.length ?? 0
   }
 
   /** @throws RangeError if a value cannot be encoded, which is the caller's mistake. The frame is then unchanged. */
   add(message: M): void {
-    const before = this.#writer.length
+    const writer = (this.#writer ??= new ByteWriter(this.#expectedBytes))
+    const before = writer.length
     try {
-      this.#write(this.#writer, message)
+      this.#write(writer, message)
     } catch (error) {
-      this.#writer.truncate(before)
+      writer.truncate(before)
       throw error
     }
   }
 
   /**
-   * Returns the frame in a buffer of its own, and starts an empty one. The new buffer is as large as this frame, up to
-   * a limit.
+   * Returns the frame in a buffer of its own, and starts an empty one. The next frame gets a little more room than this
+   * one needed, up to a limit.
    */
   take(): Bytes {
-    const frame = this.#writer.finish()
-    this.#writer = new ByteWriter(Math.max(firstFrameBytes, Math.min(frame.length, roomBytesMax)))
-    return frame
+    const frame = this.#writer?.finish() ?? new Uint8Array(0)
+    this.#writer = undefined
+    this.#expectedBytes = Math.max(roomBytesMin, Math.min(frame.length + (frame.length >> 3), roomBytesMax))
+    // A small frame that follows a large one must not keep all that room while it waits to be sent.
+    return frame.length * 4 < frame.buffer.byteLength ? frame.slice() : frame
   }
 }
 
-const firstFrameBytes = 512
-const roomBytesMax = 64 * 1024
+const roomBytesMin = 512
+const roomBytesMax = 256 * 1024
 
 export const clientFrameWriter = (): FrameWriter<ClientMessage> => new FrameWriter(clientMessages.write)
 export const nodeFrameWriter = (): FrameWriter<NodeMessage> => new FrameWriter(nodeMessages.write)

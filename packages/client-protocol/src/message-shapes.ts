@@ -81,20 +81,19 @@ export function storedEvents<M extends object>(more: Shape<M>, moreBytes: number
 export function storedEvents(more?: Shape<object>, moreBytes = 0): Shape<readonly StoredRecord[]> {
   return {
     write(writer, events) {
-      const places = new Map<string, number>()
-      for (const { stream } of events) if (!places.has(stream)) places.set(stream, places.size)
-      writer.u32(places.size)
-      for (const name of places.keys()) writer.string(name)
+      const known = new Map<string, number>()
+      const places = events.map(({ stream }) => known.get(stream) ?? known.set(stream, known.size).size - 1)
+      writer.u32(known.size)
+      for (const name of known.keys()) writer.string(name)
       writer.u32(events.length)
-      for (const event of events) {
-        const place = places.get(event.stream)!
-        writer.u32(place).u53(event.revision).u53(event.position).bytes(event.record)
+      events.forEach((event, at) => {
+        writer.u32(places[at]!).u53(event.revision).u53(event.position).bytes(event.record)
         more?.write(writer, event)
-      }
+      })
     },
     read(reader) {
       const names: string[] = []
-      for (let left = reader.count(4); left > 0; left--) names.push(reader.string())
+      for (let left = reader.count(4); left > 0; left--) names.push(reader.name())
       const events: StoredRecord[] = []
       for (let left = reader.count(storedRecordHeadBytes + moreBytes); left > 0; left--) {
         const place = reader.u32()

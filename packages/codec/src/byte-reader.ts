@@ -4,10 +4,11 @@
  */
 import type { Bytes } from './bytes.ts'
 import { MalformedError } from './malformed-error.ts'
-import type { TextCache } from './text-cache.ts'
+import { TextCache } from './text-cache.ts'
 
 // `ignoreBOM` keeps a leading U+FEFF, which is part of the text here. Without it, the decoder would silently remove it.
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
+const names = new TextCache(16_384)
 
 export class ByteReader {
   readonly #bytes: Bytes
@@ -71,19 +72,18 @@ export class ByteReader {
   }
 
   bytes(max = Number.MAX_SAFE_INTEGER): Bytes {
-    const length = this.u32()
-    if (length > max) throw new MalformedError(`${length} bytes where at most ${max} are allowed`)
-    return this.raw(length)
+    return this.raw(this.#length(max))
   }
 
-  /** Pass a `cache` for strings that occur repeatedly, such as names. */
-  string(max = Number.MAX_SAFE_INTEGER, cache?: TextCache): string {
-    const length = this.u32()
-    if (length > max) throw new MalformedError(`${length} bytes where at most ${max} are allowed`)
-    if (length === 0) return ''
-    const at = this.#take(length)
-    if (cache !== undefined) return cache.get(this.#bytes, at, length, decoded)
-    return decoded(this.#bytes.subarray(at, at + length))
+  string(max = Number.MAX_SAFE_INTEGER): string {
+    const length = this.#length(max)
+    return length === 0 ? '' : decoded(this.raw(length))
+  }
+
+  /** Like `string`, but faster for short texts that occur repeatedly, such as the names of nodes, streams and types. */
+  name(max = Number.MAX_SAFE_INTEGER): string {
+    const length = this.#length(max)
+    return length === 0 ? '' : names.get(this.#bytes, this.#take(length), length, decoded)
   }
 
   /**
@@ -103,6 +103,12 @@ export class ByteReader {
   /** Throws if any bytes are left. */
   end(): void {
     if (this.remaining > 0) throw new MalformedError(`${this.remaining} bytes too many`)
+  }
+
+  #length(max: number): number {
+    const length = this.u32()
+    if (length > max) throw new MalformedError(`${length} bytes where at most ${max} are allowed`)
+    return length
   }
 
   #take(length: number): number {

@@ -122,11 +122,11 @@ export class ByteWriter {
       this.#at = at
     }
     if (!text.isWellFormed()) throw new RangeError('text with a lone surrogate cannot be written as UTF-8')
-    const at = this.#grow(4 + length * 3)
-    const { written } = encoder.encodeInto(text, this.#buffer.subarray(at + 4, this.#at))
-    put32(this.#buffer, at, written)
-    this.#at = at + 4 + written
-    return this
+    const lengthAt = this.length
+    // Most texts are ASCII, so they first get one byte for each character. A character takes at most three.
+    const read = this.u32(0).#encode(text, length)
+    if (read < length) this.#encode(text.slice(read), (length - read) * 3)
+    return this.setU32(lengthAt, this.length - lengthAt - 4)
   }
 
   /** Overwrites the four bytes at `at`. Use it for a length that is known only after the data has been written. */
@@ -150,6 +150,14 @@ export class ByteWriter {
     // The next writer that shares this buffer gets the room that the result does not need.
     if (this.#buffer === shared && this.#end === sharedAt) sharedAt = isCopied ? this.#start : this.#at
     return isCopied ? this.#buffer.slice(this.#start, this.#at) : this.#buffer.subarray(this.#start, this.#at)
+  }
+
+  /** Writes as much of the text as fits into this many bytes. Returns the number of characters that were written. */
+  #encode(text: string, bytes: number): number {
+    const at = this.#grow(bytes)
+    const { read, written } = encoder.encodeInto(text, this.#buffer.subarray(at, this.#at))
+    this.#at = at + written
+    return read
   }
 
   #grow(bytes: number): number {

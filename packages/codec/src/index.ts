@@ -24,5 +24,4 @@ export {
   type Codec,
   type Shape,
 } from './shapes.ts'
-export { TextCache } from './text-cache.ts'
 export { VarintReader, varintBytesMax, writeVarint } from './varint.ts'

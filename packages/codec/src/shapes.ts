@@ -102,21 +102,25 @@ export function list<T>(item: Shape<T>, itemBytesMin: number): Shape<readonly T[
 /** Writes the fields in the given order, without their names. Pass `T` explicitly where TypeScript cannot infer it. */
 export function record<T extends object>(fields: Fields<NoInfer<T>>): Shape<T>
 export function record(fields: Readonly<Record<string, Shape<unknown>>>): Shape<Record<string, unknown>> {
-  const all = Object.entries(fields)
-  const large = all.flatMap(([name, { size }]) => (size === undefined ? [] : [{ name, size }]))
+  const all = Object.entries(fields).map(([key, { write, read, size }]) => ({ key, write, read, size }))
+  const large = all.filter(({ size }) => size !== undefined)
   return {
     write(writer, value) {
-      for (const [name, field] of all) field.write(writer, value[name])
+      for (const { key, write } of all) write(writer, value[key])
     },
     read(reader) {
       const value: Record<string, unknown> = {}
-      for (const [name, field] of all) {
-        const read = field.read(reader)
-        if (read !== undefined) value[name] = read
+      for (const { key, read } of all) {
+        const field = read(reader)
+        if (field !== undefined) value[key] = field
       }
       return value
     },
-    size: (value) => large.reduce((sum, { name, size }) => sum + size(value[name]), 0),
+    size(value) {
+      let sum = 0
+      for (const { key, size } of large) sum += size!(value[key])
+      return sum
+    },
   }
 }
 
@@ -135,20 +139,19 @@ export function messages<M extends { readonly kind: string }>(
   kinds: { readonly [K in M['kind']]: Fields<Omit<Extract<M, { readonly kind: K }>, 'kind'>> },
 ): Codec<M>
 export function messages(what: string, kinds: Readonly<Record<string, Fields<Record<string, unknown>>>>): Codec<{ readonly kind: string }> {
-  const shapes = Object.entries(kinds).map(([kind, fields]) => ({ kind, shape: record(fields) }))
-  const places = new Map(shapes.map(({ kind, shape }, place) => [kind, { place, shape }]))
+  const shapes = Object.entries(kinds).map(([kind, fields], place) => {
+    // The kind is a field like the others, so that a decoded message does not have to be copied to add it.
+    const own: Shape<unknown> = { write: (writer) => writer.u8(place), read: () => kind }
+    return [kind, record<Record<string, unknown>>({ kind: own, ...fields })] as const
+  })
+  const byKind = new Map(shapes)
   return {
-    encode(message) {
-      const { place, shape } = places.get(message.kind)!
-      const writer = new ByteWriter(64 + shape.size!(message)).u8(place)
-      shape.write(writer, message)
-      return writer.finish()
-    },
+    encode: (message) => encode(byKind.get(message.kind)!, message),
     decode(encoded) {
       const reader = new ByteReader(encoded)
-      const found = shapes[reader.u8()]
-      if (found === undefined) throw new MalformedError(`a ${what} message of an unknown kind`)
-      const message = { kind: found.kind, ...found.shape.read(reader) }
+      const shape = shapes[reader.u8()]?.[1]
+      if (shape === undefined) throw new MalformedError(`a ${what} message of an unknown kind`)
+      const message = shape.read(reader) as { readonly kind: string }
       reader.end()
       return message
     },

@@ -3,8 +3,10 @@ export const varintBytesMax = 8
 
 /** Returns the offset after the number. */
 export function writeVarint(bytes: Uint8Array, from: number, value: number): number {
-  let [at, rest] = [from, value]
-  for (; rest > 0x7fff_ffff; rest = Math.floor(rest / 128)) bytes[at++] = (rest % 128) | 128
+  let at = from
+  let large = value
+  for (; large > 0x7fff_ffff; large = Math.floor(large / 128)) bytes[at++] = (large % 128) | 128
+  let rest = large | 0
   for (; rest >= 128; rest >>>= 7) bytes[at++] = (rest & 127) | 128
   bytes[at++] = rest
   return at
@@ -26,13 +28,11 @@ export class VarintReader {
       this.at++
       return first
     }
-    let [value, scale] = [0, 1]
-    for (;;) {
+    for (let value = 0, scale = 1; ; scale *= 128) {
       const byte = this.#bytes[this.at++]
       if (byte === undefined) return NaN
       value += (byte & 127) * scale
       if (byte < 128) return value
-      scale *= 128
     }
   }
 }

@@ -90,6 +90,27 @@ describe('values are decoded as they were encoded', () => {
     },
   )
 
+  test('name returns the same text as string, whatever names were read before', () => {
+    // There are more names than places in the cache. The UTF-8 of `é` has the same numbers as the characters `Ã©`.
+    const names = Array.from({ length: 20_000 }, (_, number) => [`s-${number}`, `é${number}`, `Ã©${number}`]).flat()
+    const bytes = encode([...names, ...names, '', 'x'.repeat(65)].map((value) => ({ kind: 'string', value })))
+    const [byName, byString] = [new ByteReader(bytes), new ByteReader(bytes)]
+    const different: string[] = []
+    while (byString.remaining > 0) {
+      const text = byString.string()
+      if (byName.name() !== text) different.push(text)
+    }
+    expect(different).toEqual([])
+  })
+
+  test.each([`${'a'.repeat(99)}\u{1F600}`, `${'a'.repeat(2000)}é`, `é${'a'.repeat(2000)}\u{1F600}`])(
+    'string keeps a long text that is nearly ASCII (%#)',
+    (value) => {
+      const reader = new ByteReader(new ByteWriter(16).string(value).u8(7).finish())
+      expect([reader.string(), reader.u8(), reader.remaining]).toEqual([value, 7, 0])
+    },
+  )
+
   test.each(['', '\uFEFF', '\uFEFFtext', 'a\u0000b', '\u{10FFFF}', 'é'.repeat(1000), '日本'.repeat(5000)])('string keeps %j', (value) => {
     expect(new ByteReader(encode([{ kind: 'string', value }])).string()).toBe(value)
   })

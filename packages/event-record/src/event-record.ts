@@ -17,7 +17,7 @@
  * version of the record or another flag needs a new version of the command, because all nodes must agree on what is
  * malformed.
  */
-import { ByteReader, ByteWriter, MalformedError, type Bytes } from '@synod/codec'
+import { ByteReader, ByteWriter, MalformedError, u32At, type Bytes } from '@synod/codec'
 import { formatUuid } from './uuid.ts'
 
 const version = 1
@@ -49,33 +49,42 @@ export interface EventPayload {
   readonly metadataContentType?: string | undefined
 }
 
-export interface EventToRecord extends EventPayload {
+export interface EventToRecord extends Omit<EventPayload, 'data' | 'metadata'> {
+  /** Text is written as UTF-8, here and in `metadata`. */
+  readonly data: Bytes | string
+  readonly metadata?: Bytes | string | undefined
   readonly type: string
-  readonly tags?: readonly string[]
+  readonly tags?: readonly string[] | undefined
   /** The person whom the data is about. It becomes the event's first tag. */
   readonly subject?: string | undefined
 }
 
+/** Small records share a buffer (`ByteWriter.brief`). @throws RangeError if a text has a lone surrogate */
 export function encodeRecord(event: EventToRecord, id: Bytes, recordedAt: number): Bytes {
   const { type, data, contentType, metadata, metadataContentType, subject, tags: given = [] } = event
   const tags = subject === undefined ? given : [subject, ...given.filter((tag) => tag !== subject)]
   const typesLength = type.length + (contentType?.length ?? 0) + (metadataContentType?.length ?? 0)
   const tagBytes = tags.reduce((sum, tag) => sum + 4 + tag.length * 3, 0)
-  const writer = new ByteWriter(fixedBytes + 24 + typesLength * 3 + data.length + (metadata?.length ?? 0) + tagBytes)
+  const writer = ByteWriter.brief(fixedBytes + 24 + typesLength * 3 + data.length + (metadata?.length ?? 0) + tagBytes)
   const content =
     (contentType === undefined ? 0 : dataHasType) |
     (metadata === undefined ? 0 : hasMetadata | (metadataContentType === undefined ? 0 : metadataHasType)) |
     (subject === undefined ? 0 : subjectForms.open << subjectShift)
   writer.u8(version).u53(recordedAt).raw(id).u8(content).string(type)
   if (contentType !== undefined) writer.string(contentType)
-  writer.bytes(data)
+  writePayload(writer, data)
   if (metadata !== undefined) {
     if (metadataContentType !== undefined) writer.string(metadataContentType)
-    writer.bytes(metadata)
+    writePayload(writer, metadata)
   }
   writer.u32(tags.length)
   for (const tag of tags) writer.string(tag)
   return writer.finish()
+}
+
+function writePayload(writer: ByteWriter, payload: Bytes | string): void {
+  if (typeof payload === 'string') writer.string(payload)
+  else writer.bytes(payload)
 }
 
 /**
@@ -204,12 +213,12 @@ function partsBesidesData(flags: number): number {
 function readBody(reader: ByteReader): RecordBody {
   const content = reader.u8()
   if (!isContent(content)) throw new MalformedError(`an event record has the invalid content flags ${content}`)
-  const type = reader.string()
-  const contentType = (content & dataHasType) === 0 ? undefined : reader.string()
+  const type = reader.name()
+  const contentType = (content & dataHasType) === 0 ? undefined : reader.name()
   const data = reader.bytes()
-  const metadataContentType = (content & metadataHasType) === 0 ? undefined : reader.string()
+  const metadataContentType = (content & metadataHasType) === 0 ? undefined : reader.name()
   const metadata = (content & hasMetadata) === 0 ? undefined : reader.bytes()
-  const principal = (content & hasPrincipal) === 0 ? undefined : reader.string()
+  const principal = (content & hasPrincipal) === 0 ? undefined : reader.name()
   const tags: string[] = []
   for (let left = reader.count(4); left > 0; left--) tags.push(reader.string())
   reader.end()
@@ -223,7 +232,5 @@ function readBody(reader: ByteReader): RecordBody {
 
 /** Returns NaN beyond the end. Any offset computed from NaN is NaN too, so it never equals the length of the record. */
 function u32(bytes: Bytes, at: number): number {
-  const [a, b, c, d] = [bytes[at], bytes[at + 1], bytes[at + 2], bytes[at + 3]]
-  if (a === undefined || b === undefined || c === undefined || d === undefined) return Number.NaN
-  return a * 0x100_0000 + ((b << 16) | (c << 8) | d)
+  return at + 4 <= bytes.length ? u32At(bytes, at) : Number.NaN
 }

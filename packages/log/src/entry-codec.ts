@@ -59,15 +59,16 @@ export function decodeEntry(bytes: Bytes): Entry {
     return { kind: 'seal', ...seal }
   }
   if (kind !== 1) throw new MalformedError(`unknown kind of entry: ${kind}`)
-  const id = { node: reader.string(), boot: reader.u53(), nonce: reader.u53(), number: reader.u53() }
-  const commands = Array.from({ length: reader.count(envelopeBytesMin) }, () => decodeEnvelope(reader))
+  const id = { node: reader.name(), boot: reader.u53(), nonce: reader.u53(), number: reader.u53() }
+  const commands: Envelope[] = []
+  for (let left = reader.count(envelopeBytesMin); left > 0; left--) commands.push(decodeEnvelope(reader))
   reader.end()
   return { kind: 'commands', id, commands }
 }
 
 function decodeEnvelope(reader: ByteReader): Envelope {
   const commandVersion = reader.u8()
-  const principal = reader.string(principalBytesMax)
+  const principal = reader.name(principalBytesMax)
   const body = reader.bytes()
   let left = reader.count(4)
   // Nearly every command has exactly one blob. Pushing onto an empty array would reserve memory for several.

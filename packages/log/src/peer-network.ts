@@ -10,17 +10,7 @@
  * The fields in brackets exist if the highest bit of the channel is set, which means that the frame contains one part
  * of a message.
  */
-import {
-  ByteReader,
-  type Bytes,
-  bytesEqual,
-  ByteWriter,
-  hexToBytes,
-  MalformedError,
-  type NodeId,
-  nodeIdBytesMax,
-  TextCache,
-} from '@synod/codec'
+import { ByteReader, type Bytes, bytesEqual, ByteWriter, hexToBytes, MalformedError, type NodeId, nodeIdBytesMax } from '@synod/codec'
 import { identityBytes, type Configuration } from './configuration.ts'
 import { branchBytes, rootBranch } from './epoch-chain.ts'
 import { identityAt, type FramePort } from './frame-router.ts'
@@ -102,8 +92,6 @@ const splitBit = 0x80
 /** The maximum number of bytes in a frame before its body. */
 const headerBytesMax = 256
 const partsMax = 4096
-/** The names of the nodes in frames. */
-const names = new TextCache(64)
 const defaultAssemblyBytesMax = 128 * 1024 * 1024
 
 export class PeerNetwork {
@@ -232,9 +220,9 @@ export class PeerNetwork {
     const identity = reader.raw(identityBytes)
     if (!bytesEqual(identity, this.#options.identity ?? identity)) return 'cluster'
     if (reader.u32() !== this.#options.configuration.epoch) return 'epoch'
-    reader.raw(branchBytes)
-    const from = reader.string(nodeIdBytesMax, names)
-    if (reader.string(nodeIdBytesMax, names) !== this.#options.self) return 'misaddressed'
+    reader.skip(branchBytes)
+    const from = reader.name(nodeIdBytesMax)
+    if (reader.name(nodeIdBytesMax) !== this.#options.self) return 'misaddressed'
     const incarnation = reader.raw(16)
     const boot = reader.u53()
     const nonce = reader.u53()

@@ -12,7 +12,7 @@
  *   key       = key string · digest 16 bytes
  *   expected  = u8 (0 any, 1 noStream, 2 streamExists, 3 revision) · revision u53 if 3
  */
-import { ByteWriter, MalformedError, TextCache, type ByteReader, type Bytes } from '@synod/codec'
+import { ByteWriter, MalformedError, type ByteReader, type Bytes } from '@synod/codec'
 import { commandKinds } from '../machine/command-kinds.ts'
 import { conditionBytes, readCondition, writeCondition, type Condition } from './condition.ts'
 import type { EventPlace, Expected, StreamCheck } from '../event-store.ts'
@@ -22,8 +22,6 @@ export const digestBytes = 16
 const parts = { checks: 1, condition: 2, visible: 4, key: 8 } as const
 const allParts = 15
 const none = [] as const
-const namesCachedMax = 4096
-const names = new TextCache(namesCachedMax)
 
 export interface CommandWrite {
   readonly stream: string
@@ -144,7 +142,7 @@ function readVisible(reader: ByteReader): readonly EventPlace[] {
 }
 
 function readStream(reader: ByteReader): string {
-  const stream = reader.string(formatLimits.streamNameBytesMax, names)
+  const stream = reader.name(formatLimits.streamNameBytesMax)
   if (stream === '') throw new MalformedError('a stream without a name')
   return stream
 }

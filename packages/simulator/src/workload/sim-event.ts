@@ -16,6 +16,8 @@ export interface Labels {
 /** If the event has no id, the node generates one. */
 export interface SimEvent extends EventToRecord {
   readonly id?: string
+  readonly data: Bytes
+  readonly metadata?: Bytes
 }
 
 export interface SimWrite extends Omit<StreamWrite, 'records'> {
