@@ -5,7 +5,7 @@
  */
 import type { ClientMessage } from '@synod/client-protocol'
 import { BusyError, InvalidArgumentError, ProtocolViolationError, UnavailableError, type ClientError } from './client-error.ts'
-import { decodeText, encodeJson } from './json.ts'
+import { toJson } from './json.ts'
 import type { AnswerMessage } from './node-connection.ts'
 import { PendingRequest, type Refusal, type RequestOptions } from './pending-request.ts'
 import { isRetryable, toClientError, type RequestSubject } from './refusals.ts'
@@ -89,7 +89,7 @@ export class CallRequest extends PendingRequest<string> {
 
 function toText({ method, argument }: Call): string {
   try {
-    return decodeText(encodeJson(argument))
+    return toJson(argument)
   } catch (cause) {
     throw new InvalidArgumentError(`the argument of ${method} cannot be represented as JSON (${(cause as Error).message.split('\n')[0]})`, {
       cause,

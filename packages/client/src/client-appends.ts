@@ -82,11 +82,12 @@ export class ClientAppends {
     onEncoded: (message: AppendMessage) => void = () => {},
   ): Promise<Appended> {
     try {
-      const { writes, ...rest } = check()
+      const given = check()
+      const { writes } = given
       signal?.throwIfAborted()
       if (this.#context.isClosed()) throw new ClientClosedError()
       const submit = (records: readonly Bytes[]): Promise<Appended> => {
-        const message = { writes: withRecords(writes, records), ...rest }
+        const message = { ...given, writes: withRecords(writes, records) }
         onEncoded(message)
         return this.#codec.upcasting.isEmpty ? this.#submit(message, signal) : this.#submitUpcast(message, signal)
       }

@@ -11,7 +11,7 @@ import { decodeRecord, drawUuid, encodeRecord, parseUuid, type EventContent, typ
 import { InvalidArgumentError, ProtocolViolationError, SchemaError } from './client-error.ts'
 import type { EventSchemas, RecordedEvent, Upcasters } from './event-types.ts'
 import { EventUpcasting } from './event-upcasting.ts'
-import { decodeText, encodeJson } from './json.ts'
+import { decodeText, toJson } from './json.ts'
 import type { EventFilter } from './vocabulary.ts'
 import { mergeMetadata, type AddedMetadata } from './with-metadata.ts'
 
@@ -72,9 +72,9 @@ export class EventCodec {
    * @throws InvalidArgumentError, SchemaError, or rejects with them
    */
   encode(events: readonly GivenEvent[], metadata?: AddedMetadata): readonly Bytes[] | Promise<readonly Bytes[]> {
-    // Encode before checking: an asynchronous schema may answer after the caller has changed the event. Array.from also
-    // visits the holes of a sparse array, which map would skip.
-    const records = Array.from(events, (event, index) => toRecord(event, index, metadata))
+    // Encode before checking: an asynchronous schema may answer after the caller has changed the event. Spreading fills
+    // the holes of a sparse array, which map would skip.
+    const records = [...events].map((event, index) => toRecord(event, index, metadata))
     if (this.#schemas === undefined) return records
     const checks = events.map(({ type, data }, index) => this.#check(`event ${index}`, type as string, data, undefined))
     return checks.some((check) => check instanceof Promise) ? Promise.all(checks).then(() => records) : records
@@ -161,13 +161,13 @@ function toRecord(event: GivenEvent, index: number, added: AddedMetadata | undef
     throw new InvalidArgumentError(`event ${index}: subject must be a non-empty string such as customer-7`)
   const record = {
     type,
-    data: bytesOf(data, index, 'data'),
+    data: toPayload(data, index, 'data'),
     contentType: contentTypeOf(data, contentType, index, 'data'),
     // If `metadata` is null, the event has no metadata.
-    metadata: metadata === undefined || metadata === null ? undefined : bytesOf(metadata, index, 'metadata'),
+    metadata: metadata === undefined || metadata === null ? undefined : toPayload(metadata, index, 'metadata'),
     metadataContentType: contentTypeOf(metadata, metadataContentType, index, 'metadata'),
-    ...(tags !== undefined && { tags: tags as readonly string[] }),
-    ...(subject !== undefined && { subject }),
+    tags: tags as readonly string[] | undefined,
+    subject,
   }
   try {
     return encodeRecord(record, idBytes, 0)
@@ -188,10 +188,10 @@ function contentTypeOf(value: unknown, contentType: unknown, index: number, fiel
   throw new InvalidArgumentError(`event ${index}: ${name} is only allowed if ${field} is a Uint8Array; anything else is stored as JSON`)
 }
 
-function bytesOf(value: unknown, index: number, field: string): Bytes {
+function toPayload(value: unknown, index: number, field: string): Bytes | string {
   if (value instanceof Uint8Array) return value
   try {
-    return encodeJson(value)
+    return toJson(value)
   } catch (cause) {
     throw new InvalidArgumentError(`event ${index}: ${field} cannot be represented as JSON (${(cause as Error).message.split('\n')[0]})`, {
       cause,

@@ -1,18 +1,17 @@
 import type { Bytes } from '@synod/codec'
 
-const encoder = new TextEncoder()
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 
 /**
- * Encodes a value as JSON in UTF-8. As with JSON.stringify, `toJSON` is called, and a key whose value is undefined is
+ * Returns a value as JSON text. As with JSON.stringify, `toJSON` is called, and a key whose value is undefined is
  * left out. @throws TypeError for everything else that JSON would leave out or change: functions, symbols, bigints, NaN,
  * infinities, cycles, invalid dates, and objects such as a Map, whose content is not in their properties.
  */
-export function encodeJson(value: unknown): Bytes {
+export function toJson(value: unknown): string {
   const text = JSON.stringify(value) as string | undefined
   if (text === undefined) throw new TypeError(`${typeof value} is not a JSON value`)
   requireNothingLost(value)
-  return encoder.encode(text)
+  return text
 }
 
 /** @throws TypeError if the bytes are not UTF-8 */

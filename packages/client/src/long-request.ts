@@ -112,6 +112,7 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
         if (item === undefined) return this.#wait()
         const opened = this.open(item)
         if (opened instanceof Promise) return this.#finishOpening(opened)
+        if (opened.length === 1) return Promise.resolve({ done: false, value: opened[0]! })
         this.#opened.push(...opened)
       }
     } catch (error) {

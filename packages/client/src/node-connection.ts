@@ -16,6 +16,7 @@ import {
 } from '@synod/client-protocol'
 import type { ClientMessage, NodeMessage } from '@synod/client-protocol'
 import type { ClientCounters } from './client-status.ts'
+import { ShortLivedMap } from './short-lived-map.ts'
 import { tickMilliseconds } from './ticker.ts'
 
 export type AnswerMessage = Extract<NodeMessage, { readonly request: number }>
@@ -81,7 +82,7 @@ export class NodeConnection {
   readonly #counters: ClientCounters
   /** Undefined while the client waits for its token. */
   #socket: WebSocket | undefined
-  readonly #requests = new Map<number, ConnectionRequest>()
+  #requests = new ShortLivedMap<number, ConnectionRequest>()
   readonly #writer = clientFrameWriter()
   #topology: Topology | undefined
   #wasUnauthenticated = false
@@ -126,7 +127,7 @@ export class NodeConnection {
   /** Assigns a number to a request. Answers with this number go to the request until it is released. */
   open(request: ConnectionRequest): number {
     do this.#lastNumber = this.#lastNumber === requestNumberMax ? 1 : this.#lastNumber + 1
-    while (this.#requests.has(this.#lastNumber))
+    while (this.#requests.get(this.#lastNumber) !== undefined)
     this.#requests.set(this.#lastNumber, request)
     this.idleTicks = 0
     return this.#lastNumber
@@ -262,7 +263,7 @@ export class NodeConnection {
       socket.close()
     }
     const requests = [...this.#requests.values()]
-    this.#requests.clear()
+    this.#requests = new ShortLivedMap()
     this.#owner.onClosed(this, `${this.url}: ${problem}`, requests)
   }
 }

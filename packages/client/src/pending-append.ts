@@ -33,7 +33,7 @@ export class PendingAppend extends PendingRequest<Appended> {
   }
 
   message(request: number): ClientMessage {
-    return { kind: 'append', request, ...this.#message }
+    return { ...this.#message, kind: 'append', request }
   }
 
   override fail(error: unknown): boolean {
