@@ -43,6 +43,19 @@ describe('records that the caller encoded', () => {
     expect(await refusal(append(2, 3))).toMatchObject({ code: 'event_id_conflict' })
   })
 
+  test('are refused if two of them have the same id in one stream, but not if only the hashes of their ids are the same', async () => {
+    const { store } = await openNode()
+    // The hash is 31 × the third word, xor the fourth.
+    const [one, other] = [Uint8Array.from({ length: 16, 11: 1, 15: 31 }), Uint8Array.from({ length: 16, 11: 2, 15: 62 })]
+    const append = (...streams: readonly (readonly [string, Uint8Array])[]): Promise<unknown> =>
+      store.append({ writes: streams.map(([stream, id]) => ({ stream, records: [record({}, id)] })) })
+    expect(await append(['a', one], ['a', other], ['b', one])).toMatchObject({ position: 3 })
+    expect(await refusal(append(['c', one], ['c', other], ['d', one], ['c', one]))).toMatchObject({
+      code: 'invalid_argument',
+      message: expect.stringContaining('events 0 and 3 of stream "c"') as unknown,
+    })
+  })
+
   test('get an id from the node if they have none', async () => {
     const { store } = await openNode()
     const append = (): Promise<unknown> => store.append({ writes: [{ stream: 's', records: [0, 0].map(() => record({}, noId)) }] })

@@ -17,6 +17,7 @@ import { readAppendCommand, type AppendCommand, type CommandWrite } from './appe
 import type { CommandPart } from '../machine/command-part.ts'
 import type { Condition } from './condition.ts'
 import { markOf, type ConditionWindow } from './condition-window.ts'
+import { findDuplicateId, idOf } from './duplicate-id.ts'
 import type { RecentKeys } from '../machine/recent-keys.ts'
 import type { EventPlace } from '../event-store.ts'
 import type { IdempotencyKeys } from '../machine/idempotency-keys.ts'
@@ -62,6 +63,8 @@ export class AppendJudge implements CommandPart<AppendCommand> {
   readonly #subjects: AppendState['subjects']
   /** The offset of the tags in each event of the command that is being judged. */
   readonly #tagsAt: number[] = []
+  /** The position at which the stream of each of these events already has its id, or 0. */
+  readonly #positions: number[] = []
   #head = 0
 
   constructor({ streams, ids, keys, builder, postings, visibility, window, subjects }: AppendState) {
@@ -182,14 +185,22 @@ export class AppendJudge implements CommandPart<AppendCommand> {
    * undefined if all ids are new to their streams.
    */
   #appendedBefore({ writes }: AppendCommand, blobs: readonly Bytes[], states: readonly StreamState[]): AppendVerdict | undefined {
-    const positions: number[] = []
-    for (let write = 0; write < writes.length; write++) {
-      const { number } = states[write]!
-      for (let left = writes[write]!.count; left > 0; left--)
-        positions.push(this.#ids.find(blobs[positions.length]!, recordIdOffset, number))
+    const positions = this.#positions
+    let known = -1
+    for (let write = 0, event = 0; write < writes.length; write++) {
+      for (const end = event + writes[write]!.count; event < end; event++) {
+        positions[event] = this.#ids.find(blobs[event]!, recordIdOffset, states[write]!.number)
+        if (known < 0 && positions[event]! > 0) known = event
+      }
     }
-    const known = positions.findIndex((position) => position > 0)
-    if (known < 0) return duplicateId(writes, blobs)
+    if (known >= 0) return this.#retried(writes, blobs, known)
+    const duplicate = findDuplicateId(writes, blobs)
+    return duplicate && { kind: 'eventIdConflict', id: idOf(blobs[duplicate.second]!) }
+  }
+
+  /** Judges an append whose event at the index `known` is already in its stream. */
+  #retried(writes: readonly CommandWrite[], blobs: readonly Bytes[], known: number): AppendVerdict {
+    const positions = this.#positions
     const revisions: number[] = []
     let [event, before] = [0, 0]
     for (const { count } of writes) {
@@ -200,7 +211,7 @@ export class AppendJudge implements CommandPart<AppendCommand> {
       }
       revisions.push(this.#ids.revision(before))
     }
-    return { kind: 'appended', position: positions.at(-1)!, revisions }
+    return { kind: 'appended', position: before, revisions }
   }
 
   #append(
@@ -257,27 +268,4 @@ function isAnswer(verdict: JudgedAppend): verdict is AppendVerdict {
 
 export function malformed(why: string): Extract<Verdict, { kind: 'malformed' }> {
   return { kind: 'malformed', why }
-}
-
-/**
- * Finds an id that the request itself contains twice for the same stream. Called when no id of the request is in its
- * stream yet.
- */
-function duplicateId(writes: readonly CommandWrite[], blobs: readonly Bytes[]): AppendVerdict | undefined {
-  if (blobs.length === 1) return undefined
-  const seen = new Set<string>()
-  let event = 0
-  for (const { stream, count } of writes) {
-    for (const end = event + count; event < end; event++) {
-      const id = idOf(blobs[event]!)
-      const text = String.fromCharCode(...id) + stream
-      if (seen.has(text)) return { kind: 'eventIdConflict', id }
-      seen.add(text)
-    }
-  }
-  return undefined
-}
-
-function idOf(blob: Bytes): Bytes {
-  return blob.slice(recordIdOffset, recordIdOffset + 16)
 }

@@ -30,6 +30,7 @@ import {
   termCount,
 } from '../check-arguments.ts'
 import type { Condition } from './condition.ts'
+import { findDuplicateId } from './duplicate-id.ts'
 import { formatLimits, tooLarge, type EventLimits } from '../limits/event-limits.ts'
 import type { AppendCondition, AppendRequest, EventPlace, StreamCheck, StreamWrite } from '../event-store.ts'
 
@@ -150,7 +151,7 @@ function checkRecords(records: readonly Bytes[], writes: readonly CommandWrite[]
     if (bytes > limits.requestBytesMax) throw tooLarge('bytes of a request', bytes, limits.requestBytesMax)
     if (tags > limits.requestTagsMax) throw tooLarge('tags in a request', tags, limits.requestTagsMax)
   }
-  if (records.length > 1) checkDistinctIds(records, writes)
+  checkDistinctIds(records, writes)
 }
 
 function bodyOf(record: Bytes, at: number): RecordBody {
@@ -209,16 +210,10 @@ function checkContentType(field: string, contentType: string | undefined): void 
  * that the id is taken would make the caller look in the wrong place.
  */
 function checkDistinctIds(records: readonly Bytes[], writes: readonly CommandWrite[]): void {
-  const places = new Map<string, number>()
-  const streams = writes.flatMap(({ stream, count }) => Array.from({ length: count }, () => stream))
-  for (const [at, record] of records.entries()) {
-    if (!hasId(record)) continue
-    const key = Buffer.from(record.buffer, record.byteOffset + recordIdOffset, idBytes).toString('latin1') + streams[at]
-    const before = places.get(key)
-    if (before !== undefined)
-      throw invalid(`events ${before} and ${at} of stream ${JSON.stringify(streams[at])} have the same id: each event needs its own`)
-    places.set(key, at)
-  }
+  const duplicate = findDuplicateId(writes, records, hasId)
+  if (duplicate === undefined) return
+  const { stream, first, second } = duplicate
+  throw invalid(`events ${first} and ${second} of stream ${JSON.stringify(stream)} have the same id: each event needs its own`)
 }
 
 function checkKey(key: string, limits: EventLimits): string {

@@ -81,16 +81,26 @@ export class ConditionWindow {
     const wanted = items.reduce((sum, { types, tags }) => sum + types.length + tags.length, 0)
     if ((this.#end - this.#startOf(after + 1)) * wanted > comparisonsMax) return true
     for (let position = after + 1; position <= this.#head; position++) {
-      const [start, end] = [this.#startOf(position), this.#startOf(position + 1)]
+      const start = this.#startOf(position)
+      const end = this.#startOf(position + 1)
       for (const { types, tags } of items)
-        if (tags.every((tag) => this.#has(tag, start, end)) && (types.length === 0 || types.some((type) => this.#has(type, start, end))))
-          return true
+        if (this.#hasAll(tags, start, end) && (types.length === 0 || this.#hasAny(types, start, end))) return true
     }
     return false
   }
 
   #startOf(position: number): number {
     return this.#ends[(position - 1) & (this.#ends.length - 1)]!
+  }
+
+  #hasAll(marks: readonly number[], start: number, end: number): boolean {
+    for (const mark of marks) if (!this.#has(mark, start, end)) return false
+    return true
+  }
+
+  #hasAny(marks: readonly number[], start: number, end: number): boolean {
+    for (const mark of marks) if (this.#has(mark, start, end)) return true
+    return false
   }
 
   #has(mark: number, start: number, end: number): boolean {

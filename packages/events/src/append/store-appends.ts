@@ -1,5 +1,6 @@
 /** Validates appends, looks up their conditions, proposes them, and translates the verdicts. */
 import type { Bytes } from '@synod/codec'
+import { subjectFormOf } from '@synod/event-record'
 import { appendAnswer } from './append-answer.ts'
 import { checkAppend, envelopeOf, type CheckedAppend } from './append-request.ts'
 import type { Condition } from './condition.ts'
@@ -17,6 +18,8 @@ const attemptsMax = 5
 interface Signalled {
   readonly signal?: AbortSignal
 }
+
+const hasSubject = (record: Bytes): boolean => subjectFormOf(record) !== 'none'
 
 export class StoreAppends {
   readonly #parts: StoreParts
@@ -42,8 +45,14 @@ export class StoreAppends {
     return appendAnswer(verdict, request)
   }
 
+  #propose(append: CheckedAppend, options: Signalled): Promise<Verdict> {
+    return append.records.some(hasSubject)
+      ? this.#proposeSealed(append, options)
+      : this.#parts.proposing.propose(envelopeOf(append), options)
+  }
+
   /** Encrypts personal data. If its subject is forgotten before the verdict, the data is encrypted with the next key. */
-  async #propose(append: CheckedAppend, options: Signalled): Promise<Verdict> {
+  async #proposeSealed(append: CheckedAppend, options: Signalled): Promise<Verdict> {
     for (let attempts = 0; attempts < attemptsMax; attempts++) {
       const records = await this.#parts.subjects.seal(append.records, options)
       const verdict = await this.#parts.proposing.propose(envelopeOf({ ...append, records }), options)

@@ -56,9 +56,8 @@ export class StoreSubjects implements Subjects {
     return { subject, position: await this.#change({ op: 'forget', subject }, options) }
   }
 
-  /** Returns the records as the log gets them. Returns the same list if no event has a subject. */
+  /** Returns the records as the log gets them. Call it only if an event has a subject. */
   async seal(records: readonly Bytes[], options: ChangeOptions): Promise<readonly Bytes[]> {
-    if (records.every((record) => subjectFormOf(record) === 'none')) return records
     if (!this.#parts.machine.index.subjects.hasKeys) await (this.#founding ??= this.#found().finally(() => (this.#founding = undefined)))
     const sealed: Bytes[] = []
     for (const record of records) {

@@ -1,0 +1,49 @@
+import { u32At, type Bytes } from '@synod/codec'
+import { recordIdOffset } from '@synod/event-record'
+import type { CommandWrite } from './append-command.ts'
+
+/** Two events of an append that have the same id in the same stream. They are counted over all writes, from 0. */
+export interface DuplicateId {
+  readonly stream: string
+  readonly first: number
+  readonly second: number
+}
+
+/** Finds the first event that repeats an earlier one's id in its stream. Ignores records for which `counts` is false. */
+export function findDuplicateId(
+  writes: readonly CommandWrite[],
+  records: readonly Bytes[],
+  counts: (record: Bytes) => boolean = () => true,
+): DuplicateId | undefined {
+  if (records.length < 2 || !mayHaveDuplicate(records, counts)) return undefined
+  const places = new Map<string, number>()
+  let event = 0
+  for (const { stream, count } of writes) {
+    for (const end = event + count; event < end; event++) {
+      if (!counts(records[event]!)) continue
+      const key = String.fromCharCode(...idOf(records[event]!)) + stream
+      const first = places.get(key)
+      if (first !== undefined) return { stream, first, second: event }
+      places.set(key, event)
+    }
+  }
+  return undefined
+}
+
+/** Returns a copy of the record's id. */
+export function idOf(record: Bytes): Bytes {
+  return record.slice(recordIdOffset, recordIdOffset + 16)
+}
+
+/** Compares 32-bit hashes of the ids. This is much faster than comparing the ids, and is enough for nearly every append. */
+function mayHaveDuplicate(records: readonly Bytes[], counts: (record: Bytes) => boolean): boolean {
+  const hashes = new Set<number>()
+  for (const record of records) {
+    if (!counts(record)) continue
+    let hash = 0
+    for (let at = recordIdOffset; at < recordIdOffset + 16; at += 4) hash = Math.imul(hash, 31) ^ u32At(record, at)
+    if (hashes.has(hash)) return true
+    hashes.add(hash)
+  }
+  return false
+}
