@@ -8,13 +8,20 @@ export interface Letter {
   readonly names: readonly EntryName[]
 }
 
+const noNames = Uint8Array.of(0)
+
 /** Returns pieces that the network joins, so that large messages are not copied here. */
 export function encodeBatch(letters: readonly Letter[]): readonly Bytes[] {
-  return letters.flatMap(({ message, names }) => {
-    const named = ByteWriter.brief(names.length * (hashBytes + 4) + 1).u8(names.length)
-    for (const { hash, length } of names) named.raw(hash).u32(length)
-    return [ByteWriter.brief(4).u32(message.length).finish(), message, named.finish()]
-  })
+  const pieces: Bytes[] = []
+  for (const { message, names } of letters)
+    pieces.push(ByteWriter.brief(4).u32(message.length).finish(), message, names.length === 0 ? noNames : encodeNames(names))
+  return pieces
+}
+
+function encodeNames(names: readonly EntryName[]): Bytes {
+  const writer = ByteWriter.brief(names.length * (hashBytes + 4) + 1).u8(names.length)
+  for (const { hash, length } of names) writer.raw(hash).u32(length)
+  return writer.finish()
 }
 
 /** Returns undefined if the frame is malformed. The messages are views into it, not copies. */

@@ -8,17 +8,19 @@ import { encodeBatch, type Letter } from './message-batch.ts'
 import type { Token } from './protocol.ts'
 
 interface Held {
-  readonly to: readonly NodeId[]
+  /** The nodes that have not been sent the message yet. */
+  to: readonly NodeId[]
   readonly letter: Letter
   /**
    * The message leaves when the write with this token is durable. If the token is 0, it leaves at the end of this turn.
    */
   readonly after: Token
   /** Whether the message waits for another one to the same peer, for at most `companionMsMax`. */
-  readonly mayWait: boolean
+  mayWait: boolean
 }
 
 interface Batch {
+  readonly to: NodeId
   letters: Letter[]
   bytes: number
 }
@@ -52,27 +54,15 @@ export class Outbox {
    * the number of waiting messages.
    */
   release(durable: Token): void {
-    if (this.#held.length === 0) return
-    // A message that may wait leaves as soon as another one goes to the same peer.
-    const addressed = new Set<NodeId>()
-    for (const { after, mayWait, to } of this.#held) if (after <= durable && !mayWait) for (const node of to) addressed.add(node)
-    const batches = new Map<NodeId, Batch>()
-    const held: Held[] = []
-    for (const message of this.#held) {
-      const waiting = message.after <= durable ? message.to.filter((to) => !addressed.has(to)) : message.to
-      for (const to of message.to) if (!waiting.includes(to)) this.#add(batches, to, message.letter)
-      if (waiting.length > 0) held.push(waiting === message.to ? message : { ...message, to: waiting })
-    }
-    this.#held = held
-    for (const [to, { letters }] of batches) this.#flush(to, letters)
-    if (held.some(({ mayWait }) => mayWait))
-      this.#cancelWait ??= this.#scheduler.at(this.#scheduler.now() + companionMsMax, () => this.hurry())
+    if (this.#held.some(({ after, mayWait }) => after <= durable && !mayWait)) this.#sendDue(durable)
+    if (this.#cancelWait === undefined && this.#held.some(({ mayWait }) => mayWait))
+      this.#cancelWait = this.#scheduler.at(this.#scheduler.now() + companionMsMax, () => this.hurry())
   }
 
   /** Sends the messages that are only waiting for another one. */
   hurry(): void {
     this.close()
-    this.#held = this.#held.map((message) => ({ ...message, mayWait: false }))
+    for (const message of this.#held) message.mayWait = false
     this.release(0)
   }
 
@@ -85,19 +75,33 @@ export class Outbox {
     return { ...this.#counters, messagesHeld: this.#held.length }
   }
 
-  #add(batches: Map<NodeId, Batch>, to: NodeId, letter: Letter): void {
-    let batch = batches.get(to)
-    if (batch === undefined) {
-      batch = { letters: [], bytes: 0 }
-      batches.set(to, batch)
+  /** A message that may wait leaves as soon as another one goes to the same peer. */
+  #sendDue(durable: Token): void {
+    const addressed: NodeId[] = []
+    for (const { after, mayWait, to } of this.#held)
+      if (after <= durable && !mayWait) for (const node of to) if (!addressed.includes(node)) addressed.push(node)
+    const batches: Batch[] = []
+    for (const message of this.#held) {
+      if (message.after > durable) continue
+      for (const to of message.to) if (addressed.includes(to)) this.#add(batches, to, message.letter)
+      message.to = message.to.filter((to) => !addressed.includes(to))
     }
-    if (batch.bytes + letter.message.length > batchBytesMax && batch.letters.length > 0) {
+    this.#held = this.#held.filter(({ to }) => to.length > 0)
+    for (const { to, letters } of batches) this.#flush(to, letters)
+  }
+
+  #add(batches: Batch[], to: NodeId, letter: Letter): void {
+    const batch = batches.find((one) => one.to === to)
+    const { length } = letter.message
+    if (batch === undefined) batches.push({ to, letters: [letter], bytes: length })
+    else if (batch.bytes + length > batchBytesMax) {
       this.#flush(to, batch.letters)
-      batch.letters = []
-      batch.bytes = 0
+      batch.letters = [letter]
+      batch.bytes = length
+    } else {
+      batch.letters.push(letter)
+      batch.bytes += length
     }
-    batch.letters.push(letter)
-    batch.bytes += letter.message.length
   }
 
   #flush(to: NodeId, letters: readonly Letter[]): void {

@@ -168,14 +168,14 @@ export class SlotReader {
     const columns = columnsOf(group).map((column) => `'${column}'`)
     const rows = await this.#retried(() => readRows(this.pool, this.#partsQuery(piece, columns)))
     // A row is a view that would keep all parts in memory, so each part gets a buffer of its own.
-    return rows.map(([part]) => part && Buffer.from(part))
+    return rows.map(([part]) => part && new Uint8Array(part))
   }
 
   async #queryParts(piece: KnownPiece, group: readonly Place[]): Promise<(Bytes | undefined)[]> {
     const name = piece.slots === undefined ? this.#named('kept', piece.kept) : this.#named('slices', piece.slots)
     const text = this.#partsQuery(piece, ['$1', '$2', '$3'])
     const rows = await this.#query<{ part: Buffer | null }>({ ...name, text, values: columnsOf(group) })
-    return rows.map(({ part }) => part ?? undefined)
+    return rows.map(({ part }) => (part === null ? undefined : new Uint8Array(part)))
   }
 
   /** The arguments are SQL for the arrays of the requested indexes, offsets and lengths. */
@@ -243,7 +243,7 @@ export class SlotReader {
   /** Copies the slot, because the row is a view that would keep the whole batch in memory. */
   #checked(epoch: Epoch, [indexBytes, checksum, ...parts]: CopiedRow): StoredSlot {
     const index = Number(indexBytes!.readBigInt64BE())
-    const [header, entry] = parts.map((part) => Buffer.from(part!)) as [Buffer, Buffer]
+    const [header, entry] = parts.map((part) => new Uint8Array(part!)) as [Bytes, Bytes]
     if (slotChecksum(epoch, index, header, entry) !== checksum!.readInt32BE()) {
       throw new StoreError('damaged', `slot ${index} of epoch ${epoch} fails its checksum: repair it from a peer`)
     }

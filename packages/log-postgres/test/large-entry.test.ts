@@ -20,7 +20,11 @@ it('writes a large entry once, however often its header changes', { timeout: 180
   expect(first - before).toBeGreaterThan(entry.length)
   await store.write([{ ...slot, header: Uint8Array.of(2), entry, isEntryThere: true }])
   expect((await walBytes()) - first).toBeLessThan(entry.length / 4)
-  for await (const batch of store.read(1, 1, 1)) expect(batch).toEqual([{ index: 1, header: Buffer.of(2), entry }])
+  // `toEqual` would take seconds to compare this many bytes.
+  const slots = (await Array.fromAsync(store.read(1, 1, 1))).flat()
+  expect(slots.map((found) => ({ ...found, entry: entry.equals(found.entry) }))).toEqual([
+    { index: 1, header: Uint8Array.of(2), entry: true },
+  ])
   await store.close()
 })
 
@@ -43,6 +47,6 @@ it('writes an entry whole if its next header is in the same transaction', async 
     { ...slot, header: first, entry },
     { ...slot, header: second, entry, isEntryThere: true },
   ])
-  for await (const batch of store.read(1, 1, 1)) expect(batch).toEqual([{ index: 1, header: Buffer.from(second), entry }])
+  for await (const batch of store.read(1, 1, 1)) expect(batch).toEqual([{ index: 1, header: second, entry: new Uint8Array(entry) }])
   await store.close()
 })

@@ -7,7 +7,7 @@ import type { Bytes } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
 import { nextHash, type RecentHashes } from './chain-hash.ts'
 import { decodeEntry } from './entry-codec.ts'
-import type { Entry, EntryId } from './entry.ts'
+import type { Entry, EntryId, Envelope } from './entry.ts'
 import type { Epochs } from './epochs.ts'
 import { LogState } from './log-state.ts'
 import type { LogStore, Recovered } from './log-store.ts'
@@ -51,6 +51,11 @@ export function recoverState(recovered: Recovered, flushed: Slot): LogState {
   return state !== undefined && state.slot <= flushed ? state : new LogState()
 }
 
+function commandsOf(slots: readonly AppliedEntry[]): readonly Envelope[] {
+  const lists = slots.map(({ entry }) => (entry.kind === 'commands' ? entry.commands : []))
+  return lists.length === 1 ? lists[0]! : lists.flat()
+}
+
 export class Applier<O> {
   readonly #options: ApplierOptions<O>
   readonly #state: LogState
@@ -85,7 +90,7 @@ export class Applier<O> {
     let turnBegan = scheduler.now()
     for await (const batch of epochs.decided(this.#state.slot + 1)) {
       const slots = batch.map(({ slot, entry: bytes }) => ({ slot, bytes, entry: decodeEntry(bytes) }))
-      const wait = this.#machine.prefetch?.(slots.flatMap(({ entry }) => (entry.kind === 'commands' ? entry.commands : [])))
+      const wait = this.#machine.prefetch?.(commandsOf(slots))
       if (wait !== undefined) await wait
       for (const decided of slots) this.#applySlot(decided)
       onAdvance(this.#state.slot)

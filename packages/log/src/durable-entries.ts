@@ -8,12 +8,14 @@ import { missingSlot, StoreError, type LogStore } from './log-store.ts'
 import type { DecidedEntry } from './loglet.ts'
 import type { Epoch, Index } from './slot.ts'
 
-const recentBytesMax = 32 * 1024 * 1024
+const recentBytesMax = 16 * 1024 * 1024
+/** The objects of a small entry take more memory than its bytes. */
+const recentSlotsMax = 16_384
 const batchSlotsMax = 64
 const batchBytesMax = 4 * 1024 * 1024
 
 export class DurableEntries {
-  readonly #store: LogStore
+  readonly #store: Pick<LogStore, 'read'>
   readonly #epoch: Epoch
   /** The newest entries, without gaps. The last one has the index `#durable`. */
   readonly #recent = new Map<Index, DecidedEntry>()
@@ -23,7 +25,7 @@ export class DurableEntries {
   #wake: () => void = () => {}
   #closed = false
 
-  constructor(store: LogStore, epoch: Epoch, durable: Index, released: Index) {
+  constructor(store: Pick<LogStore, 'read'>, epoch: Epoch, durable: Index, released: Index) {
     this.#store = store
     this.#epoch = epoch
     this.#durable = durable
@@ -47,10 +49,10 @@ export class DurableEntries {
       this.#recentBytes += entry.entry.length
       this.#durable = entry.index
     }
-    for (const [oldest, { entry }] of this.#recent) {
-      if (this.#recentBytes <= recentBytesMax) break
+    while (this.#recentBytes > recentBytesMax || this.#recent.size > recentSlotsMax) {
+      const oldest = this.#oldest
+      this.#recentBytes -= this.#recent.get(oldest)!.entry.length
       this.#recent.delete(oldest)
-      this.#recentBytes -= entry.length
     }
   }
 
@@ -106,7 +108,7 @@ export class DurableEntries {
         yield recent
         continue
       }
-      const [oldest = this.#durable + 1] = this.#recent.keys()
+      const oldest = this.#oldest
       const before = next
       for await (const batch of this.#store.read(this.#epoch, next, Math.min(last, oldest - 1))) {
         for (const { index } of batch) {
@@ -122,6 +124,11 @@ export class DurableEntries {
   close(): void {
     this.#closed = true
     this.#wake()
+  }
+
+  /** The first index in memory. Asking the map for its first key would walk over all the keys that were deleted. */
+  get #oldest(): Index {
+    return this.#durable + 1 - this.#recent.size
   }
 
   #recentFrom(from: Index, last: Index): DecidedEntry[] {

@@ -288,7 +288,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
       role,
       decided: Math.max(record.base + decidedHigh, slot),
       applied: slot,
-      hash: bytesToHex(hash),
+      hash: Buffer.from(hash).toString('hex'), // faster than `bytesToHex`, and every frame of a client needs the status
       ...this.#readiness(),
       ...(leader === undefined ? {} : { leader }),
       ...(damage !== undefined && { damage }),

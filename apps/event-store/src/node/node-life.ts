@@ -90,7 +90,7 @@ export class NodeLife implements NodeView {
   status(): NodeStatus {
     const log = this.#node?.log.status()
     const common = { decidedSlot: log?.decided ?? 0, appliedSlot: log?.applied ?? 0, position: this.#node?.events?.position() ?? 0 }
-    const { state, why = log?.split ?? log?.damage } = this.#state()
+    const { state, why = log?.split ?? log?.damage } = this.#state(log)
     return {
       state,
       ...(why !== undefined && { why }),
@@ -220,10 +220,10 @@ export class NodeLife implements NodeView {
     for (const listener of this.#listeners) listener()
   }
 
-  #state(): Pick<NodeStatus, 'state' | 'why'> {
+  #state(log = this.#node?.log.status()): Pick<NodeStatus, 'state' | 'why'> {
     if (this.#stopping) return { state: 'stopping', why: 'ask another node' }
-    if (this.#node === undefined) return { state: 'starting', why: this.#starting }
-    const { state, why, role } = this.#node.log.status()
+    if (log === undefined) return { state: 'starting', why: this.#starting }
+    const { state, why, role } = log
     const isLearning = role === 'learner' && (state === 'unavailable' || state === 'catchingUp')
     // Report refusals by peers as well. With "no quorum" alone, people would look for a network problem.
     const whys = state === 'unavailable' || state === 'recovering' ? [why, ...this.refusals().values()] : [why]

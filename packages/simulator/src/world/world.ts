@@ -20,6 +20,9 @@ interface Timer {
 /** After this many turns, the real event loop gets a turn, for progress messages and signals. */
 const turnsWithoutBreath = 20_000
 
+/** `resolved.then` queues a microtask in a fraction of the time that Node's `queueMicrotask` takes. */
+const resolved = Promise.resolve()
+
 export class World {
   #now = 0
   #order = 0
@@ -107,10 +110,10 @@ export class World {
           return reject(error instanceof Error ? error : new Error(String(error)))
         }
         if (++breath % turnsWithoutBreath === 0) setImmediate(turn)
-        else queueMicrotask(whenSettled)
+        else void resolved.then(whenSettled)
       }
       const whenSettled = (): void => process.nextTick(turn)
-      queueMicrotask(whenSettled)
+      void resolved.then(whenSettled)
     })
   }
 
