@@ -14,6 +14,7 @@ services:
       - postgres
       - -cshared_buffers=512MB
       - -cwal_buffers=16MB
+      - -cwal_init_zero=off
       - -cmax_wal_size=4GB
       - -ccheckpoint_timeout=15min
       - -cjit=off

@@ -105,6 +105,7 @@ spec:
             - -clisten_addresses=127.0.0.1
             - -cshared_buffers=256MB
             - -cwal_buffers=16MB
+            - -cwal_init_zero=off
             - -cmax_wal_size=4GB
             - -ccheckpoint_timeout=15min
             - -cjit=off

@@ -3,7 +3,8 @@ import type { Migrations } from '@synod/postgres-schema'
 /**
  * Only the mark and the cells are ever updated. Their tables leave room in each page, so that an update does not touch
  * an index. Names are stored as bytes, so that any name can be stored, even one with a zero character, and nothing
- * depends on a collation. The columns are in an order that needs no padding. The table `restoration` has one row from
+ * depends on a collation. The columns are in an order that needs no padding. The index of a slot consists mostly of
+ * random ids, so Postgres is told not to compress it (storage `external`). The table `restoration` has one row from
  * the beginning of a restoration until the read side is opened after its end.
  */
 export const migrations: Migrations = {
@@ -24,7 +25,7 @@ export const migrations: Migrations = {
       last bigint not null, first bigint not null, count integer not null, term bytea not null, positions bytea not null,
       primary key (term, last)) with (toast_tuple_target = 8160);
     alter table runs alter column places set storage main;
-    alter table slots alter column index set storage main;
+    alter table slots alter column index set storage external;
     alter table postings alter column positions set storage main;
     create table cells (key bytea primary key, value bytea not null) with (fillfactor = 50);
     create table keys (

@@ -11,6 +11,7 @@ export const postgresSettings: Readonly<Record<string, string>> = {
   unix_socket_directories: '', // the path of a socket is limited to 107 bytes, and loopback is enough
   shared_buffers: '128MB',
   wal_buffers: '16MB',
+  wal_init_zero: 'off', // filling a new file of the WAL with zeros would hold up the journal, which is on the same disk
   max_wal_size: '2GB',
   min_wal_size: '256MB',
   checkpoint_timeout: '15min',

@@ -56,7 +56,7 @@ export const eventMachineLimits: EventMachineLimits = {
   tailBytesMax: 16 * 1024 * 1024,
   unflushedEventsMax: 200_000,
   flushEventsMax: 8192,
-  flushDelayMs: 200,
+  flushDelayMs: 500,
 }
 
 /** Throws a RangeError that names the limit. */
