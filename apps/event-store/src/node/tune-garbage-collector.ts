@@ -1,0 +1,14 @@
+import { setFlagsFromString } from 'node:v8'
+
+/**
+ * Adapts V8's garbage collector to a node (docs/decisions/0079-less-work-for-the-garbage-collector.md). The flags are set
+ * here because `NODE_OPTIONS` does not accept them. V8 reads both at every collection, so they work in a running process.
+ */
+export function tuneGarbageCollector(): void {
+  // An append waits for the disk, so its objects often survive one collection. V8 would conclude that such objects live
+  // long, and create them in the old generation from then on.
+  setFlagsFromString('--no-allocation-site-pretenuring')
+  // The heap is small compared with the buffers that pass through a node. With V8's own limit, these buffers would cause
+  // two full collections a second.
+  setFlagsFromString('--heap-growing-percent=150')
+}
