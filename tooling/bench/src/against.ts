@@ -1,7 +1,8 @@
 /** Compares this build with another commit. */
 import { checkOutBuild, ownRoot } from '@synod/other-build'
 import { BenchError } from './bench-error.ts'
-import { compareClusters, comparedReport, type CompareClustersOptions, type ComparedFigures } from './compare-clusters.ts'
+import { compareClusters, comparedReport, ratioOf, type CompareClustersOptions, type ComparedFigures } from './compare-clusters.ts'
+import { buildShareMin } from './goals.ts'
 import { multiPaxos } from './synod-protocols.ts'
 
 const thisBuild = 'this build'
@@ -28,6 +29,12 @@ export async function benchAgainst(commit: string, options: CompareClustersOptio
   }
 }
 
+/** Ends with a warning for each load at which this build is clearly slower. */
 export function againstReport(commit: string, figures: readonly ComparedFigures[]): string {
-  return comparedReport([commit, thisBuild], figures)
+  const warnings = figures.flatMap((measured) => {
+    const ratio = ratioOf(measured, 'appendsPerSecond')
+    if (ratio >= buildShareMin) return []
+    return `WARNING    with ${measured.inFlight} in flight, this build reaches only × ${ratio.toFixed(2)} of the appends/s of ${commit}`
+  })
+  return [comparedReport([commit, thisBuild], figures), ...warnings].join('\n')
 }

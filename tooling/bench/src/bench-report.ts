@@ -2,6 +2,9 @@ import Table from 'cli-table3'
 import { benchTables, type BenchTable } from './bench-tables.ts'
 import type { BenchResult } from './bench.ts'
 
+/** The benchmark cannot start KurrentDB, which no package registry offers. docs/bench.md says where the figures come from. */
+const kurrentFigures = 'KurrentDB, NOT measured here: its makers have advertised 15,000 writes/s and 50,000 reads/s, on other machines'
+
 /** Formats the result for people: the machine and the stores, followed by one table for each kind of work. */
 export function benchReport(result: BenchResult): string {
   const { machine, plan, missing, idleCores } = result
@@ -11,9 +14,10 @@ export function benchReport(result: BenchResult): string {
     `machine    ${machine.cores} cores (${machine.processor}), ${gibibytes} GiB, ${machine.system}, Node ${machine.node};`,
     `           a write and its fdatasync take ${machine.syncMilliseconds.toFixed(2)} ms; stores and load share these cores`,
     `load       one event of ${result.eventBytes} bytes per append; figures are medians of ${plan.rounds} rounds of ${plan.roundMilliseconds / 1000} s,`,
-    `           in which the stores took turns`,
+    `           in which the stores took turns; (a–b) are the lowest and the highest ratio of a round`,
     ...(idleCores === undefined ? [] : [`idle       all stores together use ${idleCores.toFixed(2)} cores while none is under load`]),
     ...[...clients].map(([name, client]) => `client     ${name}: ${client}`),
+    `published  ${kurrentFigures}`,
     ...missing.map(({ store, why }) => `missing    ${store}: ${why}`),
     ...failures(result).map((line) => `FAILURES   ${line}`),
     ...benchTables(result).map((table) => `\n${table.title}\n${drawn(table)}`),
@@ -52,7 +56,7 @@ function failures({ append, conditional, live, protocols }: BenchResult): string
     ),
     ...conditional.flatMap(({ name, rounds }) =>
       rounds
-        .flatMap(({ plain, conditional: under }) => [plain, under])
+        .flatMap(({ plain, conditional: under, etcd }) => [plain, under, ...(etcd === undefined ? [] : [etcd])])
         .filter((round) => round.failures > 0)
         .map((round) => `${name}, conditional: ${round.failures} appends failed and are not counted; one of them: ${round.failure}`),
     ),

@@ -1,7 +1,9 @@
 import type { BenchResult } from './bench.ts'
 import type { Comparison } from './compare.ts'
-import { conditionalShareGoal, residentBytesGoal, type Measure } from './goals.ts'
+import { conditionalGoals, residentBytesGoal, type Measure } from './goals.ts'
+import { spreadOf, verdictText, type Spread } from './ratios.ts'
 import type { StoreKey } from './target.ts'
+import { whole } from './whole.ts'
 
 /** The figures of one kind of work as a table of text. */
 export interface BenchTable {
@@ -42,8 +44,7 @@ function appendTable({ append, comparisons }: BenchResult): BenchTable {
       rows.push([String(inFlight), name, whole(appendsPerSecond), ...times, durable, ''])
     }
     for (const one of comparisons.filter((comparison) => comparison.work === 'append' && comparison.inFlight === inFlight)) {
-      const { appendsPerSecond, p50Milliseconds, p99Milliseconds } = one.ratios
-      const ratios = [appendsPerSecond, p50Milliseconds, p99Milliseconds].map(times)
+      const ratios = ratioCells(one, 'appendsPerSecond', 'p50Milliseconds', 'p99Milliseconds')
       rows.push([String(inFlight), divided(one, figures), ...ratios, '', '', '', goalOf(one)])
     }
   }
@@ -62,18 +63,24 @@ function appendTable({ append, comparisons }: BenchResult): BenchTable {
 }
 
 function conditionalTable({ conditional }: BenchResult): BenchTable {
-  const rows = conditional.flatMap(({ name, condition, plain, conditional: under, share }) => {
+  const rows = conditional.flatMap(({ name, condition, plain, conditional: under, etcd, rounds }) => {
     const figuresOf = ({ appendsPerSecond, p50Milliseconds, p99Milliseconds, storeSecondsPer1000 }: typeof plain): string[] => [
       whole(appendsPerSecond),
       p50Milliseconds.toFixed(2),
       p99Milliseconds.toFixed(2),
       storeSecondsPer1000?.toFixed(3) ?? '–',
     ]
-    const goal = `≥ ${conditionalShareGoal.toFixed(2)} ${share >= conditionalShareGoal ? 'met' : 'missed'}`
+    const ratesOf = (kind: 'conditional' | 'plain' | 'etcd'): number[] => rounds.map((round) => round[kind]?.appendsPerSecond ?? 0)
+    const dividedBy = (kind: 'plain' | 'etcd', { appendsPerSecond }: typeof plain): string[] => {
+      const ratio = under.appendsPerSecond / appendsPerSecond
+      const cell = times(ratio, spreadOf(ratesOf('conditional'), ratesOf(kind)))
+      return [`${name}, conditional ÷ ${kind}`, '', cell, '', '', '', verdictText(ratio, conditionalGoals[kind])]
+    }
     return [
       [name, 'none', ...figuresOf(plain), ''],
       [name, condition, ...figuresOf(under), ''],
-      [`${name}, conditional ÷ plain`, '', times(share), '', '', '', goal],
+      dividedBy('plain', plain),
+      ...(etcd === undefined ? [] : [['etcd', 'none', ...figuresOf(etcd), ''], dividedBy('etcd', etcd)]),
     ]
   })
   const columns = [
@@ -91,7 +98,7 @@ function conditionalTable({ conditional }: BenchResult): BenchTable {
 function replayTable({ replay, comparisons }: BenchResult): BenchTable {
   const rows = replay.map(({ name, reader, median }) => [name, whole(median.eventsPerSecond), reader, ''])
   for (const one of comparisons.filter(({ work }) => work === 'replay')) {
-    rows.push([divided(one, replay), times(one.ratios.eventsPerSecond), '', goalOf(one)])
+    rows.push([divided(one, replay), ...ratioCells(one, 'eventsPerSecond'), '', goalOf(one)])
   }
   const title = `Replay of ${whole(replay[0]?.eventsCount ?? 0)} events`
   return { title, columns: [left('store'), right('events/s'), left('read by'), left('goal')], rows }
@@ -107,7 +114,7 @@ function liveTable({ live, comparisons, plan }: BenchResult): BenchTable {
     '',
   ])
   for (const one of comparisons.filter(({ work }) => work === 'live')) {
-    rows.push([divided(one, live), times(one.ratios.p50Milliseconds), times(one.ratios.p99Milliseconds), '', '', goalOf(one)])
+    rows.push([divided(one, live), ...ratioCells(one, 'p50Milliseconds', 'p99Milliseconds'), '', '', goalOf(one)])
   }
   const title = `Live delivery, append to subscriber, ${whole(plan.liveEventsPerSecond)} events/s`
   return {
@@ -170,18 +177,17 @@ function divided({ store, peer }: Comparison, figures: readonly { readonly store
   return `${nameOf(store)} ÷ ${nameOf(peer)}`
 }
 
-function goalOf({ goal }: Comparison): string {
-  if (goal === undefined) return ''
-  const bound = goal.atLeast === undefined ? `≤ ${goal.atMost?.toFixed(2)}` : `≥ ${goal.atLeast.toFixed(2)}`
-  return `${measureNames[goal.measure]}${bound} ${goal.isMet ? 'met' : 'missed'}`
+function goalOf({ goal, ratios }: Comparison): string {
+  return goal === undefined ? '' : `${measureNames[goal.measure]}${verdictText(ratios[goal.measure] ?? Number.NaN, goal)}`
 }
 
-function times(ratio: number | undefined): string {
-  return ratio === undefined ? '' : `× ${ratio.toFixed(2)}`
+function ratioCells({ ratios, spreads }: Comparison, ...measures: readonly Measure[]): string[] {
+  return measures.map((measure) => times(ratios[measure], spreads[measure]))
 }
 
-function whole(value: number): string {
-  return Math.round(value).toLocaleString('en')
+function times(ratio: number | undefined, spread?: Spread): string {
+  if (ratio === undefined) return ''
+  return `× ${ratio.toFixed(2)}${spread === undefined ? '' : ` (${spread.min.toFixed(2)}–${spread.max.toFixed(2)})`}`
 }
 
 function mebibytes(bytes: number): string {

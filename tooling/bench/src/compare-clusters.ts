@@ -4,9 +4,11 @@
  */
 import { readFileSync } from 'node:fs'
 import Table from 'cli-table3'
+import type { ClusterGoal } from './goals.ts'
 import { describeMachine } from './machine.ts'
 import { medianOf } from './median-of.ts'
 import { processorSeconds } from './processor-time.ts'
+import { verdictText } from './ratios.ts'
 import { runRound, type Round } from './run-round.ts'
 import { startSynodStore, type SynodStoreOptions } from './synod-store.ts'
 import type { RunningStore, Target } from './target.ts'
@@ -14,12 +16,15 @@ import type { RunningStore, Target } from './target.ts'
 export interface ComparedCluster {
   readonly name: string
   readonly store: SynodStoreOptions
+  /** Runs before the first round. Returns the target to measure. */
+  readonly prepare?: (target: Target) => Promise<Target>
 }
 
 export interface CompareClustersOptions {
   /** The number of rounds of each cluster, for each load. */
   readonly rounds: number
   readonly roundMilliseconds: number
+  readonly warmUpMilliseconds: number
   readonly loads: readonly number[]
   readonly report: (message: string) => void
   readonly signal: AbortSignal
@@ -37,20 +42,21 @@ export interface ComparedFigures {
   readonly other: readonly MeasuredRound[]
 }
 
-const warmUpMilliseconds = 5000
-
 /** Starts both clusters, measures appends, and leaves nothing behind. @throws BenchError, or the signal's reason */
 export async function compareClusters(
   clusters: readonly [base: ComparedCluster, other: ComparedCluster],
-  { loads, rounds, roundMilliseconds, report, signal }: CompareClustersOptions,
+  { loads, rounds, roundMilliseconds, warmUpMilliseconds, report, signal }: CompareClustersOptions,
 ): Promise<ComparedFigures[]> {
   const running: RunningStore[] = []
   try {
-    for (const { name, store } of clusters) {
+    const targets: Target[] = []
+    for (const { name, store, prepare } of clusters) {
       report(`starting three nodes: ${name}`)
       running.push(await startSynodStore(store, signal))
+      const target = running.at(-1)!.targets[0]!
+      targets.push((await prepare?.(target)) ?? target)
     }
-    const [base, other] = running.map(({ targets }) => targets[0]!)
+    const [base, other] = targets
     for (const target of [base!, other!])
       await runRound(target, { inFlight: Math.max(...loads), milliseconds: warmUpMilliseconds, countsMessages: false, signal })
     const figures: ComparedFigures[] = []
@@ -102,11 +108,17 @@ function ratiosOf({ base, other }: ComparedFigures, of: (round: MeasuredRound) =
 }
 
 /** Returns the median of the ratios of neighbouring rounds. */
-export function ratioOf(figures: ComparedFigures, measure: 'appendsPerSecond' | 'p50Milliseconds'): number {
+export function ratioOf(figures: ComparedFigures, measure: ClusterGoal['measure']): number {
   return medianOf(ratiosOf(figures, (round) => round[measure]))
 }
 
-export function comparedReport(names: readonly [base: string, other: string], figures: readonly ComparedFigures[]): string {
+const goalNames = { appendsPerSecond: 'appends/s', p50Milliseconds: 'p50' } as const
+
+export function comparedReport(
+  names: readonly [base: string, other: string],
+  figures: readonly ComparedFigures[],
+  goals: readonly ClusterGoal[] = [],
+): string {
   const { cores, processor, syncMilliseconds } = describeMachine()
   const table = new Table({
     head: ['in flight', 'median', ...names, 'ratio: min / median / max'],
@@ -121,11 +133,19 @@ export function comparedReport(names: readonly [base: string, other: string], fi
       table.push([String(one.inFlight), name, ...medians, `× ${spread}`])
     }
   }
+  const verdicts = goals.flatMap((goal) => {
+    const measured = figures.find(({ inFlight }) => inFlight === goal.inFlight)
+    if (measured === undefined) return []
+    const ratio = ratioOf(measured, goal.measure)
+    const what = `${goalNames[goal.measure]} with ${goal.inFlight} in flight, ${names[1]} ÷ ${names[0]}`
+    return `goal       ${what}: × ${ratio.toFixed(2)} (${verdictText(ratio, goal)})`
+  })
   const failures = figures.flatMap(({ base, other }) => [...base, ...other]).reduce((sum, round) => sum + round.failures, 0)
   return [
     `machine    ${cores} cores (${processor}), load ${readFileSync('/proc/loadavg', 'utf8').split(' ')[0]}; a write and its fdatasync take ${syncMilliseconds.toFixed(2)} ms`,
     `load       ${figures[0]?.other.length} rounds of each cluster, in turn; three nodes; an answered append is on disk at two of them`,
     ...(failures > 0 ? [`FAILURES   ${failures} appends failed and are not counted`] : []),
     table.toString(),
+    ...verdicts,
   ].join('\n')
 }

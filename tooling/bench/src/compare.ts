@@ -1,6 +1,7 @@
 import type { AppendFigures } from './append-work.ts'
 import { goals, type Goal, type Measure } from './goals.ts'
 import type { LiveFigures } from './live-work.ts'
+import { isWithin, spreadOf, type Spread } from './ratios.ts'
 import type { ReplayFigures } from './replay-work.ts'
 import type { StoreKey } from './target.ts'
 
@@ -11,6 +12,7 @@ export interface Comparison {
   readonly store: StoreKey
   readonly peer: StoreKey
   readonly ratios: Readonly<Partial<Record<Measure, number>>>
+  readonly spreads: Readonly<Partial<Record<Measure, Spread>>>
   readonly goal?: { readonly measure: Measure; readonly atLeast?: number; readonly atMost?: number; readonly isMet: boolean }
 }
 
@@ -18,6 +20,7 @@ interface Measured {
   readonly store: StoreKey
   readonly inFlight?: number
   readonly median: Readonly<Partial<Record<Measure, number>>>
+  readonly rounds: readonly Measured['median'][]
 }
 
 const measures: readonly Measure[] = ['appendsPerSecond', 'eventsPerSecond', 'p50Milliseconds', 'p99Milliseconds']
@@ -35,8 +38,9 @@ export function compare(figures: {
     // Leave out the rate, because the benchmark itself sets it.
     ...compareWork(
       'live',
-      figures.live.map(({ store, median: { p50Milliseconds, p99Milliseconds } }) => ({
+      figures.live.map(({ store, median: { p50Milliseconds, p99Milliseconds }, rounds }) => ({
         store,
+        rounds,
         median: { p50Milliseconds, p99Milliseconds },
       })),
     ),
@@ -58,9 +62,14 @@ function compareWork(work: Goal['work'], figures: readonly Measured[], inFlight?
 
 function comparison(work: Goal['work'], own: Measured, peer: Measured, goal: Goal | undefined): Comparison {
   const ratios: Partial<Record<Measure, number>> = {}
+  const spreads: Partial<Record<Measure, Spread>> = {}
   for (const measure of measures) {
     const [value, other] = [own.median[measure], peer.median[measure]]
-    if (value !== undefined && other !== undefined && other > 0) ratios[measure] = value / other
+    if (value === undefined || other === undefined || other === 0) continue
+    ratios[measure] = value / other
+    const figuresOf = ({ rounds }: Measured): number[] => rounds.map((round) => round[measure] ?? 0)
+    const spread = spreadOf(figuresOf(own), figuresOf(peer))
+    if (spread !== undefined) spreads[measure] = spread
   }
   return {
     work,
@@ -68,12 +77,14 @@ function comparison(work: Goal['work'], own: Measured, peer: Measured, goal: Goa
     store: own.store,
     peer: peer.store,
     ratios,
+    spreads,
     ...(goal !== undefined && { goal: judged(goal, ratios[goal.measure]) }),
   }
 }
 
-function judged({ measure, atLeast, atMost }: Goal, ratio: number | undefined): NonNullable<Comparison['goal']> {
-  const isMet = ratio !== undefined && ratio >= (atLeast ?? 0) && ratio <= (atMost ?? Infinity)
+function judged(goal: Goal, ratio: number | undefined): NonNullable<Comparison['goal']> {
+  const { measure, atLeast, atMost } = goal
+  const isMet = ratio !== undefined && isWithin(ratio, goal)
   return { measure, ...(atLeast !== undefined && { atLeast }), ...(atMost !== undefined && { atMost }), isMet }
 }
 

@@ -1,7 +1,7 @@
 import { medianRound, type AppendFigures } from './append-work.ts'
 import type { WorkOptions } from './bench-plan.ts'
 import { runRound, type Round } from './run-round.ts'
-import type { ConditionalDoor, StoreKey, Target } from './target.ts'
+import type { StoreKey, Target } from './target.ts'
 
 export interface ConditionalFigures {
   readonly store: StoreKey
@@ -11,38 +11,45 @@ export interface ConditionalFigures {
   readonly inFlight: number
   readonly plain: AppendFigures['median']
   readonly conditional: AppendFigures['median']
-  /** The rate with a condition, divided by the rate without one. */
-  readonly share: number
-  readonly rounds: readonly { readonly plain: Round; readonly conditional: Round }[]
+  /** The puts of etcd with the same load. Absent if etcd is not measured. */
+  readonly etcd?: AppendFigures['median']
+  readonly rounds: readonly ConditionalRound[]
+}
+
+interface ConditionalRound {
+  readonly plain: Round
+  readonly conditional: Round
+  readonly etcd?: Round
 }
 
 const inFlight = 64
 
 /**
- * For each store that supports conditions, measures appends without a condition and with one that holds, in turn and
- * with the same load. Both append the same kind of event.
+ * Measures appends without a condition and with one that holds, and the puts of etcd, in turn and with the same load. Both
+ * kinds of appends have the same kind of event. Only the first store that supports conditions is measured.
  */
-export async function conditionalWork(targets: readonly Target[], options: WorkOptions): Promise<ConditionalFigures[]> {
-  const figures: ConditionalFigures[] = []
-  for (const target of targets) if (target.conditional !== undefined) figures.push(await measure(target, target.conditional, options))
-  return figures
-}
-
-async function measure(target: Target, door: ConditionalDoor, { plan, report, signal }: WorkOptions): Promise<ConditionalFigures> {
-  const withoutCondition = { ...target, append: () => door.append('plain') }
-  const underCondition = { ...target, append: () => door.append('conditional') }
-  for (const warmed of [withoutCondition, underCondition])
-    await runRound(warmed, { inFlight, milliseconds: plan.warmUpMilliseconds, signal })
-  const rounds: { plain: Round; conditional: Round }[] = []
-  for (let round = 1; round <= plan.rounds; round++) {
-    const plain = await runRound(withoutCondition, { inFlight, milliseconds: plan.roundMilliseconds, signal })
-    const conditional = await runRound(underCondition, { inFlight, milliseconds: plan.roundMilliseconds, signal })
-    rounds.push({ plain, conditional })
-    const rates = [plain, conditional].map(({ appendsPerSecond }) => `${Math.round(appendsPerSecond)}/s`)
-    report(`conditional, round ${round} of ${plan.rounds}: ${target.name} ${rates[0]} plain, ${rates[1]} with a condition`)
+export async function conditionalWork(targets: readonly Target[], { plan, report, signal }: WorkOptions): Promise<ConditionalFigures[]> {
+  const target = targets.find((one) => one.conditional !== undefined)
+  if (target?.conditional === undefined) return []
+  const { key: store, name, conditional: door } = target
+  const peer = targets.find(({ key }) => key === 'etcd')
+  const runEach = async (milliseconds: number): Promise<ConditionalRound> => {
+    const options = { inFlight, milliseconds, signal }
+    return {
+      plain: await runRound({ ...target, append: () => door.append('plain') }, options),
+      conditional: await runRound({ ...target, append: () => door.append('conditional') }, options),
+      ...(peer !== undefined && { etcd: await runRound(peer, options) }),
+    }
   }
-  const [plain, conditional] = [medianRound(rounds.map((one) => one.plain)), medianRound(rounds.map((one) => one.conditional))]
-  const { key: store, name } = target
-  const share = plain.appendsPerSecond > 0 ? conditional.appendsPerSecond / plain.appendsPerSecond : 0
-  return { store, name, condition: door.condition, inFlight, plain, conditional, share, rounds }
+  await runEach(plan.warmUpMilliseconds)
+  const rounds: ConditionalRound[] = []
+  for (let round = 1; round <= plan.rounds; round++) {
+    const measured = await runEach(plan.roundMilliseconds)
+    rounds.push(measured)
+    const rates = [measured.plain, measured.conditional].map(({ appendsPerSecond }) => `${Math.round(appendsPerSecond)}/s`)
+    report(`conditional, round ${round} of ${plan.rounds}: ${name} ${rates[0]} plain, ${rates[1]} with a condition`)
+  }
+  const medianOfKind = (kind: keyof ConditionalRound): AppendFigures['median'] => medianRound(rounds.flatMap((round) => round[kind] ?? []))
+  const medians = { plain: medianOfKind('plain'), conditional: medianOfKind('conditional'), ...(peer && { etcd: medianOfKind('etcd') }) }
+  return [{ store, name, condition: door.condition, inFlight, ...medians, rounds }]
 }

@@ -4,11 +4,12 @@ import { eventBody } from './event-body.ts'
 import { streamsCount, type RunningStore } from './target.ts'
 
 /**
- * Starts Emmett with its defaults, on one Postgres with the same settings as a Synod node's. Its pool has ten
- * connections; more did not make it faster.
+ * Starts Emmett with its defaults, on one Postgres with the same settings as a Synod node's. But the WAL is filled with
+ * zeros in advance, which is Postgres' default and better for a sync per append. The pool has ten connections; more did
+ * not make it faster.
  */
 export async function startEmmett(): Promise<RunningStore> {
-  const server = await temporaryPostgres()
+  const server = await temporaryPostgres({ settings: { wal_init_zero: 'on' } })
   const store = getPostgreSQLEventStore(server.connectionString)
   const close = async (): Promise<void> => {
     await store.close()
@@ -27,7 +28,8 @@ export async function startEmmett(): Promise<RunningStore> {
         key: 'emmett',
         name: 'Emmett',
         durable: 'one fsync, not replicated',
-        client: 'version 0.42 on one Postgres 18; appendToStream over a pool of 10 connections (emmett-postgresql, pg)',
+        client:
+          'version 0.42 on one Postgres like that of a Synod node; appendToStream over a pool of 10 connections (emmett-postgresql, pg)',
         pids: [server.pid],
         prepare: () => Promise.resolve(),
         async append(turn) {

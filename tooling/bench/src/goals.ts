@@ -1,15 +1,14 @@
+import type { Bound } from './ratios.ts'
 import type { StoreKey } from './target.ts'
 
 /** A goal of the project: a figure of Synod divided by the same figure of another store in the same run. */
-export interface Goal {
+export interface Goal extends Bound {
   readonly work: 'append' | 'replay' | 'live'
   /** The load of an append goal. */
   readonly inFlight?: number
   readonly store: StoreKey
   readonly peer: StoreKey
   readonly measure: Measure
-  readonly atLeast?: number
-  readonly atMost?: number
 }
 
 export type Measure = 'appendsPerSecond' | 'eventsPerSecond' | 'p50Milliseconds' | 'p99Milliseconds'
@@ -23,18 +22,29 @@ export const goals: readonly Goal[] = [
   { work: 'live', store: 'synod', peer: 'jetstream', measure: 'p99Milliseconds', atMost: 2 },
 ]
 
-/** What TLS and tokens may cost: a figure of a locked cluster divided by the same figure of an open one. */
-export const lockGoals: readonly (Pick<Goal, 'atLeast' | 'atMost'> & {
+/** A goal for a figure of one cluster of Synod, divided by the same figure of another one. */
+export interface ClusterGoal extends Bound {
   readonly inFlight: number
   readonly measure: 'appendsPerSecond' | 'p50Milliseconds'
-  readonly name: string
-})[] = [
-  { inFlight: 256, measure: 'appendsPerSecond', name: 'appends/s with 256 in flight', atLeast: 0.85 },
-  { inFlight: 1, measure: 'p50Milliseconds', name: 'p50 with 1 in flight', atMost: 1.15 },
+}
+
+/** What TLS and tokens may cost. */
+export const lockGoals: readonly ClusterGoal[] = [
+  { inFlight: 256, measure: 'appendsPerSecond', atLeast: 0.85 },
+  { inFlight: 1, measure: 'p50Milliseconds', atMost: 1.15 },
 ]
 
-/** Appends with a condition must reach at least this share of the rate of plain ones in the same run and load. */
-export const conditionalShareGoal = 0.6
+/** What a large store may cost, compared with an empty one. */
+export const growthGoal: ClusterGoal = { inFlight: 256, measure: 'appendsPerSecond', atLeast: 0.9 }
+
+/** A build gets a warning if it reaches less than this share of the appends per second of an earlier one. */
+export const buildShareMin = 0.85
+
+/** The rate of appends with a condition, divided by that of plain appends, and by that of etcd's puts with the same load. */
+export const conditionalGoals = { plain: { atLeast: 0.6 }, etcd: { atLeast: 2 } } as const satisfies Record<string, Bound>
+
+/** A node that was down must apply at least this many events per second. */
+export const catchUpEventsPerSecondGoal = 25_000
 
 /** A node's own process must not take more memory than this under full load. */
 export const residentBytesGoal = 350 * 2 ** 20

@@ -1,6 +1,7 @@
 import { createHistogram } from 'node:perf_hooks'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { WorkOptions } from './bench-plan.ts'
+import { callAtRate, type Rate } from './call-at-rate.ts'
 import { medianOf } from './median-of.ts'
 import type { LiveDoor, StoreKey, Target } from './target.ts'
 
@@ -49,18 +50,15 @@ export async function liveWork(targets: readonly Target[], { plan, report, signa
   })
 }
 
-interface Rate {
-  readonly count: number
-  readonly perSecond: number
+interface LiveRate extends Rate {
   /**
    * The number of the first event. Each number is used only once, so that a late event of an earlier round is not
    * counted in this one.
    */
   readonly firstNumber: number
-  readonly signal: AbortSignal
 }
 
-async function runLiveRound(door: LiveDoor, { count, perSecond, firstNumber, signal }: Rate): Promise<LiveRound> {
+async function runLiveRound(door: LiveDoor, { count, perSecond, firstNumber, signal }: LiveRate): Promise<LiveRound> {
   const microseconds = createHistogram({ figures: 3 })
   const sentAt = new Float64Array(count)
   const allArrived = Promise.withResolvers<void>()
@@ -70,16 +68,11 @@ async function runLiveRound(door: LiveDoor, { count, perSecond, firstNumber, sig
     microseconds.record(Math.max(1, Math.round((performance.now() - sentAt[index]!) * 1000)))
     if (microseconds.count === count) allArrived.resolve()
   }, signal)
-  const failures: unknown[] = []
   const startedAt = performance.now()
-  for (let index = 0; index < count && !signal.aborted;) {
-    const due = Math.min(count, Math.floor(((performance.now() - startedAt) * perSecond) / 1000) + 1)
-    for (; index < due; index++) {
-      sentAt[index] = performance.now()
-      door.publish(firstNumber + index).catch((error: unknown) => failures.push(error)) // the event will count as missing
-    }
-    await sleep(1)
-  }
+  await callAtRate({ perSecond, count, signal }, (index) => {
+    sentAt[index] = performance.now()
+    door.publish(firstNumber + index).catch(() => {}) // the event will count as missing
+  })
   const elapsed = performance.now() - startedAt
   await Promise.race([allArrived.promise, sleep(arrivalMillisecondsMax, undefined, { signal, ref: false })])
   await subscription.close()

@@ -2,7 +2,7 @@
  * Measures what security costs: appends on a cluster that uses TLS everywhere and asks its clients for a token, compared
  * with those on an open one.
  */
-import { compareClusters, comparedReport, ratioOf, type CompareClustersOptions, type ComparedFigures } from './compare-clusters.ts'
+import { compareClusters, comparedReport, type CompareClustersOptions, type ComparedFigures } from './compare-clusters.ts'
 import { lockGoals } from './goals.ts'
 import { multiPaxos } from './synod-protocols.ts'
 
@@ -22,12 +22,5 @@ export function benchLocks(options: CompareClustersOptions): Promise<ComparedFig
 }
 
 export function locksReport(figures: readonly ComparedFigures[]): string {
-  const goals = lockGoals.flatMap(({ inFlight, measure, name, atLeast = 0, atMost = Infinity }) => {
-    const measured = figures.find((one) => one.inFlight === inFlight)
-    if (measured === undefined) return []
-    const ratio = ratioOf(measured, measure)
-    const bound = atMost === Infinity ? `≥ ${atLeast.toFixed(2)}` : `≤ ${atMost.toFixed(2)}`
-    return `goal       ${name}, locked ÷ open: × ${ratio.toFixed(2)} (${bound} ${ratio >= atLeast && ratio <= atMost ? 'met' : 'missed'})`
-  })
-  return [comparedReport(names, figures), ...goals].join('\n')
+  return comparedReport(names, figures, lockGoals)
 }

@@ -1,11 +1,13 @@
 #!/usr/bin/env node
 /** The command `pnpm bench`. It reports progress on standard error, and prints the result on standard output. */
-import { Command, InvalidArgumentError } from 'commander'
+import { Command, InvalidArgumentError, Option } from 'commander'
 import { againstReport, benchAgainst } from './against.ts'
 import { BenchError } from './bench-error.ts'
 import { usualWorks, works, type BenchPlan, type Work } from './bench-plan.ts'
 import { benchMarkdown, benchReport } from './bench-report.ts'
 import { bench } from './bench.ts'
+import { benchCatchUp, catchUpReport } from './catch-up.ts'
+import { benchGrowth, grownStreams, growthReport } from './growth.ts'
 import { benchLocks, locksReport } from './locks.ts'
 import { storeKeys, type StoreKey } from './target.ts'
 
@@ -31,8 +33,8 @@ const quick: BenchPlan = {
   pauseMilliseconds: 3_000,
 }
 /** The time limit of a run, without cleaning up and without the time for measuring memory. */
-const fullMillisecondsMax = 900_000
-const quickMillisecondsMax = 120_000
+const fullMillisecondsMax = 1_800_000
+const quickMillisecondsMax = 300_000
 /** Additional time for starting a cluster in each round of each protocol. */
 const protocolsMillisecondsMax = 900_000
 
@@ -45,18 +47,27 @@ interface Options {
   readonly minutes?: number
   readonly against?: string
   readonly locks?: boolean
+  readonly growth?: boolean
+  readonly catchUp?: boolean
   readonly rounds: number
 }
 
 const options = new Command('bench')
   .description('Compares Synod with JetStream R3, etcd and Emmett on this machine. They do the same work in turn (docs/bench.md).')
-  .option('--quick', 'short rounds for a first look: less than a minute instead of ten')
+  .option('--quick', 'short rounds for a first look, and a tenth of the events with --growth and --catch-up')
   .option('--only <stores>', `measure only these stores, separated by commas: ${storeKeys.join(', ')}`, listOf(storeKeys))
   .option('--work <works>', `do only this work: ${works.join(', ')}`, listOf(works))
   .option('--minutes <n>', 'how long to observe the memory of a node', positive)
-  .option('--against <commit>', 'compare appends on this build with those on another commit, in alternating rounds')
-  .option('--locks', 'compare appends on a cluster with TLS and tokens with those on an open one, in alternating rounds')
-  .option('--rounds <n>', 'the number of rounds per cluster with --against and --locks', positive, 8)
+  .addOption(alone('--against <commit>', 'compare appends on this build with those on another commit, in alternating rounds'))
+  .addOption(alone('--locks', 'compare appends on a cluster with TLS and tokens with those on an open one, in alternating rounds'))
+  .addOption(alone('--growth', 'compare appends on ten million events in a million streams with those on an empty store'))
+  .addOption(alone('--catch-up', 'measure how fast a node catches up after it has missed a million events'))
+  .addOption(
+    new Option('--rounds <n>', 'the number of rounds per cluster with --against, --locks and --growth')
+      .argParser(positive)
+      .default(8)
+      .conflicts('catchUp'),
+  )
   .option('--json', 'print the result as one JSON object')
   .option('--markdown', 'print only the tables, as Markdown')
   .addHelpText(
@@ -71,6 +82,8 @@ Examples:
   pnpm bench --only synod --work memory --minutes 10
   pnpm bench --against main~20                this build and an earlier commit
   pnpm bench --locks                          what TLS and tokens cost
+  pnpm bench --growth                         what a large store costs; needs 25 GB of disk
+  pnpm bench --catch-up                       a node that was down
   pnpm bench --work protocols                 Synod on each of its consensus protocols`,
   )
   .parse()
@@ -95,8 +108,8 @@ const report = (message: string): void => void process.stderr.write(`${(performa
 
 async function measure(): Promise<string> {
   const { signal } = ending
-  const { against: commit, locks, rounds, json } = options
-  const compared = { rounds, roundMilliseconds: plan.roundMilliseconds / 4, loads: plan.loads, report, signal }
+  const { against: commit, locks, growth, catchUp, rounds, json } = options
+  const compared = { rounds, roundMilliseconds: options.quick ? 750 : 2_500, warmUpMilliseconds: 5_000, loads: plan.loads, report, signal }
   if (commit !== undefined) {
     const figures = await benchAgainst(commit, compared)
     return json ? JSON.stringify(figures) : againstReport(commit, figures)
@@ -104,6 +117,15 @@ async function measure(): Promise<string> {
   if (locks) {
     const figures = await benchLocks(compared)
     return json ? JSON.stringify(figures) : locksReport(figures)
+  }
+  if (growth) {
+    const streams = options.quick ? grownStreams / 10 : grownStreams
+    const figures = await benchGrowth({ ...compared, streams })
+    return json ? JSON.stringify(figures) : growthReport(streams, figures)
+  }
+  if (catchUp) {
+    const figures = await benchCatchUp({ missedEvents: options.quick ? 100_000 : 1_000_000, appendsPerSecond: 5_000, report, signal })
+    return json ? JSON.stringify(figures) : catchUpReport(figures)
   }
   const result = await bench({ plan, ...(options.only !== undefined && { stores: options.only }), works: doneWorks, report, signal })
   return json ? JSON.stringify(result) : options.markdown ? benchMarkdown(result) : benchReport(result)
@@ -116,6 +138,13 @@ try {
   process.exitCode = 1
 }
 clearTimeout(deadline)
+
+/** Returns an option that replaces the usual comparison, and so cannot be combined with another such option. */
+function alone(flags: string, description: string): Option {
+  const option = new Option(flags, description)
+  const others = ['against', 'locks', 'growth', 'catchUp', 'only', 'work', 'minutes', 'markdown']
+  return option.conflicts(others.filter((name) => name !== option.attributeName()))
+}
 
 function listOf<T extends string>(allowed: readonly T[]): (text: string) => T[] {
   return (text) =>

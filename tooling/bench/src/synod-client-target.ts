@@ -20,21 +20,26 @@ const replayPrefix = 'replay-'
 export function synodClientTarget(
   { transport, protocol: { target, protocol, leads } }: Pick<SynodStoreOptions, 'transport' | 'protocol'>,
   cluster: SynodProcess,
+  leaderUrl: string | undefined,
   connect: typeof connectClient,
 ): Target & { close(): Promise<void> } {
   const { urls, token, pid } = cluster
-  const open = (): Client<Measured> => connect<Measured>({ nodes: urls, token })
-  const client = open()
-  const subscriber = open()
+  const client = connect<Measured>({ nodes: urls, token })
+  // A client that only subscribes stays at the first node that it reaches. JetStream's subscriber uses the leader, too.
+  const subscriber = connect<Measured>({ nodes: leaderUrl === undefined ? urls : [leaderUrl], token })
   const event = measured()
+  const postgresVersion = readFileSync(join(cluster.data, 'n1', 'postgres', 'PG_VERSION'), 'utf8').trim()
   const streams = Array.from({ length: streamsCount }, (_, index) => `bench-${index}`)
   return {
     ...target,
-    client: `three nodes with a Postgres 18 each, ${transport === 'tcp' ? 'TCP' : 'NATS'} between them; @synod/client, one WebSocket to ${leads ? 'the leader' : 'a node'}`,
+    client: `three nodes with a Postgres ${postgresVersion} each, ${transport === 'tcp' ? 'TCP' : 'NATS'} between them; @synod/client, one WebSocket to ${leads ? 'the leader' : 'a node'}`,
     pids: [pid],
     prepare: () => Promise.resolve(),
     async append(turn) {
       await client.append(streams[turn % streamsCount] ?? '', event)
+    },
+    async appendTo(stream, count) {
+      await client.append(stream, count === 1 ? event : Array.from({ length: count }, () => event))
     },
     conditional: conditionalDoor(client),
     replay: replayDoor(client),
@@ -101,7 +106,7 @@ function replayDoor(client: Client<Measured>): ReplayDoor {
 
 function liveDoor(publisher: Client<Measured>, subscriber: Client<Measured>): LiveDoor {
   return {
-    subscriber: 'subscription to all events, on a connection of its own',
+    subscriber: 'subscription to all events at the leader, on a connection of its own',
     async subscribe(onEvent, signal) {
       const ending = new AbortController()
       const { position } = await publisher.append('live-begin', measured())

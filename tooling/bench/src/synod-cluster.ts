@@ -2,11 +2,12 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { request } from 'undici'
 import { BenchError } from './bench-error.ts'
 import type { SynodProcess } from './synod-process.ts'
+import type { NodeProcess } from './target.ts'
 
 export interface ClusterView {
   /** Undefined if the protocol has no leader. */
   readonly leaderUrl: string | undefined
-  readonly nodes: readonly { readonly id: string; readonly pid: number; readonly isLeader: boolean }[]
+  readonly nodes: readonly Omit<NodeProcess, 'postgresPid'>[]
 }
 
 const leaderMillisecondsMax = 20_000
@@ -25,7 +26,9 @@ export async function synodCluster({ urls, token }: Pick<SynodProcess, 'urls' | 
     if (answer?.statusCode !== 200) continue
     const { role, leader, nodes } = (await answer.body.json()) as ClusterBody
     const leaderUrl = nodes.find(({ id }) => id === leader)?.url
-    const found = nodes.flatMap(({ id, pid, state }) => (pid === null || state !== 'serving' ? [] : [{ id, pid, isLeader: id === leader }]))
+    const found = nodes.flatMap(({ id, url, pid, state }) =>
+      pid === null || state !== 'serving' ? [] : [{ id, url, pid, isLeader: id === leader }],
+    )
     if ((leaderUrl !== undefined || role === 'replica') && found.length === nodes.length) return { leaderUrl, nodes: found }
   }
   throw new BenchError(`${leaderMillisecondsMax / 1000} s after all nodes were ready, there is no leader, or not all nodes are serving`)

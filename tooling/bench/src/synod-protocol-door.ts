@@ -1,7 +1,7 @@
 import type { Client } from '@synod/client'
 import { request } from 'undici'
 import { BenchError } from './bench-error.ts'
-import { processTree } from './processor-time.ts'
+import { signalNode } from './signal-node.ts'
 import { synodCluster } from './synod-cluster.ts'
 import type { SynodProcess } from './synod-process.ts'
 import type { ClusterCounts, ProtocolDoor } from './target.ts'
@@ -46,9 +46,6 @@ async function killServingNode(cluster: SynodProcess, client: Pick<Client, 'stat
   const leader = nodes.find(({ isLeader }) => isLeader)
   const victim = leader ?? nodes.find(({ id }) => id === talkedTo?.node)
   if (victim === undefined) throw new BenchError('no node accepts appends, so there is none to kill')
-  // Make sure that the process belongs to this run.
-  if (process.platform === 'linux' && !processTree([cluster.pid]).includes(victim.pid))
-    throw new BenchError(`${victim.id} reports the process id ${victim.pid}, which does not belong to this run, so it was not killed`)
-  process.kill(victim.pid, 'SIGKILL')
+  signalNode(victim, [cluster.pid], 'SIGKILL')
   return leader === undefined ? 'node' : 'leader'
 }

@@ -28,7 +28,7 @@ export async function startSynodStore(options: SynodStoreOptions, signal: AbortS
   const cluster = await startSynod({ root, transport, arguments: protocol.arguments, environment }, signal)
   try {
     const { leaderUrl } = await synodCluster(cluster, signal)
-    const client = synodClientTarget({ transport, protocol }, cluster, await connectOf(root))
+    const client = synodClientTarget({ transport, protocol }, cluster, leaderUrl, await connectOf(root))
     const hasHttp = client.key === 'synod' && leaderUrl !== undefined && cluster.token === undefined
     const targets = hasHttp ? [client, synodHttpTarget(leaderUrl, cluster.pid)] : [client]
     return {

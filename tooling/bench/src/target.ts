@@ -15,6 +15,8 @@ export interface Target {
    * call and selects the stream.
    */
   append(turn: number): Promise<void>
+  /** Appends this many events to a stream. Only Synod's client has this. */
+  appendTo?(stream: string, count: number): Promise<void>
   readonly conditional?: ConditionalDoor
   readonly replay?: ReplayDoor
   readonly live?: LiveDoor
@@ -25,6 +27,7 @@ export interface Target {
 
 export interface NodeProcess {
   readonly id: string
+  readonly url: string
   readonly pid: number
   /** The process id of the postmaster of the node's database. */
   readonly postgresPid: number

@@ -1,4 +1,4 @@
-import { benchMarkdown, benchReport, compare, eventBody, eventBytes, type BenchResult } from '@synod/bench'
+import { againstReport, benchMarkdown, benchReport, compare, eventBody, eventBytes, type BenchResult } from '@synod/bench'
 import { expect, it } from 'vitest'
 
 const median = { appendsPerSecond: 1234.4, p50Milliseconds: 1.5, p99Milliseconds: 20, loadCores: 0.25, storeSecondsPer1000: 0.125 }
@@ -24,6 +24,7 @@ it('prints each goal beside its ratio, and says whether it is met', () => {
   expect(text).toMatch(/Synod ÷ JetStream +│ +× 2\.00 │ +× 4\.00 │.*│ p99 ≤ 2\.00 missed/)
   expect(text).toMatch(/Synod +│ a new tag +│ +400 │ +1\.50 │ +20\.00 │/)
   expect(text).toMatch(/Synod, conditional ÷ plain +│ +│ +× 0\.40 │.*│ ≥ 0\.60 missed/)
+  expect(text).toMatch(/Synod, conditional ÷ etcd +│ +│ +× 2\.50 │.*│ ≥ 2\.00 met/)
   expect(text).toMatch(/Synod, n1, leader +│ +401 │ +× 1\.10 │ +50 │ ≤ 350 missed/)
 })
 
@@ -61,6 +62,27 @@ it('compares the first result of Synod with every other store, and the others on
   ])
 })
 
+it('prints the lowest and the highest ratio of neighbouring rounds', () => {
+  const result = resultOf()
+  const rates = [
+    [30, 5, 8],
+    [10, 20, 4],
+  ]
+  const replay = result.replay.map((figures, at) => ({ ...figures, rounds: rates[at]!.map((eventsPerSecond) => ({ eventsPerSecond })) }))
+  expect(benchReport({ ...result, replay, comparisons: compare({ ...result, replay }) })).toContain('× 0.50 (0.25–3.00)')
+})
+
+it('warns of a build that reaches less than 0.85 of the appends/s of an earlier one in most rounds', () => {
+  const roundsOf = (...rates: readonly number[]) =>
+    rates.map((appendsPerSecond) => ({ ...ofAppend.rounds[0]!, appendsPerSecond, nodeMicroseconds: 1, postgresMicroseconds: 1 }))
+  const base = roundsOf(100, 200, 100)
+  const report = againstReport('abc', [
+    { inFlight: 1, base, other: roundsOf(86, 172, 10) },
+    { inFlight: 256, base, other: roundsOf(84, 168, 200) },
+  ])
+  expect(report.match(/^WARNING.*/gm)).toEqual(['WARNING    with 256 in flight, this build reaches only × 0.84 of the appends/s of abc'])
+})
+
 it('makes events of exactly the given size', () => {
   for (const number of [0, 7, 199_999, 10 ** 11]) expect(Buffer.byteLength(JSON.stringify(eventBody(number)))).toBe(eventBytes)
 })
@@ -87,7 +109,7 @@ function resultOf(): BenchResult {
       inFlight: 64,
       plain: { ...median, appendsPerSecond: 1000 },
       conditional: under,
-      share: 0.4,
+      etcd: { ...median, appendsPerSecond: 160 },
       rounds: [{ plain: { ...failed, failures: 0 }, conditional: failed }],
     },
   ] as const

@@ -1,4 +1,4 @@
-import { bench, benchLocks, benchReport, locksReport } from '@synod/bench'
+import { bench, benchCatchUp, benchGrowth, benchLocks, benchReport, catchUpReport, growthReport, locksReport } from '@synod/bench'
 import { expect, it } from 'vitest'
 
 const plan = {
@@ -38,7 +38,7 @@ it('measures real clusters, even if only briefly, and its result describes itsel
   expect(result.conditional.map(({ store, inFlight }) => [store, inFlight])).toEqual([['synod', 64]])
   for (const { plain, conditional, rounds } of result.conditional) {
     expect(Math.min(plain.appendsPerSecond, conditional.appendsPerSecond)).toBeGreaterThan(0)
-    expect(rounds).toMatchObject([{ plain: { failures: 0 }, conditional: { failures: 0 } }])
+    expect(rounds).toMatchObject([{ plain: { failures: 0 }, conditional: { failures: 0 }, etcd: { failures: 0 } }])
   }
   expect(result.replay.map(({ store }) => store)).toEqual(['synod', 'jetstream'])
   expect(result.replay.every(({ median }) => median.eventsPerSecond > 0)).toBe(true)
@@ -89,7 +89,14 @@ it(
 
 it('compares a cluster with TLS and tokens with an open one', { timeout: 240_000 }, async () => {
   const signal = new AbortController().signal
-  const figures = await benchLocks({ rounds: 2, roundMilliseconds: 300, loads: [1, 256], report: () => {}, signal })
+  const figures = await benchLocks({
+    rounds: 2,
+    roundMilliseconds: 300,
+    warmUpMilliseconds: 100,
+    loads: [1, 256],
+    report: () => {},
+    signal,
+  })
   expect(figures.map(({ inFlight }) => inFlight)).toEqual([1, 256])
   for (const round of figures.flatMap(({ base, other }) => [...base, ...other])) {
     expect(round.failures).toBe(0)
@@ -98,6 +105,23 @@ it('compares a cluster with TLS and tokens with an open one', { timeout: 240_000
   const report = locksReport(figures)
   expect(report).toMatch(/^goal .*appends\/s with 256 in flight, locked ÷ open: × \d+\.\d\d \(≥ 0\.85/m)
   expect(report).toMatch(/^goal .*p50 with 1 in flight, locked ÷ open: × \d+\.\d\d \(≤ 1\.15/m)
+})
+
+it('compares a large store with an empty one', { timeout: 240_000 }, async () => {
+  const signal = new AbortController().signal
+  const figures = await benchGrowth({ streams: 500, rounds: 1, roundMilliseconds: 300, warmUpMilliseconds: 100, report: () => {}, signal })
+  expect(figures).toMatchObject([{ inFlight: 256, base: [{ failures: 0 }], other: [{ failures: 0 }] }])
+  expect(growthReport(500, figures)).toMatch(/^large +began with 5,000 events in 500 streams/m)
+  // The goal is only for the full size.
+  expect(growthReport(500, figures)).not.toMatch(/^goal/m)
+  expect(growthReport(1_000_000, figures)).toMatch(/^goal .*appends\/s with 256 in flight, large ÷ empty: × \d+\.\d\d \(≥ 0\.90/m)
+})
+
+it('measures a node that catches up while appends go on', { timeout: 240_000 }, async () => {
+  const figures = await benchCatchUp({ missedEvents: 200, appendsPerSecond: 200, report: () => {}, signal: new AbortController().signal })
+  expect(figures.failedAppends).toBe(0)
+  expect(figures.appliedEvents).toBeGreaterThan(200)
+  expect(catchUpReport(figures)).toMatch(/^goal .*it applied [\d,]+ events in \d+\.\d s: [\d,]+ events\/s \(≥ 25,000/m)
 })
 
 it('names a store that is not available, and measures the others', { timeout: 240_000 }, async () => {
