@@ -7,7 +7,7 @@ export const words = ['tea', 'rice', 'plum', 'salt', 'mint', 'bread', 'fig', 'mi
 
 const [encoder, decoder] = [new TextEncoder(), new TextDecoder()]
 
-/** In production, the node, its boot and a number make an entry unique. Here `unique` does. */
+/** In production, the node, its boot and a number make an entry unique. Here, `unique` serves that purpose. */
 export function entryOf(word: string, unique: string): Bytes {
   return encoder.encode(`${word}\n${unique}`)
 }

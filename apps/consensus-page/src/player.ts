@@ -95,7 +95,7 @@ export class Player {
     this.#time = Math.min(Math.max(time, this.span.start), this.span.end)
   }
 
-  /** Lets time run until something changes. If such a step is in progress, it ends at once. */
+  /** Lets time run until something changes. If the previous step is still in progress, it is completed at once. */
   step(): void {
     if (this.#stepping !== undefined) this.seek(this.#stepping.to)
     const look = this.#look(this.world)

@@ -82,7 +82,8 @@ function View({ place, view, name }: { readonly place: Place; readonly view: str
 }
 
 /**
- * Shows the health of the cluster in a few words. If the page's own node does not answer, it has links to the others.
+ * Shows the health of the cluster in a few words. If the page's own node does not answer, also shows links to the other
+ * nodes.
  */
 function Health(): JSX.Element {
   const { answer, problem } = useCluster()

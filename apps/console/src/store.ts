@@ -1,5 +1,6 @@
 /**
- * The client that all views share. It begins at the node that served the page, and continues at others if that fails.
+ * The client that all views share. It first connects to the node that served the page, and switches to other nodes if
+ * that node fails.
  */
 import { connect, type RecordedEvent } from '@synod/client'
 import { token } from './session.ts'
@@ -8,8 +9,8 @@ import { token } from './session.ts'
 export const nodeUrl = new URL('.', location.href).href
 
 /**
- * Data and metadata stay text, so that they are shown exactly as they were appended. A number with twenty digits would
- * lose some of them as a JavaScript number.
+ * Data and metadata stay text, so that they are shown exactly as they were appended. A twenty-digit number would lose
+ * digits if it were parsed as a JavaScript number.
  */
 export const client = connect({ nodes: [nodeUrl], token, parseJson: (text) => text, subscriptionBytesMax: 512 * 1024 })
 

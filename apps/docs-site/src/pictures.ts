@@ -11,7 +11,7 @@ import { terminalPicture } from './terminal-picture.ts'
 
 export const images = join(clone, 'docs', 'images')
 
-/** Returns the text of each picture by the name of its file. */
+/** Returns the text of each picture, keyed by file name. */
 export function pictures(): Readonly<Record<string, string>> {
   const demo = shortened(readFileSync(join(images, 'demo.txt'), 'utf8').trimEnd().split('\n'))
   return {
@@ -20,7 +20,10 @@ export function pictures(): Readonly<Record<string, string>> {
   }
 }
 
-/** Leaves out the start of the cluster, progress reports between two others, and most of the table. */
+/**
+ * Leaves out the start of the cluster, most of the table, and any progress report that is between two other progress
+ * reports.
+ */
 function shortened(lines: readonly string[]): string[] {
   const shown = lines.slice(lines.findIndex((line) => line.includes('is the leader;')))
   const isProgress = (line: string | undefined): boolean => line?.includes(' appended, ') === true

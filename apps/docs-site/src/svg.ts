@@ -25,7 +25,7 @@ export interface Text {
   readonly isAtEnd?: boolean
 }
 
-/** Describes the picture in `title` for those who cannot see it. */
+/** `title` describes the picture for people who cannot see it. */
 export function svg(width: number, height: number, title: string, content: readonly string[]): string {
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img">`,

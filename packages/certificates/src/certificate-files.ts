@@ -1,7 +1,7 @@
 /**
- * The certificate of this node, its private key, and the certificate of the cluster's authority, as files. They are
- * read again while the node runs, so that they can be renewed. If the new files cannot be used, the previous ones stay
- * in use, and the operator is told.
+ * The certificate of this node, its private key, and the certificate of the cluster's authority, as files. The files
+ * are read again while the node runs, so that the certificates can be renewed. If the new files cannot be used, the
+ * previous ones stay in use, and the operator is told.
  */
 import { createPrivateKey, type X509Certificate } from 'node:crypto'
 import { readFileSync } from 'node:fs'
@@ -94,8 +94,8 @@ export class CertificateFiles implements Credentials {
     const expiresAt = new Date(Math.min(Date.parse(own!.validTo), Date.parse(issuer.validTo)))
     if (expiresAt.getTime() < Date.now())
       throw new CertificateError(`${certificate}, or its authority, expired on ${expiresAt.toISOString()}: ${makeNew}`)
-    // Fail now instead of at the first connection if TLS cannot use the files, for example because a chain is
-    // incomplete.
+    // TLS may be unable to use the files, for example because a chain is incomplete. If so, fail now instead of at the
+    // first connection.
     orExplain(certificate, () => createSecureContext({ ca, cert, key }))
     return { ca, cert, key, expiresAt }
   }

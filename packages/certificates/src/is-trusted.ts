@@ -1,11 +1,11 @@
 import type { X509Certificate } from 'node:crypto'
 
 /**
- * Whether one of the authorities has issued the first certificate of a chain, directly or through the others, and all of
- * them are valid now. Each certificate comes before its issuer.
+ * Whether one of the authorities has issued the first certificate of a chain, directly or through the rest of the
+ * chain, and all certificates involved are valid now. Each certificate comes before its issuer.
  *
- * The chain may be from a stranger, who can choose keys with which a check takes long. So this begins at the end of the
- * chain, and only uses keys that are already trusted.
+ * The chain may be from a stranger, who can choose keys that make verification slow. So this function begins at the end
+ * of the chain, and only uses keys that are already trusted.
  */
 export function isTrusted(chain: readonly X509Certificate[], authorities: readonly X509Certificate[]): boolean {
   const trusted = authorities.filter(isValidNow)

@@ -53,7 +53,8 @@ const ipAddress = 7
 /** Creates the authority of a cluster, with a self-signed certificate. */
 export async function createAuthority(cluster: string, days: number): Promise<Issued> {
   const keys = await createKeys()
-  // Two authorities of one cluster need different titles. Otherwise, nodes that accept both confuse them.
+  // Two authorities of one cluster need different titles. Otherwise, a node that accepts both authorities would confuse
+  // them.
   const title = `Synod cluster ${cluster} ${randomBytes(4).toString('hex')}`
   return issue(keys, {
     title,

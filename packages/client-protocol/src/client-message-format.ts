@@ -51,13 +51,14 @@ const reading = {
 const answered = record<Body<ClientMessage, 'begin'>>({ generation: u53, positions: list(u53, 8) })
 
 /**
- * Every message of a client must begin within this many bytes of its frame. So a frame has one large message or a limited
- * number of small ones, and a node handles it quickly.
+ * Every client message must begin within this many bytes of the start of its frame. So a frame has one large message or
+ * a limited number of small ones, and a node handles it quickly.
  */
 export const messageStartMax = 256 * 1024
 /**
- * The maximum number of entries in all lists of a client's message together: writes, events, checks, types, tags and so
- * on. Otherwise, a message of many empty entries would keep a node busy for seconds. Nodes accept far fewer in a request.
+ * The maximum number of entries in a client message, summed over all its lists: writes, events, checks, types, tags and
+ * so on. Without this limit, a message of many empty entries would keep a node busy for seconds. Nodes accept far fewer
+ * in a request.
  */
 export const entriesMax = 65_536
 

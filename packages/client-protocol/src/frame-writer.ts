@@ -51,7 +51,7 @@ export class FrameWriter<M> {
     const frame = this.#writer?.finish() ?? new Uint8Array(0)
     this.#writer = undefined
     this.#expectedBytes = Math.max(roomBytesMin, Math.min(frame.length + (frame.length >> 3), roomBytesMax))
-    // A small frame that follows a large one must not keep all that room while it waits to be sent.
+    // A small frame that follows a large one must not hold on to an oversized buffer while it waits to be sent.
     return frame.length * 4 < frame.buffer.byteLength ? frame.slice() : frame
   }
 }

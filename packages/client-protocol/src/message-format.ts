@@ -23,7 +23,7 @@ const connectionKinds: readonly string[] = ['topology', 'ping', 'pong']
 interface Limits {
   /** Every message of a frame must begin before this byte. */
   readonly startMax?: number
-  /** The maximum number of entries in all lists of a message together. */
+  /** The maximum number of entries in a message, summed over all its lists. */
   readonly entriesMax?: number
 }
 

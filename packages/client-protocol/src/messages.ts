@@ -166,7 +166,7 @@ export interface GroupRecord extends StoredRecord {
 
 export interface Member {
   readonly id: string
-  /** The address of the member's HTTP API. Its connections are at `connectionPath` below it. */
+  /** The address of the member's HTTP API. The member accepts connections at `connectionPath` under this address. */
   readonly url: string
 }
 

@@ -13,7 +13,7 @@ export interface Address {
   readonly url: string
   /** Whether the caller gave this address. */
   readonly isSeed: boolean
-  /** The id of the node that last answered at this address, or that has this address according to another node. */
+  /** The id of the node that last answered at this address, or that another node reported at this address. */
   node: string | undefined
   failures: number
   /** Why the node at this address last refused the client's token. */

@@ -183,8 +183,8 @@ function toItems(items: unknown): readonly QueryItem[] | undefined {
 }
 
 /**
- * Refuses more entries than a message can hold in all its lists, because a node would close the connection at every
- * attempt. @throws TooLargeError
+ * Throws if the lists together have more entries than a message can hold, because a node would close the connection at
+ * every attempt. @throws TooLargeError
  */
 export function requireFewEntries(
   what: 'query' | 'filter' | 'append',

@@ -1,4 +1,4 @@
-/** Checks the appends that callers make, encodes their events once and submits them. */
+/** Checks each append, encodes its events once, and submits it. */
 import type { StoredRecord } from '@synod/client-protocol'
 import type { Bytes } from '@synod/codec'
 import { stampRecord } from '@synod/event-record'

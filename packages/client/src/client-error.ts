@@ -82,8 +82,8 @@ export class EventHiddenError extends ClientError {
 }
 
 /**
- * Every attempt of `decide` failed, because somebody else changed the data that it had read before it could append.
- * Nothing was written. `cause` is the last conflict.
+ * Every attempt of `decide` failed, because somebody else changed the data between the read and the append. Nothing was
+ * written. `cause` is the last conflict.
  */
 export class TooManyConflictsError extends ClientError {
   readonly code = 'too_many_conflicts'
@@ -113,8 +113,8 @@ export class GroupNotFoundError extends ClientError {
 }
 
 /**
- * The group exists with different settings, and those that differ cannot be changed. Delete the group first, or use
- * another name.
+ * The group already exists, and differs in settings that cannot be changed. Delete the group first, or use another
+ * name.
  */
 export class GroupExistsError extends ClientError {
   readonly code = 'group_exists'
@@ -156,8 +156,8 @@ export class UnauthenticatedError extends ClientError {
 }
 
 /**
- * The name to which the client's token belongs lacks a right. Nothing was written. The message says which right, and
- * docs/security.md how to grant it.
+ * The name that the client's token authenticates lacks a required right. Nothing was written. The message says which
+ * right, and docs/security.md explains how to grant it.
  */
 export class ForbiddenError extends ClientError {
   readonly code = 'forbidden'
@@ -201,7 +201,7 @@ export class SchemaError extends ClientError {
   readonly type: string
   readonly issues: readonly StandardSchemaV1.Issue[]
   /**
-   * The place of the event, if it was read. You can resume reading after it. Undefined if the event was to be appended,
+   * The place of the event, if it was read. You can resume reading after it. Undefined if the event was being appended,
    * in which case nothing was written.
    */
   readonly at: EventPlace | undefined

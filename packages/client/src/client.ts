@@ -125,8 +125,8 @@ export type SubscriptionMessage<E extends EventType = EventType> = {
   /** Save this together with what you build from the events. Pass it as `after` to resume after this message. */
   readonly checkpoint: string
   /**
-   * All events up to this position have been delivered. This position is less than the event's own if more events
-   * follow that were upcast from the same stored event.
+   * All events up to this position have been delivered. If more events that were upcast from the same stored event are
+   * still to come, this is less than the event's own position.
    */
   readonly position: bigint
 } & ({ readonly kind: 'event'; readonly event: RecordedEvent<E> } | SubscriptionNotice<bigint>)
@@ -202,17 +202,17 @@ export interface Client<In extends EventType = EventType, Out extends EventType 
    */
   setStreamMetadata(stream: string, metadata: StreamMetadata, options?: { readonly signal?: AbortSignal }): Promise<StreamMetadataState>
   /**
-   * Hides all events of a stream. Its name can be used again, and revisions continue; with `isHard`, the name can never
-   * be used again.
+   * Hides all events of a stream. The name can be used again, and its revisions continue where they left off. With
+   * `isHard`, the name can never be used again.
    * @throws StreamNotFoundError, WrongExpectedRevisionError, StreamTombstonedError
    * @throws UnavailableError if the answer was lost. The client does not send a deletion twice, because somebody may
    * have used the stream in between: look at the stream, and delete it again if necessary
    */
   deleteStream(stream: string, options?: DeleteStreamOptions): Promise<StreamMetadataState>
   /**
-   * Destroys the key with which the data of a subject's events is encrypted. From now on, reads at every node return
-   * these events with `forgotten: true` and without data. This cannot be undone. The subject's later events get a new
-   * key. Has no effect if there is no such subject.
+   * Destroys the key that encrypts the data of a subject's events. From now on, reads at every node return these events
+   * with `forgotten: true` and without data. This cannot be undone. The subject's later events get a new key. Has no
+   * effect if there is no such subject.
    * @throws UnavailableError, BusyError: try again, because it may not have happened
    */
   forgetSubject(subject: string, options?: { readonly signal?: AbortSignal }): Promise<ForgottenSubject>

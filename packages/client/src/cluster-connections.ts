@@ -9,7 +9,7 @@
  * last one.
  *
  * A node closes the connections of a client when the client's rights or token change. The client then connects again,
- * with a new token if there is one. Requests fail only when no node accepts it any more.
+ * with a new token if there is one. Requests fail only when no node accepts the client's token any more.
  */
 import { AddressBook, type Address } from './address-book.ts'
 import type { ClientCounters, ConnectionStatus } from './client-status.ts'
@@ -20,8 +20,8 @@ export interface ConnectionNeeds {
   /** Whether any request needs a node. */
   readonly any: boolean
   /**
-   * Whether a connection to the leader is wanted, because something was appended recently and the leader appends
-   * fastest.
+   * Whether a connection to the leader is wanted, because the client has appended recently, and appends are fastest at
+   * the leader.
    */
   readonly leader: boolean
 }
@@ -88,7 +88,7 @@ export class ClusterConnections implements ConnectionOwner {
     return this.#lastProblem
   }
 
-  /** The last problem, as the end of an error message about a request that has waited for too long. */
+  /** The last problem, worded to end the error message of a request that has waited too long. */
   get why(): string {
     return this.#lastProblem === undefined ? '' : ` (last problem: ${this.#lastProblem})`
   }

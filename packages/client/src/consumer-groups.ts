@@ -37,9 +37,10 @@ export interface GroupDelivery<E extends EventType = EventType> {
   readonly isCurrent: boolean
   /**
    * Acknowledges the event. The promise never rejects. It resolves to true when the acknowledgement is replicated and
-   * the event will not be delivered again, and to false when it had no effect or its outcome is unknown, so the event
-   * may be delivered again. You need not await it. If a stored event was upcast to several events, it is acknowledged
-   * once you have acknowledged all of them. Each call before the last one resolves to false at once.
+   * the event will not be delivered again. It resolves to false if the acknowledgement had no effect or its outcome is
+   * unknown. The event may then be delivered again. You need not await the promise. If a stored event was upcast to
+   * several events, it is acknowledged once you have acknowledged all of them. Each call before the last one resolves
+   * to false at once.
    */
   ack(): Promise<boolean>
   /** Rejects the event. `reason` is stored with it if it is parked. */
@@ -86,8 +87,8 @@ export interface HandleOptions extends ConsumeOptions {
 export interface ConsumerGroups<E extends EventType = EventType> {
   /**
    * Creates a group, or replaces the settings that may change: `ackDeadlineMs`, `attemptsMax` and `parkedMax`. Call it
-   * in every process that consumes: if a stored event is upcast to several events, only a process that has called `put`
-   * leaves out those that the filter does not name. @throws GroupExistsError if any other setting differs
+   * in every process that consumes: if a stored event is upcast to several events, a process must have called `put` to
+   * leave out the events that the filter does not name. @throws GroupExistsError if any other setting differs
    */
   put(group: string, definition?: GroupDefinition, options?: { readonly signal?: AbortSignal }): Promise<GroupStatus>
   /** @throws GroupNotFoundError, like all methods below that name a group */

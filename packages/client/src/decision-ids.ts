@@ -7,10 +7,10 @@ import type { NewEvent } from './event-types.ts'
 const randomBytes = 6
 
 /**
- * The ids of the events of a decision to which the caller has given an id. Their first bytes are derived from that id,
- * so a later call with the same id recognises the events. The other bytes are random, because two calls with the same
- * id may run at the same time and decide differently, and a node must not take one append for a repetition of the
- * other.
+ * Generates the event ids for a decision that the caller has given an id. Their first bytes are derived from the
+ * decision's id, so a later call with the same id recognises the events. The other bytes are random, because two calls
+ * with the same id may run at the same time and decide differently, and a node must not mistake one append for a retry
+ * of the other.
  */
 export class DecisionIds {
   readonly #prefix: Bytes

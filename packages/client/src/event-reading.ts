@@ -117,7 +117,7 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
     const from = reached === undefined ? this.#range.from : direction === 'forward' ? reached + 1 : reached - 1
     // Nothing comes before the first event.
     if (from !== undefined && from < (stream === undefined ? 1 : 0) && reached !== undefined) return
-    // If the client leaves out many events, it requests larger pages, which contain enough of the others.
+    // If the client leaves out many events, it requests larger pages, so that enough events remain.
     const limit = Math.min(Math.max(this.#left, this.#leftOut), reached === undefined ? firstPageEvents : pageEventsMax)
     this.#requestedMax = limit
     this.#requested = this.#ask({ ...this.#range, from, limit })

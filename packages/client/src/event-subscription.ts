@@ -1,7 +1,7 @@
 /**
  * An iterator over the messages of a subscription. If its connection is lost, the subscription continues on another
  * one, after the last position received. Received events that the reader has not taken yet stay in the buffer. So no
- * event is missing or delivered twice, and a node that sends an older position breaks the protocol.
+ * event is missed or delivered twice. A node that sends an older position breaks the protocol.
  *
  * A stored event may be upcast to several events, which are its parts. The checkpoint of each part but the last contains
  * the position before the stored event, and the number of parts delivered so far: `16@5ca1…+1`. A reader that resumes

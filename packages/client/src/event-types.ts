@@ -88,7 +88,7 @@ export type Selected<E extends EventType, F> = string extends E['type']
     ? OfItem<E, F['items'][number]>
     : E
 
-/** For several items, this is the union of what each of them selects. */
+/** For several items, this is the union of the events that each item selects. */
 type OfItem<E extends EventType, I> = I extends { readonly types: readonly [string, ...string[]] } ? OfTypes<E, I['types'][number]> : E
 
 /** If an event is declared with a union as its type, only the selected types of the union remain. */
@@ -136,7 +136,7 @@ export type RecordedEvent<E extends EventType = EventType> = E extends EventType
       readonly forgotten?: true
       /** The time on the clock of the node that took the append. It is for information only; nothing depends on it. */
       readonly recordedAt: Date
-      /** The name of whoever appended the event. Absent if the cluster did not ask for it. */
+      /** The name of whoever appended the event. Absent if the cluster did not ask for a name. */
       readonly principal?: string
     } & ContentTypes
   : never

@@ -102,8 +102,7 @@ function upcast(stored: RecordedEvent, type: string, toData: ToData): unknown {
 }
 
 /**
- * Returns the event's own id for its first part. The id of each other part is a UUID of version 8 that is always the
- * same.
+ * Returns the event's own id for its first part. Every other part gets a deterministic version 8 UUID.
  */
 function partId(id: string, part: number): string {
   if (part === 0) return id

@@ -1,8 +1,8 @@
 /**
  * Runs a group consumer's handler. Events of different partitions are handled concurrently, up to a limit; events of
- * one partition are handled one after another. The number of events that wait for their turn is limited too. When it is
- * reached, no more events are taken from the group. An event whose generation has ended before its turn is skipped,
- * because it will be delivered again.
+ * one partition are handled one after another. The number of events that wait for their turn is limited too. When that
+ * limit is reached, no more events are taken from the group. An event whose generation has ended before its turn is
+ * skipped, because it will be delivered again.
  *
  * An event may also be delivered again while its handler is running:
  *
@@ -10,8 +10,8 @@
  *   and is dropped otherwise.
  * - In a new generation, or through another node. The result of the running handler then answers the new delivery.
  *
- * If a handler has finished, but its acknowledgement came too late for the previous generation, its result answers the
- * new delivery, too.
+ * A handler may also finish, but acknowledge too late for the previous generation. Its result then answers the new
+ * delivery, too.
  */
 import type { GroupDelivery, HandleOptions, Rejection } from './consumer-groups.ts'
 import type { RecordedEvent } from './event-types.ts'

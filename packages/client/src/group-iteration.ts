@@ -9,7 +9,7 @@ import type { WaitingDelivery } from './group-membership.ts'
 export class GroupIteration implements AsyncIterator<GroupDelivery, undefined, undefined> {
   readonly #membership: AsyncIterator<WaitingDelivery, undefined, undefined>
   readonly #onFailure: ConsumeOptions['onFailure']
-  /** The parts that have not been returned yet, if a stored event was upcast to several events. */
+  /** If a stored event was upcast to several events, these are the parts that have not been returned yet. */
   #parts: readonly GroupDelivery[] = []
 
   constructor(membership: AsyncIterator<WaitingDelivery, undefined, undefined>, onFailure: ConsumeOptions['onFailure']) {

@@ -4,9 +4,9 @@
  * at another node. The same happens within a connection when partitions are reassigned: the generation ends, and with
  * it everything delivered in it. So after the first event of a new generation, no event of an older one is returned.
  *
- * Handler starts and acknowledgements of one turn of the event loop are sent in one frame. Each acknowledgement has a
- * promise, which resolves when the node reports the outcome for that position. If the connection is lost first, the
- * promise resolves to false, because the event may be delivered again.
+ * All handler starts and acknowledgements from one turn of the event loop are sent in one frame. Each acknowledgement
+ * has a promise, which resolves when the node reports the outcome for that position. If the connection is lost first,
+ * the promise resolves to false, because the event may be delivered again.
  */
 import { frameBytesMax, type ClientMessage, type GroupRecord } from '@synod/client-protocol'
 import type { GroupDelivery, Rejection } from './consumer-groups.ts'
@@ -37,7 +37,7 @@ interface Delivered {
 
 /** An event that has been received but whose handler has not begun. */
 export interface WaitingDelivery {
-  /** Answers the stored event as a whole. */
+  /** Acknowledges or rejects the stored event as a whole. */
   readonly delivery: GroupDelivery
   /** The events to handle. There are several if the stored event was upcast to several events. */
   readonly parts: readonly GroupDelivery[]
@@ -65,7 +65,7 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
   /** Events received but not yet taken by the reader, by position. */
   readonly #items = new Map<number, Delivered>()
   #bytes = 0
-  /** Positions whose handler has begun, and acknowledged positions, that the node has not been told about yet. */
+  /** The begun and the acknowledged positions that have not been reported to the node yet. */
   #begun: number[] = []
   #acknowledged: number[] = []
   #beginning: Promise<void> | undefined
@@ -75,8 +75,8 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
    */
   readonly #answered = new Set<number>()
   /**
-   * The callbacks that wait for the outcome of an acknowledgement, by generation and position. The node limits how many
-   * events this consumer can have in flight, and so the size of this map.
+   * The callbacks that wait for the outcome of an acknowledgement, by generation and position. This map is bounded,
+   * because the node limits how many events this consumer can have in flight.
    */
   readonly #waiting = new Map<string, ((isSettled: boolean) => void)[]>()
   #leaving: { readonly dueTick: number; readonly done: () => void } | undefined

@@ -1,8 +1,8 @@
 /**
- * A request that a node answers for as long as the caller wants: a subscription, or a membership in a consumer group.
- * It lives on one connection at a time. If the connection is lost, or if its node cannot serve for a while, the request
- * starts again on another connection. This class handles starting, waiting, credit and ending. Subclasses define the
- * request, the meaning of the answers, and the buffer.
+ * A request that a node keeps answering for as long as the caller wants: a subscription, or a membership in a consumer
+ * group. It lives on one connection at a time. If the connection is lost, or if its node cannot serve for a while, the
+ * request starts again on another connection. This class handles starting, waiting, credit and ending. Subclasses
+ * define the request, the meaning of the answers, and the buffer.
  */
 import type { ClientMessage } from '@synod/client-protocol'
 import { ProtocolViolationError, UnavailableError } from './client-error.ts'

@@ -1,8 +1,8 @@
 /**
  * One WebSocket to one node, shared by all requests to it. The messages of one turn of the event loop leave in one
  * frame, and answers find their request by its number. A node that is silent for a second is pinged, and one that stays
- * silent for three seconds counts as lost. Its open requests may or may not have been carried out, and each of them
- * decides whether it is sent again. A connection that has ended is never used again.
+ * silent for three seconds counts as lost. The requests that were open at that node may or may not have been carried
+ * out. Each request decides for itself whether to retry. A connection that has ended is never used again.
  */
 import {
   connectionPath,
@@ -41,8 +41,8 @@ const silenceTicksMax = 3000 / tickMilliseconds
 /** How long a function may take to return a token. */
 const tokenTicksMax = 10_000 / tickMilliseconds
 /**
- * On a slow line, a ping queues behind the data being sent. So the node gets more time to answer: one tick per this
- * many bytes that have not left yet.
+ * On a slow line, a ping queues behind the data being sent. So the node gets one extra tick to answer for each block of
+ * this many unsent bytes.
  */
 const slowLineBytesPerTick = 256 * 1024
 const slowLineTicksMax = 10_000 / tickMilliseconds
@@ -68,7 +68,9 @@ function unreachable(url: string): string {
 export class NodeConnection {
   /** The address of the node's HTTP API. */
   readonly url: string
-  /** Until this tick, requests go to this node only if there is no other, because it could not handle a request. */
+  /**
+   * Set when the node could not handle a request. Until this tick, requests go to this node only if there is no other.
+   */
   suspectUntil = 0
   /**
    * The number of the newest topology message that arrived here. The messages of all connections are counted together.
@@ -188,7 +190,7 @@ export class NodeConnection {
     try {
       offered = `${tokenSubprotocol}${await token()}`
     } catch (error) {
-      // The function of the caller may reject with anything.
+      // The caller's function may reject with any value.
       return this.#end(`there is no token for it: ${error instanceof Error ? error.message : String(error)}`)
     }
     if (this.#isClosed) return

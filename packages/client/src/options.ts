@@ -51,11 +51,11 @@ export interface SchemaOptions<S extends EventSchemas> {
 }
 
 export interface UpcastOptions<E extends EventType = EventType> {
-  /** How events are read that were stored before their types changed. */
+  /** How to read events that were stored before their types changed. */
   readonly upcast?: Upcasters<E>
 }
 
-/** The options that are numbers, each with a value. */
+/** The numeric options, with the defaults filled in. */
 export type ClientLimits = Required<Omit<ConnectOptions, 'nodes' | 'token' | 'parseJson' | 'warn'>>
 
 const mebibyte = 1024 * 1024

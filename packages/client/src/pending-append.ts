@@ -4,8 +4,8 @@
  * a final answer or the time is up.
  *
  * Not every refusal is final. An attempt is in doubt if its connection was lost before the answer came, or if the node
- * did not know the outcome. It may then be carried out even after a later attempt was refused. Some refusals rule this
- * out, because the reason for them persists unless events are hidden in the meantime: the stream exists although
+ * did not know the outcome. Such an attempt may be carried out even after a later attempt was refused. Some refusals
+ * rule this out, because their cause persists unless events are hidden in the meantime: the stream exists although
  * `noStream` was expected, the stream is already past the expected revision, an event matches the condition, an event
  * was hidden, or the stream is tombstoned. Any other refusal that follows an attempt in doubt is reported as an unknown
  * outcome.

@@ -1,8 +1,8 @@
 /**
  * Sends requests of one kind. The number of requests in flight is limited, and so is the queue behind them. Requests
- * that a node could not serve at the moment pause together, and are then sent again. Requests whose connection was lost
- * are sent again in their original order, before those that have not been sent yet. One timer serves all pausing
- * requests; the timeouts of requests are counted by the ticker.
+ * that a node was temporarily unable to serve all wait for the same pause, and are then sent again. Requests whose
+ * connection was lost are sent again in their original order, before those that have not been sent yet. One timer
+ * serves all paused requests; the timeouts of requests are counted by the ticker.
  */
 import { BusyError, UnauthenticatedError } from './client-error.ts'
 import type { ClientCounters } from './client-status.ts'
@@ -96,7 +96,7 @@ export class RequestLane {
     }
   }
 
-  /** Ends the pause of the refused requests and sends them. */
+  /** Sends the refused requests again, without waiting for their pause to end. */
   wake(): void {
     clearTimeout(this.#restTimer)
     this.#restTimer = undefined
@@ -182,8 +182,8 @@ export class RequestLane {
   }
 
   /**
-   * Starts the pause for refused requests. It gets longer until some request is answered, and varies so that clients do
-   * not retry in step.
+   * Starts the pause for refused requests. The pause gets longer until some request is answered, and varies so that
+   * clients do not retry in step.
    */
   #rest(): void {
     if (this.#restTimer !== undefined) return

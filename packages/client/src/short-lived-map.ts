@@ -1,10 +1,13 @@
-/** The map is copied after this many new entries, or after as many as it has, whichever is more. */
+/**
+ * The map is copied after this many new entries, or after as many new entries as it currently holds, whichever is more.
+ */
 const additionsMin = 512
 
 /**
  * A map whose entries are soon deleted again. V8 links each table that a `Map` has outgrown to the next one. Once such a
  * table is in the old generation, it keeps all later tables and their entries alive until the next full collection, and
- * every collection of the young generation has to copy them. A new `Map` from time to time breaks this chain.
+ * every collection of the young generation has to copy them. Switching to a new `Map` from time to time breaks this
+ * chain.
  */
 export class ShortLivedMap<K, V> {
   #map = new Map<K, V>()

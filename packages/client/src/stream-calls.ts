@@ -1,5 +1,5 @@
 /**
- * The rarely used methods of a client on streams, one call each. Nodes answer with JSON numbers, which become bigints
+ * The client's rarely used stream methods. Each makes one call. Nodes answer with JSON numbers, which become bigints
  * here.
  */
 import { streamOrders } from '@synod/event-record'

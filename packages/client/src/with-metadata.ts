@@ -1,7 +1,7 @@
 /**
  * Metadata that the client adds to events, because the code that appends them does not know it: who sent the request, or
- * which event is being handled. It follows a call through everything that the call awaits. Browsers cannot do that, so
- * nothing is added there.
+ * which event is being handled. The metadata is propagated through everything that a call awaits. Browsers cannot
+ * propagate it, so nothing is added there.
  */
 
 export type AddedMetadata = Readonly<Record<string, unknown>>
@@ -29,7 +29,7 @@ export function withMetadata<T>(metadata: AddedMetadata, run: () => T): T {
   return withOnlyMetadata({ ...addedMetadata(), ...Object.fromEntries(known) }, run)
 }
 
-/** Like `withMetadata`, but without the metadata of the calls around it. */
+/** Like `withMetadata`, but does not inherit the metadata of enclosing calls. */
 export function withOnlyMetadata<T>(metadata: AddedMetadata, run: () => T): T {
   return storage === undefined ? run() : storage.run(metadata, run)
 }

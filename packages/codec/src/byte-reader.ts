@@ -17,8 +17,8 @@ export class ByteReader {
   #entries = 0
 
   /**
-   * `entriesMax` limits the entries of all lists together. Set it for input from strangers, because entries take more
-   * time and memory than their bytes.
+   * `entriesMax` limits the entries of all lists together. Set it for input from strangers, because entries cost more
+   * time and memory than their encoded size suggests.
    */
   constructor(bytes: Bytes, entriesMax = Number.POSITIVE_INFINITY) {
     this.#bytes = bytes

@@ -123,7 +123,8 @@ export class ByteWriter {
     }
     if (!text.isWellFormed()) throw new RangeError('text with a lone surrogate cannot be written as UTF-8')
     const lengthAt = this.length
-    // Most texts are ASCII, so they first get one byte for each character. A character takes at most three.
+    // Most texts are ASCII, so the first attempt reserves one byte per character. A character takes at most three
+    // bytes.
     const read = this.u32(0).#encode(text, length)
     if (read < length) this.#encode(text.slice(read), (length - read) * 3)
     return this.setU32(lengthAt, this.length - lengthAt - 4)

@@ -56,7 +56,7 @@ export function choice<const W extends string>(...words: readonly W[]): Shape<W>
   }
 }
 
-/** Makes reading fail with a MalformedError if `fault` says what is wrong with the value. */
+/** Makes reading fail with a MalformedError if `fault` returns a description of a problem with the value. */
 export function checked<T>(shape: Shape<T>, fault: (value: T) => string | undefined): Shape<T> {
   return {
     ...shape,

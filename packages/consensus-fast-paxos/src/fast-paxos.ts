@@ -51,7 +51,7 @@ interface FastPaxosState {
   statusAt: number | undefined
   /** Every slot up to this index has to be decided, because a read or the runtime needs it. */
   wantTo: Index
-  /** Undecided slots for which this node has no round yet, with the time at which it starts one. */
+  /** Undecided slots for which this node has no round yet, and when it will start a round for each. */
   missing: Map<Index, number>
 }
 
@@ -245,7 +245,7 @@ export class FastPaxos implements Protocol<FastPaxosMessage> {
     if (learner.knownThrough >= from && !learner.isFruitless) return
     const to = Math.min(Math.max(wantTo, window.acceptedHigh), from + settings.windowMax)
     for (let index = from; index <= to; index++) {
-      // A round for the first slot is always allowed, because every node has room for it, and later slots may have to
+      // A round for the first slot is always allowed: every node has room for that slot, and later slots may have to
       // wait for it.
       if (index > from && this.#rounds.size >= settings.repairsMax) return
       if (window.isDecided(index) || this.#rounds.has(index)) continue

@@ -1,9 +1,10 @@
 /**
  * Assigns a slot to every offer. Normally, the node that receives an offer takes the next slot that it believes to be
  * free. If two nodes take the same slot, their proposals collide. After a collision, one member assigns the slots for
- * all nodes: the first member in the configuration that answers quickly. A node takes its own slots again when the
- * other nodes have not proposed anything for a while. An assigned slot costs two more message delays, but avoids
- * collisions. Safety does not depend on this, because a classic round resolves every collision.
+ * all nodes: the first member in the configuration that answers quickly. A node goes back to choosing its own slots
+ * when the other nodes have not proposed anything for a while. An assigned slot costs two more message delays, but
+ * avoids collisions. Safety does not depend on how slots are assigned, because a classic round resolves every
+ * collision.
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import { bytesEqual } from '@synod/codec'
@@ -87,7 +88,7 @@ export class Offers {
     if (state.named >= this.#lastWithRoom) state.named = Math.max(learner.knownThrough, window.acceptedHigh)
     const late = state.queue.filter(({ until }) => until <= clock.now)
     state.queue = state.queue.filter(({ until }) => until > clock.now)
-    // If no accept message has contained the offer, no node has received it, so it is refused.
+    // An offer that was never sent in an accept message has not reached any node, so it is refused.
     for (const offer of [...late, ...this.#rounds.expire(clock.now)]) this.#settle(offer, offer.isProposed ? 'abandoned' : 'refused')
     if (state.asked === undefined || clock.now - state.asked.at < state.asked.waitMs) return
     if (state.asked.waitMs * 2 < settings.retransmitMs) return this.#ask(state.asked.node, state.asked.waitMs * 2)

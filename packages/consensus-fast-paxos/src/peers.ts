@@ -1,13 +1,13 @@
 /**
  * Tracks which members answer quickly. A fast round needs nearly all members. So a member that has missed the deadline
- * of a fast round is left out for a while, and for twice as long each time. This way, a dead or slow member causes only
- * an occasional timeout, rather than one for each slot.
+ * of a fast round is left out for a while. That period doubles with each miss. This way, a dead or slow member causes
+ * only an occasional timeout, rather than one for each slot.
  */
 import type { NodeId } from '@synod/codec'
 import type { Core } from './core.ts'
 
 export interface PeerState {
-  /** The time at which each peer last answered a message of this boot. */
+  /** When each peer last answered a message that this node sent during its current boot. */
   heardAt: Map<NodeId, number>
   slow: Map<NodeId, { until: number; pauseMs: number }>
 }

@@ -6,9 +6,8 @@ import { coreDefaults, numericOptions, type SlotSettings } from '@synod/consensu
  */
 export interface Settings extends SlotSettings {
   /**
-   * The minimum time that a fast round waits for a fast quorum after it has the votes of a classic quorum. After that,
-   * a classic round replaces it. This is also how long a node waits for an answer when it has asked another node to
-   * assign slots.
+   * Once a fast round has the votes of a classic quorum, it waits at least this long for a fast quorum. Then a classic
+   * round takes over. This is also how long a node waits for an answer when it has asked another node to assign slots.
    */
   readonly fastTimeoutMs: number
 }

@@ -18,7 +18,7 @@ interface Round {
   ballot: Ballot
   /** The entry that is proposed under this ballot. */
   entry: Bytes
-  /** The offer to propose, unless an earlier vote requires a different entry. */
+  /** The offer whose entry will be proposed, unless an earlier vote requires a different one. */
   offer: Offer | undefined
   /** The nodes that promised or accepted under this ballot, with the votes that they reported. */
   yes: Map<NodeId, Vote>
@@ -83,7 +83,7 @@ export class SlotRounds {
     this.#propose(index, round, { round: fastRound, node: options.self, boot: options.boot }, offer.entry)
   }
 
-  /** Ends the round of a slot that is now decided. Returns the offer that this node tried there. */
+  /** Ends the round of a slot that is now decided. Returns the offer that this node tried to place in that slot. */
   end(index: Index): Offer | undefined {
     const offer = this.#state.rounds.get(index)?.offer
     this.#state.rounds.delete(index)
@@ -129,7 +129,7 @@ export class SlotRounds {
       outbox.send(outbox.others, { kind: 'chosen', ballot, index })
     } else if (round.phase === 'Fast') {
       // Give the remaining nodes several times as long as the first ones took, so that no node is left out just because
-      // all of them are slow.
+      // the whole cluster is slow.
       if (quorums.phase2(yes))
         round.waitMs = Math.min(Math.max(settings.fastTimeoutMs, (clock.now - round.sentAt) * 4), waitMsMax(settings, round.entry))
       this.#recoverCollision(index, round)

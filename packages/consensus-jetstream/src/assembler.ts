@@ -47,8 +47,8 @@ export class Assembler {
   }
 
   /**
-   * Returns where a new reader has to start so that, after the message `sequence`, it has the same unfinished entries
-   * as this reader.
+   * Returns where a new reader has to start. A reader that starts there and reads through the message `sequence` has
+   * the same unfinished entries as this reader.
    */
   readFrom(sequence: number): number {
     let from = sequence

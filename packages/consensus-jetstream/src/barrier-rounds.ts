@@ -1,5 +1,5 @@
 /**
- * Linearizable reads without a message in the stream. A node asks the others how far their stores reach. An
+ * Linearizable reads without a message in the stream. A node asks the others for the last index in their stores. An
  * acknowledged entry is durable on a majority of the nodes, so in any majority, at least one store contains it. But the
  * highest answer may be too high: a single node may have entries that the stream has since lost, and that will never be
  * delivered. So a node that is behind waits a moment for more answers, and uses an index that enough nodes have
@@ -28,7 +28,7 @@ interface Round {
 
 const againMs = 100
 const roundMsMax = 1500
-/** Each boot has its own range of round numbers, so that a late answer to an earlier boot is ignored. */
+/** Each boot has its own range of round numbers, so that a late answer meant for an earlier boot is ignored. */
 const roundsOfBoot = 2 ** 32
 const bootsApart = 2 ** 21
 

@@ -49,8 +49,8 @@ export function digestOf(message: Bytes): Bytes {
 }
 
 /**
- * Returns the chained digest after an entry. `digest` is that of the message that completed the entry, which is enough
- * to identify the entry.
+ * Returns the chained digest after an entry. `digest` is the digest of the message that completed the entry. It is
+ * enough to identify the entry.
  */
 export function nextChain(previous: Bytes, sequence: number, digest: Bytes): Bytes {
   return digestOf(new ByteWriter(digestBytes * 2 + 8).raw(previous).u53(sequence).raw(digest).finish())

@@ -64,7 +64,7 @@ export class EntryWriter {
     void write.finally(() => this.#writes.delete(write))
   }
 
-  /** Resolves the promise of `write`, because no more entries will be written. */
+  /** Resolves the promise that `write` returned, because no more entries will be written. */
   stopWaiting(): void {
     this.#onRoom()
   }

@@ -8,8 +8,8 @@ import { SequencerError, type SequencedMessage } from './sequencer.ts'
 
 const heartbeatMs = 250
 /**
- * The server counts as lost if it is silent for this long. This is several heartbeats, because a busy server may be
- * late.
+ * The server counts as lost if it is silent for this long. The limit spans several heartbeats, because a busy server
+ * may be late.
  */
 const silenceMsMax = 1250
 
@@ -91,7 +91,7 @@ class Reading {
     this.#wake()
   }
 
-  /** Handles a heartbeat, or a message for flow control, which has a reply subject. */
+  /** Handles a heartbeat or a flow control message. A flow control message has a reply subject. */
   #onStatus({ headers, reply = '' }: Msg): void {
     if (headers?.code !== 100) return this.end(headers?.description ?? 'the server ended it without giving a reason')
     const delivered = headers.get('Nats-Last-Consumer')

@@ -48,7 +48,7 @@ async function prepare(configuration: Configuration, options: JetstreamOptions, 
   try {
     for (const startedAt = performance.now(); ; await sleep(prepareAgainMs)) {
       try {
-        // The first call may only create the stream. The second one shows that its leader answers.
+        // The first call may do no more than create the stream. The second one shows that the stream's leader answers.
         await sequencer.newest(true)
         await sequencer.newest(false)
         return

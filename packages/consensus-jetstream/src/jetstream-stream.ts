@@ -88,8 +88,8 @@ export class JetstreamStream {
   }
 
   /**
-   * Makes the server send all messages, starting at the sequence number `from`, to the subject, as long as the subject
-   * has a subscriber.
+   * Makes the server send all messages to the subject, starting at the sequence number `from`. The server keeps sending
+   * as long as the subject has a subscriber.
    */
   async deliver(from: number, subject: string, heartbeatMs: number): Promise<void> {
     const manager = await this.#manager

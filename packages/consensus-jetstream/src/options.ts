@@ -3,7 +3,7 @@ import type { Capabilities } from '@synod/log'
 /**
  * `consensus.options` in the config file. They are part of the epoch's configuration, and are the same on every node.
  * The servers and their credentials are not options: each node reads them from its own environment variable `NATS_URL`,
- * so that no other node can decide where it sends its password.
+ * so that one node cannot decide where another sends its password.
  */
 export interface JetstreamOptions {
   /** The number of servers that store the stream. With 1, appends fail while that server is down. Default 3. */

@@ -1,6 +1,6 @@
 /**
- * The entries that this node has published and whose fate is still open. An acknowledgement from the stream is not
- * enough: an entry gets its index only when it is read back, and is decided even later (sequenced-loglet.ts).
+ * The entries that this node has published and whose outcome is not known yet. An acknowledgement from the stream is
+ * not enough: an entry gets its index only when it is read back, and is decided even later (sequenced-loglet.ts).
  */
 import type { Bytes } from '@synod/codec'
 import { LogError, type Index } from '@synod/log'
@@ -34,7 +34,7 @@ export interface PublicationsOptions {
 }
 
 const offersMax = 256
-/** The slowest speed of the connection to the stream for which the timeouts are long enough. */
+/** The timeouts are long enough if the connection to the stream is at least this fast. */
 const bytesPerMsMin = 2048
 const offeredBytesMax = 64 * 1024 * 1024
 

@@ -42,8 +42,8 @@ const reportMs = 500
 const askMs = 100
 const aheadMax = 64
 /**
- * If there is no progress for this long, the other nodes seem unable to read the stream. Longer than the timeout of an
- * offer.
+ * If there is no progress for this long, the other nodes seem unable to read the stream. This is longer than the offer
+ * timeout.
  */
 const standstillMsMax = 5000
 
@@ -105,7 +105,7 @@ export class Replicas {
     return this.#chain !== undefined
   }
 
-  /** Whether so many peers have different entries that this node cannot belong to a majority. */
+  /** Whether this node cannot belong to a majority, because too many peers have different entries. */
   get isOddOneOut(): boolean {
     const disagreeing = [...this.#peers.values()].filter(({ disagrees }) => disagrees)
     return this.#peers.size + 1 - disagreeing.length < this.#majority

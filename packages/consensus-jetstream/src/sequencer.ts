@@ -1,7 +1,7 @@
 /**
  * The port for the engine that orders messages: a stream that numbers them from 1 and keeps all of them. The engine may
- * lose a message before it is in the stream, store a message twice, or lose the newest messages later. The loglet can
- * handle all of this.
+ * lose a message before storing it in the stream, store a message twice, or lose the newest messages later. The loglet
+ * can handle all of this.
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import type { Configuration } from '@synod/log'

@@ -22,7 +22,8 @@ export interface StreamFollowerOptions {
 const lookMs = 1000
 const againMs = 50
 /**
- * How long a stream may be shorter than expected before it counts as broken. Its new leader may still be catching up.
+ * How long a stream may be shorter than expected before it counts as broken. A new leader of the stream may still be
+ * catching up.
  */
 const suspicionMs = 10_000
 /**

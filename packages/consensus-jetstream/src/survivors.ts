@@ -10,8 +10,8 @@ const chainOf = ({ header }: StoredHeader): string => bytesToHex(decodeHeader(he
 /**
  * All nodes read the same stream, so their entries differ only if the stream has lost messages and received others in
  * their place. An acknowledged entry is in the stores of a majority. So the result begins with the entries that most of
- * the survivors have. Entries that only other survivors have are added at the end if those survivors and the lost nodes
- * together may have been a majority.
+ * the survivors have. The remaining survivors may have other entries. These are added at the end if their holders and
+ * the lost nodes together may have formed a majority.
  */
 export const survivors: SurvivorRules = {
   vote: (header) => bytesToHex(decodeHeader(header).chain),
@@ -38,8 +38,8 @@ export const survivors: SurvivorRules = {
 }
 
 /**
- * Groups the nodes that have an entry at the index by the entries that they have read up to that index. The largest
- * group comes first.
+ * Groups the nodes that have an entry at the index. Nodes in the same group have read the same entries up to that
+ * index. The largest group comes first.
  */
 function byChain(readers: Readers, index: Index): readonly Readers[] {
   const groups = new Map<string, Readers>()

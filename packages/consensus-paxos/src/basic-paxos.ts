@@ -19,7 +19,7 @@ interface Round {
   yes: Set<NodeId>
   /** The nodes that refused. */
   no: Set<NodeId>
-  /** The reported entry with the highest ballot and, in phase 2, the proposed entry. */
+  /** The reported entry with the highest ballot. In phase 2, this is the proposed entry. */
   best: { ballot: Ballot; entry: Bytes } | undefined
   sentAt: number
   waitMs: number
@@ -44,7 +44,7 @@ export interface BasicState {
   offerBytes: number
   /** The slot for which the first offer is proposed. */
   offerIndex: Index | undefined
-  /** The time at which each peer last answered a message of this boot. */
+  /** When each peer last answered a message that this node sent during its current boot. */
   heardAt: Map<NodeId, number>
   statusAt: number
   /** Every slot up to this index has to be decided, because a read or the runtime needs it. */
@@ -303,8 +303,8 @@ export class BasicPaxos implements Mode {
     if (now - round.sentAt < round.waitMs) return
     round.sentAt = now
     round.waitMs = Math.min(round.waitMs * 2, settings.retransmitMs * 8)
-    // Do not ask this node again if its own answer is only waiting for the disk. If its window had no room, there is no
-    // such answer.
+    // This node does not ask itself again if its own answer is only waiting for the disk. If its window had no room, no
+    // answer is waiting.
     const own = round.phase === 'Preparing' ? window.promisedAt(index) : window.get(index)?.accepted
     const isUnderWay = own !== undefined && sameBallot(own, round.ballot)
     const silent = options.members.filter((node) => !round.yes.has(node) && (node !== options.self || !isUnderWay))
@@ -342,8 +342,8 @@ export class BasicPaxos implements Mode {
   }
 
   /**
-   * Ends the offers that have waited too long. If no accept message has contained the offer, no node has received it,
-   * so it is refused. All other offers are abandoned.
+   * Ends the offers that have waited too long. An offer that was never sent in an accept message has not reached any
+   * node, so it is refused. All other offers are abandoned.
    */
   #expireOffers(): void {
     const { clock, outbox } = this.#core

@@ -120,7 +120,7 @@ export class Election {
     if (options.quorums.phase1(state.grants)) this.prepare()
   }
 
-  /** Starts phase 1 with a ballot that is higher than all that this node has seen. */
+  /** Starts phase 1 with a ballot that is higher than any this node has seen. */
   prepare(): void {
     const { options, outbox, window, clock } = this.#core
     const state = this.#state

@@ -4,9 +4,9 @@
  * wait until these slots are decided, but new offers immediately get later slots. `Leadership` contains the rules for
  * staying the leader.
  *
- * At first, a new entry goes only to a quorum. The other nodes get it after the decision, so that they do not take
- * processor time from it. If the entry is still undecided at the next tick, everybody gets it. The nodes whose votes
- * decide it then form the quorum that is asked first from now on.
+ * At first, a new entry goes only to a quorum. The other nodes get it after the decision, so that they do not use
+ * processor time that the decision needs. If the entry is still undecided at the next tick, everybody gets it. From
+ * then on, new entries go first to the nodes whose votes decided that entry.
  */
 import { type Bytes, bytesEqual, type NodeId } from '@synod/codec'
 import {
@@ -27,7 +27,10 @@ import type { PaxosMessage, ProposedSlot } from './messages.ts'
 interface Proposal {
   readonly entry: Bytes
   readonly votes: Set<NodeId>
-  /** Where the entry was offered, and the answer has to go. Undefined for an entry that a new leader proposes again. */
+  /**
+   * Where the entry was offered, which is also where the answer has to go. Undefined for an entry that a new leader
+   * proposes again.
+   */
   readonly origin: Origin | undefined
   /** The nodes that have not been sent the entry yet. */
   later: readonly NodeId[]
@@ -266,7 +269,7 @@ export class Leader {
     flush()
   }
 
-  /** Sends the entries that a quorum has not accepted since the last tick to the nodes that would get them later. */
+  /** If a quorum has not accepted an entry since the last tick, sends the entry to the remaining nodes as well. */
   #sendToAll(leading: LeaderState): void {
     const { clock, outbox } = this.#core
     const due = [...leading.proposals].filter(([, { later, sentAt }]) => later.length > 0 && sentAt < clock.now)
@@ -298,8 +301,8 @@ export class Leader {
       let bytes = 0
       for (const [index, proposal] of due) {
         if (proposal.votes.has(node)) continue
-        // Do not ask this node again if its own vote is only waiting for the disk. If its window had no room, there is
-        // no such vote.
+        // This node does not ask itself again if its own vote is only waiting for the disk. If its window had no room,
+        // no vote is waiting.
         const held = window.get(index)
         if (node === options.self && held !== undefined && sameBallot(held.accepted, leading.ballot)) continue
         if (slots.length > 0 && bytes + proposal.entry.length > settings.messageBytesMax) break

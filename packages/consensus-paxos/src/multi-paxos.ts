@@ -1,6 +1,6 @@
 /**
- * Multi-Paxos: the ballot of the leader covers all undecided slots. This file contains the follower, and how a node
- * becomes the leader and a follower again. election.ts elects the leader, and leader.ts proposes entries.
+ * Multi-Paxos: the ballot of the leader covers all undecided slots. This file contains the follower, and the
+ * transitions between follower and leader. election.ts elects the leader, and leader.ts proposes entries.
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import { type Ballot, compareBallots, noBallot, Requests, type RequestState, type Role, sameBallot } from '@synod/consensus/core-parts'

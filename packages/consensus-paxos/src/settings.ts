@@ -7,8 +7,8 @@ export interface Settings extends SlotSettings {
   readonly farBehindMax: number
   /**
    * The maximum size of the entries in one accept message. A larger entry is sent alone. The same limit applies to the
-   * entries that the leader has sent without an answer, and to those that it resends to a peer in one tick. It is
-   * small, because heartbeats wait behind these messages.
+   * leader's unanswered entries, and to the entries that it resends to a peer in one tick. The limit is small, because
+   * heartbeats wait behind these messages.
    */
   readonly messageBytesMax: number
 }

@@ -1,6 +1,6 @@
 /**
  * A follower accepts entries from its leader if they continue its own log. The leader also reports up to which index
- * its log is decided. The follower uses this only for the part of its own log that is known to be the same as the
+ * its log is decided. The follower applies that index only to the part of its own log that is known to match the
  * leader's. The runtime fetches slots that are too old for the leader to send.
  */
 import { invariant } from '@synod/consensus/core-parts'
@@ -17,13 +17,14 @@ export interface FollowerState {
    * The highest sequence number in this term. Older messages may be late, so they do not show that the leader is alive.
    */
   sequence: number
-  /** The index up to which the log is known to be the same as that of this term's leader. */
+  /** The index up to which this node's log is known to match the current leader's. */
   matched: Index
   /** Everything up to this index is decided, and `peer` knows the decisions. */
   target: Index
   peer: NodeId | undefined
   /**
-   * The decided index at the last tick, and the time at which missing entries are fetched if that index has not risen.
+   * `seenThrough` is the decided index at the last tick. If it has not risen by `fetchAt`, the missing entries are
+   * fetched.
    */
   seenThrough: Index
   fetchAt: number

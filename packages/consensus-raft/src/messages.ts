@@ -10,8 +10,8 @@ export interface LogEntry {
 }
 
 export type RaftMessage =
-  // Messages of elections. A pre-vote contains the term in which the sender would become a candidate, and no node
-  // enters that term. Answers repeat the boot and the nonce.
+  // Messages of elections. A pre-vote contains the term in which the sender would become a candidate, but does not make
+  // any node enter that term. Answers repeat the boot and the nonce.
   | {
       readonly kind: 'requestVote'
       readonly term: number

@@ -31,7 +31,7 @@ export interface LogState {
 const termKey = 'term'
 const version = 1
 
-/** The terms of an entry and of the entry before it, which show whether stored entries continue the log before them. */
+/** The terms of an entry and of its predecessor. They show whether stored entries follow on from the earlier log. */
 export interface EntryTerms {
   readonly term: number
   readonly previousTerm: number
@@ -157,8 +157,8 @@ export class RaftLog {
   }
 
   /**
-   * Writes a leader's entries after `previous`, up to which both logs are the same. If an existing entry differs, it is
-   * removed together with all later ones.
+   * Writes a leader's entries after `previous`. Both logs are the same up to that index. If an existing entry differs,
+   * it is removed together with all later ones.
    */
   write(previous: Index, entries: readonly LogEntry[]): void {
     const known = entries.findIndex(({ term }, at) => this.termAt(previous + 1 + at) !== term)
@@ -178,8 +178,8 @@ export class RaftLog {
 
   /**
    * Adds the next decided entry, which came from a peer. The same write marks it as decided, because this node may not
-   * know the term in which it was decided. Otherwise, a leader of an older term could overwrite the entry after a
-   * restart.
+   * know the term in which it was decided. Without that mark, a leader of an older term could overwrite the entry after
+   * a restart.
    */
   learn(index: Index, learned: LogEntry): void {
     const operations = this.termAt(index) === learned.term ? [this.#operation(index, learned.entry)] : this.#replace(index, [learned])

@@ -194,7 +194,7 @@ export class Raft implements Protocol<RaftMessage> {
     if (message.kind === 'heartbeat') outbox.send([from], { kind: 'heartbeatAck', term: message.term, sequence: message.sequence })
   }
 
-  /** Passes an offer to the leader, or a barrier if `entry` is undefined. */
+  /** Passes a request to the leader: an offer, or a barrier if `entry` is undefined. */
   #ask(id: number, entry?: Bytes): void {
     const { boot, self } = this.#core.options
     if (this.#lead({ node: self, boot, id }, entry)) return

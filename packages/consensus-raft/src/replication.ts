@@ -62,7 +62,7 @@ export class Replication {
   }
 
   /**
-   * Asks followers that have sent no acknowledgement for `retransmitMs` how far they have got. Entries are sent again
+   * If a follower has sent no acknowledgement for `retransmitMs`, asks it how far it has got. Entries are sent again
    * only if they are missing.
    */
   onTick(members: ReplicationState): void {

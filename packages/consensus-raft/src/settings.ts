@@ -6,8 +6,8 @@ import { coreDefaults, numericOptions, type CoreSettings } from '@synod/consensu
  */
 export interface Settings extends CoreSettings {
   /**
-   * The maximum number of bytes of entries in one message, and of unacknowledged entries per follower. A larger entry
-   * is sent alone. The limit is small, because heartbeats wait behind these messages.
+   * The maximum size in bytes of the entries in one message. The same limit applies to each follower's unacknowledged
+   * entries. A larger entry is sent alone. The limit is small, because heartbeats wait behind these messages.
    */
   readonly messageBytesMax: number
 }

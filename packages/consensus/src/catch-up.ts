@@ -62,7 +62,7 @@ const requestChannel = 2
 const replyChannel = 3
 /** How long to wait before asking another peer. A longer wait would gain little, because late answers still count. */
 const replyMs = 1000
-/** The shorter wait for a peer that may be dead, because nothing has come from it for `silentMs`. */
+/** The shorter wait for a peer that has been silent for `silentMs` and may be dead. */
 const silentReplyMs = 300
 const silentMs = 2000
 /** The maximum size of a chunk. Chunks are small, because heartbeats wait behind them on a slow link. */
@@ -97,8 +97,8 @@ export class CatchUp {
   }
 
   /**
-   * Fetches the entries from `from` to `to`. Replaces the running fetch, unless that has already reached this range, in
-   * which case it continues up to `to` or further.
+   * Fetches the entries from `from` to `to`. If the running fetch has already reached this range, it continues up to
+   * `to` or further. Any other running fetch is replaced.
    */
   fetch(from: Index, to: Index, peer: NodeId | undefined): void {
     const asked = peer !== undefined && this.#options.peers.includes(peer) ? peer : this.#lastHeard([])

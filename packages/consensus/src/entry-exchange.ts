@@ -36,7 +36,7 @@ interface Wanted {
    */
   missing: number[]
   readonly asked: Set<number>
-  /** The time of the last part, and the time since which nothing has arrived or been requested. */
+  /** When the last part arrived, and when anything last arrived or was requested. */
   progressAt: number
   silentSince: number
 }
@@ -65,8 +65,8 @@ export const hashBytes = 32
 const inlineBytesMax = 1024 * 1024
 const partBytesMax = 128 * 1024
 /**
- * The maximum number of bytes that are requested at the same time, which a slow link transfers in a tenth of a second.
- * At least one part is always requested.
+ * The maximum number of bytes to request at once. A slow link transfers this much in a tenth of a second. At least one
+ * part is always requested.
  */
 const askedBytesMax = 512 * 1024
 /** If no part arrives for this long, the missing parts are requested again. */
@@ -76,7 +76,7 @@ const giveUpMs = 10_000
 /** How long to wait for peers that request nothing. When a majority has the entry, `idleMsOfFew` applies instead. */
 const idleMs = 1000
 const idleMsOfFew = 200
-/** The maximum size of the entries that are kept for peers, and also of those that are being received. */
+/** The maximum total size of the entries kept for peers. The same limit applies to the entries being received. */
 const keptBytesMax = 64 * 1024 * 1024
 const waitingMax = 256
 
@@ -189,7 +189,7 @@ export class EntryExchange {
       known.source = source
       return
     }
-    // Too many bytes are already being received. While the entry is needed, the sender will refer to it again.
+    // Too many bytes are already being received. If the entry is still needed, the sender will refer to it again.
     if (this.#wantedBytes + name.length > keptBytesMax) return
     const now = this.#scheduler.now()
     const partBytes = Math.min(partBytesMax, this.#network.bodyBytesMax)

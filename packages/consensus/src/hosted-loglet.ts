@@ -4,9 +4,9 @@
  * frame to each peer.
  *
  * Consensus is correct only if effects happen in the right order, and only this file ensures the order. A message
- * leaves the node when everything that the core persisted before it is durable, unless the message would remain true
- * even if a crash lost these writes. A decision is delivered when its slot is durable here and all earlier decisions
- * have been delivered.
+ * leaves the node once the core's earlier writes are durable. The exception is a message that would remain true even if
+ * a crash lost those writes. A decision is delivered when its slot is durable here and all earlier decisions have been
+ * delivered.
  */
 import {
   noopEntry,
@@ -151,8 +151,8 @@ export class HostedLoglet<M> implements Loglet {
   }
 
   async close(): Promise<void> {
-    // Send the messages that are still waiting for another one to the same peer. Followers may need them to learn the
-    // last decisions, and thus the end of the epoch.
+    // Send the messages that are still waiting to share a frame. Followers may need them to learn the last decisions,
+    // and thus the end of the epoch.
     if (!this.#closed) this.#outbox.hurry()
     this.#stop()
     await Promise.allSettled(this.#outstanding)

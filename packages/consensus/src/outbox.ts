@@ -1,6 +1,6 @@
 /**
- * Holds back each message until the state that it reveals is durable. The messages of one turn to one peer share a
- * frame, up to a size limit.
+ * Holds back each message until the state that it reveals is durable. Messages sent to the same peer in the same turn
+ * share a frame, up to a size limit.
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
@@ -15,7 +15,9 @@ interface Held {
    * The message leaves when the write with this token is durable. If the token is 0, it leaves at the end of this turn.
    */
   readonly after: Token
-  /** Whether the message waits for another one to the same peer, for at most `companionMsMax`. */
+  /**
+   * Whether the message waits, for at most `companionMsMax`, to share a frame with another message to the same peer.
+   */
   mayWait: boolean
 }
 
@@ -27,8 +29,8 @@ interface Batch {
 
 const batchBytesMax = 1024 * 1024
 /**
- * How long a message waits for another one. If a client appends one event after another, the next one arrives sooner
- * than this.
+ * How long a message waits for another one. If a client appends one event after another, its next append arrives within
+ * this time.
  */
 const companionMsMax = 2
 
@@ -59,7 +61,7 @@ export class Outbox {
       this.#cancelWait = this.#scheduler.at(this.#scheduler.now() + companionMsMax, () => this.hurry())
   }
 
-  /** Sends the messages that are only waiting for another one. */
+  /** Sends the messages that are only waiting to share a frame. */
   hurry(): void {
     this.close()
     for (const message of this.#held) message.mayWait = false
@@ -75,7 +77,7 @@ export class Outbox {
     return { ...this.#counters, messagesHeld: this.#held.length }
   }
 
-  /** A message that may wait leaves as soon as another one goes to the same peer. */
+  /** A message with `mayWait` leaves as soon as another message goes to the same peer. */
   #sendDue(durable: Token): void {
     const addressed: NodeId[] = []
     for (const { after, mayWait, to } of this.#held)

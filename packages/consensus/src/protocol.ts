@@ -9,7 +9,7 @@ import type { Capabilities, Epoch, Index, RecoveredEpoch, StoreOperation, Surviv
 import type { Quorums } from './quorums.ts'
 
 /**
- * The number of a write. The core counts its writes from 1. The input `durable` with a token also covers all lower
+ * The number of a write. The core counts its writes from 1. A `durable` input for one token also covers all lower
  * tokens.
  */
 export type Token = number
@@ -95,8 +95,8 @@ export interface ProtocolOptions {
   readonly recovered: RecoveredEpoch
   readonly seed: number
   /**
-   * The member that should lead a new epoch. It becomes a candidate at once, and the other members after the usual
-   * time. Safety does not depend on it.
+   * The member that should lead a new epoch. It becomes a candidate at once, while the other members wait for the usual
+   * time. Safety does not depend on this choice.
    */
   readonly firstLeader?: NodeId
   /** An encoded entry that does nothing, for indexes that must be filled without a proposal. */

@@ -9,7 +9,7 @@ export interface Quorums {
   readonly members: readonly NodeId[]
   phase1(nodes: ReadonlySet<NodeId>): boolean
   phase2(nodes: ReadonlySet<NodeId>): boolean
-  /** Throws a QuorumError if two quorums that need a common member do not have one. */
+  /** Throws a QuorumError if two quorums that must intersect have no member in common. */
   check(): void
 }
 

@@ -34,7 +34,7 @@ const hasPrincipal = 8
 export const subjectShift = 4
 export const subjectForms = { none: 0, open: 1, sealed: 2, forgotten: 3 } as const
 const fixedBytes = 26
-/** The most tags in a record of a client. Nodes accept far fewer, and name the limit. */
+/** The maximum number of tags in a record from a client. Nodes accept far fewer, and state their limit in the error. */
 const tagsMax = 65_536
 /** The offset of the type's length, which is followed by the type as UTF-8. */
 export const recordTypeAt = fixedBytes
@@ -150,8 +150,8 @@ export function stampRecord(record: Bytes, recordedAt: number): void {
 }
 
 /**
- * Returns a copy of the record that also names who appends it. @throws MalformedError if the bytes are not a record, or
- * already name somebody
+ * Returns a copy of the record that also names the principal who appends it. @throws MalformedError if the bytes are
+ * not a record, or already name somebody
  */
 export function withPrincipal(record: Bytes, principal: string): Bytes {
   const tagsAt = recordTagsAt(record)

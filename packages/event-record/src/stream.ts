@@ -39,7 +39,7 @@ export interface StreamMetadata<N extends number | bigint = number> {
    * one node hides nothing.
    */
   readonly maxAgeSeconds?: number
-  /** Hide events below this revision. Existing events stay hidden even if this is removed later. */
+  /** Hide events below this revision. Existing events stay hidden even if this setting is removed later. */
   readonly truncateBefore?: N
   /** Any JSON object that the caller wants to keep with the stream. */
   readonly custom?: Readonly<Record<string, unknown>>

@@ -22,7 +22,7 @@ export const copiedTables = [
 
 export const form = 'postgres 1'
 
-/** A page ends with the row that reaches this size. */
+/** Rows are added to a page until it reaches this size. */
 const pageBytes = 1024 * 1024
 
 /** `chunks` is the output of one COPY. A chunk may end in the middle of a row. */

@@ -1,5 +1,5 @@
 /**
- * Answers many questions about postings together. It is not known in advance how many rows an answer needs, so the rows
+ * Answers a batch of questions about postings. It is not known in advance how many rows an answer needs, so the rows
  * are fetched in steps. Each step is one statement for all open questions, and asks for about as many rows as are still
  * missing. So a reader that wants ten positions of a common term does not read all rows of that term.
  */

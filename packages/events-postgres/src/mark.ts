@@ -31,8 +31,8 @@ export function isSameMark(left: ReadSideMark, right: ReadSideMark): boolean {
 }
 
 /**
- * Flushes are not synced, so Postgres may lose the last ones in a crash that this process survives. So every new
- * connection first checks that the mark is not behind the last flush. Throws a ReadSideError `fenced` if it is.
+ * Flushes are not synced, so Postgres may lose the last ones if it crashes while this process keeps running. So every
+ * new connection first checks that the mark is not behind the last flush. Throws a ReadSideError `fenced` if it is.
  */
 export async function checkMark(client: ClientBase, schema: string, expected: OwnedMark): Promise<void> {
   const { rows } = await client.query<MarkColumns>(`select ${markColumns} from ${schema}.mark`)

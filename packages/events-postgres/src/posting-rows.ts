@@ -1,5 +1,5 @@
 /**
- * The rows of postings. A row has the positions that one flush added to a term, but at most `postingsRowMax`, so
+ * The rows of postings. A row has the positions that one flush added to a term, up to `postingsRowMax` of them. So
  * thousands of events of a few types need only a few rows. The key is (term, last position), so one index lookup finds
  * the row that holds a position, or the next one after it. The rows of a term do not overlap.
  *

@@ -14,7 +14,7 @@ import { readSideErrorOf } from './postgres-failure.ts'
 import type { CheckedOptions } from './postgres-read-side-options.ts'
 
 /**
- * The timeout of ANALYZE, which is the longest possible time of a timer. ANALYZE reads tens of thousands of pages of
+ * The timeout of ANALYZE, which is the longest delay that a timer allows. ANALYZE reads tens of thousands of pages of
  * each large table, and if it timed out once, it would time out again at every start.
  */
 const analyzeMsMax = 2 ** 31 - 1

@@ -1,7 +1,6 @@
 /**
- * The rows with which the events of a stream are found. Each row contains a run: at most `runEventsMax` successive
- * events of one stream that were flushed together. So the events of a busy stream share the cost of a row and its index
- * entry.
+ * The rows that are used to find a stream's events. Each row contains a run: at most `runEventsMax` successive events
+ * of one stream that were flushed together. So the events of a busy stream share the cost of a row and its index entry.
  *
  *   places = version u8 (1) · [position varint · slot varint · offset varint · length varint]…
  *
@@ -79,7 +78,7 @@ interface Columns {
 }
 
 /**
- * Returns the events of a flush in columns. `next` contains the next event of the same stream for each event, or -1 if
+ * Returns the events of a flush in columns. For each event, `next` contains the next event of the same stream, or -1 if
  * there is none.
  */
 function byStream({ slots, from, to }: Flush): { events: Columns; next: Int32Array; firstOf: ReadonlyMap<number, number> } {

@@ -1,6 +1,6 @@
 /**
  * Checks that many requests share. They do not trust the declared types, because the values in HTTP requests can have
- * others. Each throws an EventStoreError `invalid_argument` or `too_large`.
+ * other types. Each throws an EventStoreError `invalid_argument` or `too_large`.
  */
 import { principalBytesMax } from '@synod/log'
 import { tooLarge, type EventLimits } from './limits/event-limits.ts'

@@ -152,8 +152,8 @@ export interface SubscribeOptions {
   readonly afterPosition?: number
   /**
    * Returns how many bytes of records the reader accepts in the next message. The store calls this function before each
-   * message and waits for its answer. The message ends with the event that reaches this size, or earlier if no more
-   * events are at hand. Defaults to one event per message.
+   * message and waits for its answer. The message ends with the event that brings it up to this size, or earlier if no
+   * more events are available. Defaults to one event per message.
    */
   readonly room?: () => number | Promise<number>
   readonly signal?: AbortSignal

@@ -11,8 +11,8 @@ const installers = ['micromamba', 'mamba', 'conda']
 const installMillisecondsMax = 600_000
 
 /**
- * Installs a package from conda-forge once, into `<cache>/<name>-<version>`, with the first available of micromamba,
- * mamba and conda. If another process is already installing the same package, waits until that is done. The package
+ * Installs a package from conda-forge once, into `<cache>/<name>-<version>`, with micromamba, mamba or conda, whichever
+ * is found first. If another process is already installing the same package, waits until that is done. The package
  * cannot be installed elsewhere and then moved, because its files contain the folder's path.
  * @returns the folder, which contains `bin`
  * @throws the installer's error, or an error saying that no installer was found

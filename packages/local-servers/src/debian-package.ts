@@ -8,8 +8,8 @@ const run = promisify(execFile)
 const stepMillisecondsMax = 120_000
 
 /**
- * Returns the folders that contain libraries, for `LD_LIBRARY_PATH`. The linker does not find them without this,
- * because the package was only unpacked, not installed.
+ * Returns the folders that contain libraries, for `LD_LIBRARY_PATH`. The linker does not find the libraries without
+ * that variable, because the package was only unpacked, not installed.
  */
 export function libraryFolders(folder: string): string[] {
   if (!existsSync(folder)) return []

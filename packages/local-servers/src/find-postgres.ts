@@ -13,7 +13,7 @@ export interface PostgresPrograms {
   readonly initdb: string
   readonly postgres: string
   readonly major: number
-  /** Variables that the programs need. Merge them into the environment when you start them. */
+  /** Variables that the programs need. Merge these variables into the environment when you start a program. */
   readonly environment: Readonly<Record<string, string>>
 }
 

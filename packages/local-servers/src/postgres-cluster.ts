@@ -24,7 +24,7 @@ import { blockedFolder, unprivilegedUser } from './unprivileged-user.ts'
 
 export const superuser = 'synod'
 
-/** The data about its server that a data folder keeps between two starts. */
+/** Information about the server, which is kept in the data folder between starts. */
 export interface ClusterRecord {
   readonly port: number
   readonly password: string
@@ -34,7 +34,7 @@ const recordName = 'synod-server.json'
 
 /**
  * Makes a folder accessible to the user who runs the server. If that user may not enter one of the parent folders (for
- * example a 0700 folder of root), the server inherits an open descriptor of the folder and uses it as the path, which
+ * example a 0700 folder of root), the server inherits an open descriptor of the folder and uses it as the path. This
  * needs no permissions on the parent folders.
  */
 export function openForServer(folder: string): {
@@ -93,9 +93,9 @@ export async function ensureCluster(folder: string, programs: PostgresPrograms, 
 }
 
 /**
- * The tests of this repository start about a hundred servers, and initdb takes ten times as long as a copy. So they
- * keep a new database cluster in the folder that `SYNOD_POSTGRES_TEMPLATES` names, and copy it together with its
- * password.
+ * The tests of this repository start about a hundred servers, and initdb takes ten times as long as copying a cluster.
+ * So the tests keep a new database cluster in the folder that `SYNOD_POSTGRES_TEMPLATES` names, and copy it together
+ * with its password.
  */
 function templateOf({ major }: PostgresPrograms): string | undefined {
   const folder = process.env['SYNOD_POSTGRES_TEMPLATES']

@@ -74,8 +74,8 @@ export async function startNats(options: NatsOptions = {}): Promise<NatsServer> 
   const named = natsArguments(options, { host, port, monitorPort, name, dataDir, pidFile, configFile })
   const server = startInBackground(path, named, folder, logFile)
   const { pid, isOver, exited } = server
-  // Compare the name, because if another server already uses the port, that server answers, and the new one is about to
-  // end.
+  // Compare the name, because another server may already use the port. In that case, the other server answers, and the
+  // new one is about to exit.
   const isUp = (await waitUntil(async () => isOver() || (await natsNameAt(host, port)) === name, 20_000)) && !isOver()
   if (!isUp) {
     const tail = readFileSync(logFile, 'utf8').slice(-2000)

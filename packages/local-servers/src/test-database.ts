@@ -23,7 +23,8 @@ const shared = globalThis as { synodTestPostgres?: Promise<TemporaryPostgres> }
 
 /**
  * Creates a new database on a real Postgres server, which all tests of this process share. The first call starts the
- * server (0.6 s). The database is empty, or a copy of another one, to which there must be no connections.
+ * server (0.6 s). The database is either empty or a copy of another database. That other database must have no open
+ * connections.
  */
 export async function testDatabase(copyOf = 'template1'): Promise<TestDatabase> {
   shared.synodTestPostgres ??= temporaryPostgres({ settings: { max_connections: '200', shared_buffers: '64MB' } })
@@ -40,8 +41,8 @@ export async function testDatabase(copyOf = 'template1'): Promise<TestDatabase> 
 }
 
 /**
- * Waits up to a second until nobody uses the database. A pool says that it has ended before Postgres has closed its
- * connections, and a connection that is then ended by force has no listener for the error.
+ * Waits up to a second until nobody uses the database. A pool reports that it has ended before Postgres has closed the
+ * pool's connections. If such a connection is then terminated, no listener handles the error.
  */
 function waitForSessions(database: string): string {
   return `do $$ begin

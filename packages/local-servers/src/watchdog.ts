@@ -2,11 +2,11 @@ import { spawn } from 'node:child_process'
 
 /**
  * Ends a temporary server and deletes its folder when this process has ended, even if it was killed. A shell waits for
- * the end of its standard input, which the kernel closes in any case. A line of input tells the shell that everything
- * has already been cleaned up.
+ * the end of its standard input, which the kernel closes however this process exits. A line of input tells the shell
+ * that everything has already been cleaned up.
  *
- * On SIGQUIT, a Postgres server ends together with its children. The first line of `pidFile` must still name the
- * process, so that an unrelated process with the same id is not killed.
+ * On SIGQUIT, a Postgres server ends together with its children. The signal is sent only if the first line of `pidFile`
+ * still holds the server's id, so that an unrelated process that has reused the id is not killed.
  */
 export function watchdog(options: {
   readonly pid: number

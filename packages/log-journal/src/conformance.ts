@@ -64,7 +64,7 @@ export function journalConformance({ name, create, propertyRuns = 60 }: JournalC
 
     /**
      * Writes slots one after another, and returns how many were acknowledged. The inner store gets at most the first
-     * `copied` slots, as if a power cut had lost the others.
+     * `copied` slots, as if the rest had been lost in a power cut.
      */
     const writeAndDie = async (slots: number, copied: number): Promise<number> => {
       const inner = disk.store()

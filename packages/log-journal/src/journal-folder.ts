@@ -37,7 +37,10 @@ export interface OpenSegment {
 export type Demand = 'later' | 'now' | 'never'
 
 const ownerBytes = 16
-/** The longest pause between two writes of zeros. A write that needs the segment may have to wait for it. */
+/**
+ * The longest pause between two writes of zeros. A write that needs the segment may have to wait until the pause is
+ * over.
+ */
 const fillPauseMsMax = 50
 const zerosAtOnce = new Uint8Array(1024 * 1024)
 /** The size of every segment except the first one. */
@@ -131,8 +134,8 @@ export class JournalFolder {
   }
 
   /**
-   * Takes a spare file of this size, or creates one. Gives it a unique name, because the previous owner may still be
-   * taking spare files, too.
+   * Takes a spare file of this size, or creates one. Gives the file a unique name, because the previous owner may still
+   * be taking spare files, too.
    */
   async #ready(bytes: number, demand: () => Demand): Promise<string> {
     const own = join(this.path, `${randomBytes(6).toString('hex')}.new`)

@@ -77,8 +77,8 @@ export const endBytes = 8
 const endMagic = 0x53_4a_45_31 // "SJE1"
 
 /**
- * Returns the mark that the writer puts after the last record before it continues in the next segment. If the next
- * segment is lost while it is the last one, only this mark shows the loss.
+ * Returns the mark that the writer puts after the last record before it continues in the next segment. If that next
+ * segment is the journal's last one and gets lost, only this mark reveals the loss.
  */
 export function encodeEnd(salt: number): Bytes {
   const magic = new ByteWriter(4).u32(endMagic).finish()

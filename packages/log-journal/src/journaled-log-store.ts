@@ -136,7 +136,8 @@ class JournaledLogStore implements LogStore {
     const { recovered, link } = await replayJournal(this.#inner, found, segments)
     const journal = link?.journal ?? randomBytes(16).toString('hex')
     // If the database is an older copy, its boot number may already have been used. The peers would then mistake this
-    // process for a second copy of the node. So the boot number is also higher than all in the journal.
+    // process for a second copy of the node. So the new boot number is also higher than every boot number in the
+    // journal.
     const boot = Math.max(found.boot, ...segments.map(({ header }) => header.boot + 1))
     const former = segments.map(({ path }) => path)
     const releaser = new SegmentReleaser(this.#inner, folder, this.#options.bytesMax ?? 1024 ** 3, former)
@@ -317,8 +318,8 @@ async function firstBatch(batches: AsyncIterable<readonly StoredSlot[]>): Promis
 }
 
 /**
- * Merges slots from the inner store with slots from memory, in ascending order, up to the last one from the inner
- * store. If both have a slot, the one from memory is newer.
+ * Merges slots from the inner store with slots from memory, in ascending order, up to the last slot from the inner
+ * store. If a slot is in both places, the copy in memory is newer.
  */
 function merged(saved: readonly StoredSlot[], unsaved: readonly StoredSlot[]): readonly StoredSlot[] {
   const through = saved.at(-1)?.index ?? Infinity

@@ -34,8 +34,8 @@ export async function replayJournal(store: LogStore, opened: Recovered, segments
   const link = saved && decodeLink(saved)
   const own = segments.filter(({ header }) => header.journal === link?.journal)
   if (link === undefined) {
-    // A journal gets no records before the store contains its name. So if there are records but the store has no name,
-    // the store has lost data.
+    // A journal gets no records until the store contains the journal's name. So if there are records but the store has
+    // no journal name, the store has lost data.
     const isLost = segments.some(hasRecords)
     return {
       recovered: withoutLink(
@@ -71,8 +71,8 @@ class Replay {
   }
 
   /**
-   * Resolves with a description if records are missing. Even in that case, the records before them are written to the
-   * store, because the store must contain what `open` returns.
+   * Resolves with a description if records are missing. Even in that case, the records before the gap are written to
+   * the store, because the store must contain what `open` returns.
    */
   async run(segments: readonly FoundSegment[]): Promise<string | undefined> {
     const why = await this.#replay(segments)

@@ -1,6 +1,6 @@
 /**
  * A segment is a file of the journal. Before its first use, the file is filled with zeros and synced. So a record needs
- * only a single write, which does not change the size of the file, and is durable when it returns.
+ * only a single write, which does not change the size of the file. The record is durable when that write returns.
  *
  *   segment = magic u32 · checksum u32 · journal 16 · boot u53 · number u53 · startsAfter u53 · bytes u53 · records…
  *

@@ -1,6 +1,6 @@
 /**
  * Releases segments that are no longer needed. A segment is kept until a checkpoint of the inner store covers its
- * records, because until then, the inner store can still lose them: if a part of its own journal (WAL) is damaged,
+ * records, because until then, the inner store can still lose them. If a part of the Postgres journal (WAL) is damaged,
  * Postgres mistakes the damage for the end of the WAL, and starts without an error.
  */
 import type { LogStore } from '@synod/log'

@@ -15,7 +15,7 @@ interface UnsavedEpoch {
   /** The slots in the order in which they were written. */
   readonly slots: Map<Index, Effect<StoredSlot>>
   readonly meta: Map<string, Effect<Bytes>>
-  /** Each truncation deletes the slot at its index and all later ones, which the inner store still has. */
+  /** Each truncation deletes the slot at its index and all later ones. The inner store still has these slots. */
   truncations: Effect<Index>[]
   decided: Effect<Index> | undefined
 }

@@ -3,8 +3,8 @@ import type { Bytes } from '@synod/codec'
 import type { Epoch, Index } from '@synod/log'
 
 /**
- * Returns a checksum as a Postgres `integer`, which is signed. It also covers the epoch and the index, so that a row in
- * the wrong place counts as damaged.
+ * Returns a checksum as a Postgres `integer`, which is signed. The checksum also covers the epoch and the index, so
+ * that a row in the wrong place counts as damaged.
  */
 export function slotChecksum(epoch: Epoch, index: Index, header: Bytes, entry: Bytes): number {
   return crc32(entry, crc32(header, crc32(`${epoch}/${index}/${header.length}/`))) | 0

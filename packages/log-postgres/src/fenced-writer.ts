@@ -4,8 +4,9 @@
  * (`write_sequence`). Every write updates this row. So the writer runs only one transaction at a time: a second one
  * would have to wait for the row anyway.
  *
- * If Postgres does not answer, the writer does not know whether the write happened. So it opens a new connection, and
- * locks the fence row, which waits until the previous transaction has ended. The content of the row shows what to do:
+ * If Postgres does not answer, the writer does not know whether the write happened. So the writer opens a new
+ * connection and locks the fence row. Taking this lock waits until the previous transaction has ended. The content of
+ * the row shows what to do:
  *
  *   row contains                          so                                            then
  *   another boot                          another process owns the store                fail as `fenced`
@@ -45,7 +46,7 @@ interface WriterOptions {
   readonly sequence: number
   readonly connection: WriteConnection
   readonly directory: PieceDirectory
-  /** Makes a piece writable again in which a write has found a damaged page. */
+  /** Makes a piece writable again after a write has found a damaged page in it. */
   readonly salvage: (piece: KnownPiece) => Promise<void>
   /** How full the last piece of each epoch was when the store was opened. */
   readonly fill: ReadonlyMap<Epoch, PieceFill>
@@ -96,8 +97,8 @@ export class FencedWriter {
   }
 
   /**
-   * Called after slots that a peer had reclaimed have been added, up to this index. The last piece then begins after
-   * them.
+   * Called after the store has added a peer's reclaimed slots, up to this index. The last piece then begins after these
+   * slots.
    */
   onPieceAdded(epoch: Epoch, through: Index): void {
     this.#filler.onBegun(epoch, through)

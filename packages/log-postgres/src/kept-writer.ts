@@ -1,8 +1,8 @@
 /**
- * Adds slots that a peer has reclaimed, after the last slot that is decided here. They become a reclaimed piece, or
- * extend the previous one if that is reclaimed and small. The last piece of the epoch then begins after them, and
- * contains the accepted slots that follow them. Each call is one transaction, and all calls use one connection until
- * the store is closed. Nothing else is written at the same time.
+ * Adds slots that a peer has reclaimed. They follow the last slot that is decided here. They become a reclaimed piece,
+ * or extend the previous piece if that piece is reclaimed and small. The last piece of the epoch then begins after the
+ * added slots, and contains any later accepted slots. Each call is one transaction, and all calls use one connection
+ * until the store is closed. Nothing else is written at the same time.
  */
 import type { Epoch, KeptEntry, Piece } from '@synod/log'
 import type { ClientBase } from 'pg'
@@ -27,7 +27,8 @@ export class KeptWriter {
   }
 
   /**
-   * Rejects with a StoreError. In that case, it remains unknown until the next opening whether the slots were added.
+   * Rejects with a StoreError. In that case, the slots may or may not have been added, and only the next opening of the
+   * store shows which.
    */
   async write(epoch: Epoch, range: Range, entries: readonly KeptEntry[]): Promise<void> {
     try {

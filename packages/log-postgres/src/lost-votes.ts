@@ -10,8 +10,7 @@ import type { PieceDirectory } from './piece-directory.ts'
 import { replaceTable, salvagePiece } from './salvage-piece.ts'
 
 /**
- * The key, in epoch 0, under which the write sequence at which votes were lost is saved. Users of the store do not see
- * it.
+ * This key in epoch 0 holds the write sequence at which votes were lost. Users of the store do not see the key.
  */
 export const lostKey = 'lost_votes'
 

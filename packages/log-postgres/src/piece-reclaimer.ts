@@ -175,8 +175,8 @@ export class PieceReclaimer {
   }
 
   /**
-   * An earlier attempt may have succeeded without getting an answer from Postgres. If so, updates the directory and
-   * returns true.
+   * An earlier attempt may have succeeded without getting an answer from Postgres. If so, this method updates the
+   * directory and returns true.
    */
   async #adoptChange(client: ClientBase, piece: KnownPiece, below: KnownPiece | undefined): Promise<boolean> {
     const { rows } = await client.query<PieceColumns>(
@@ -194,8 +194,8 @@ export class PieceReclaimer {
   }
 
   /**
-   * Drops the old table of a piece. If a reader is still using the table after two seconds, it is dropped the next time
-   * the store is opened.
+   * Drops the old table of a piece. If a reader is still using the table after two seconds, the table is dropped the
+   * next time the store is opened.
    */
   async #dropUnused(client: ClientBase, { slots, kept }: PieceRow): Promise<void> {
     const table = slots === undefined ? `kept_${kept}` : `slots_${slots}`

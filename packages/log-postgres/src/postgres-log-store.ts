@@ -1,9 +1,9 @@
 /**
  * A LogStore on a Postgres database, in a schema of its own.
  *
- * This store does not notice if the database is restored from an older copy, or loses the end of its WAL, while no
- * process has the store open. In both cases, Postgres starts without an error. Only something outside the database,
- * such as the journal, can notice the loss.
+ * While no process has the store open, the database may be restored from an older copy, or lose the end of its WAL.
+ * This store does not notice that. In both cases, Postgres starts without an error. Only something outside the
+ * database, such as the journal, can notice the loss.
  */
 import type { Bytes } from '@synod/codec'
 import {
@@ -302,7 +302,7 @@ class PostgresLogStore implements LogStore {
       )
       this.#storage.bytes = Number(rows[0]?.bytes)
     } catch {
-      // The size is only shown to operators. The old one remains until the next attempt.
+      // The size is only shown to operators. The old value remains until the next attempt.
     }
   }
 

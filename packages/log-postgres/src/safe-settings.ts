@@ -1,8 +1,8 @@
 /**
  * Refuses settings with which Postgres may lose what it has acknowledged, or return data that it knows to be damaged.
  * In tests, a power cut with `fsync` off lost everything without an error, and with `synchronous_commit` off, it lost
- * the last second of writes. Both the settings of the current session and those that the database and the role give to
- * every new session are checked, before this package changes any of them.
+ * the last second of writes. The check covers the current session's settings, and the defaults that the database and
+ * the role give to every new session. It runs before this package changes any setting.
  */
 import { StoreError } from '@synod/log'
 import type { ClientBase } from 'pg'

@@ -61,13 +61,13 @@ export async function replaceTable(
   now: KnownPiece,
 ): Promise<void> {
   directory.replace([former], [now])
-  // If a reader is still using the table, it is dropped the next time the store is opened.
+  // If a reader is still using the table, the table is dropped the next time the store is opened.
   await client.query(`set lock_timeout = '2s'; drop table if exists "${schema}".slots_${former.slots}`).catch(() => {})
 }
 
 /**
- * Calls `run` in the current transaction. If `run` finds damaged data, undoes its changes and returns false. The
- * transaction can continue in both cases.
+ * Calls `run` in the current transaction. If `run` finds damaged data, this function rolls back the changes made by
+ * `run` and returns false. The transaction can continue in both cases.
  */
 export async function unlessDamaged(client: ClientBase, run: () => Promise<void>): Promise<boolean> {
   await client.query('savepoint sound')

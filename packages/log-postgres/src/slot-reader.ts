@@ -2,8 +2,8 @@
  * Reads slots on its own connections, so that a long catch-up does not delay writes. Between two batches, a reader
  * holds neither a connection nor a transaction, so it may pause for as long as it likes.
  *
- * Complete rows are compared with their checksums. Slices cannot be, because only a part of the row is read, so they
- * are protected only by the page checksums of Postgres.
+ * Complete rows are compared with their checksums. Slices cannot be checked in this way, because only a part of the row
+ * is read. They are protected only by the page checksums of Postgres.
  */
 import { connectionOptions, openPool, readRows, type CopiedRow } from '@synod/postgres-schema'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -21,8 +21,8 @@ const slicesMax = 4096
 /** The maximum number of bytes in one batch of `read`, or in one query of `slices`, unless a single item is larger. */
 const readBatchBytesMax = 4 * 1024 * 1024
 /**
- * Slices with at least this many bytes together are read with COPY. For fewer bytes, a prepared statement is faster,
- * although it returns them as text.
+ * Slices are read with COPY if they total at least this many bytes. For smaller amounts, a prepared statement is
+ * faster, although it returns the bytes as text.
  */
 const copiedBytesMin = 32 * 1024
 /** Only this many of the newest pieces have their own prepared statements. */
@@ -135,7 +135,7 @@ export class SlotReader {
     return this.#retried(() => readRows(this.pool, query))
   }
 
-  /** Returns rows with kept parts. The parts of a slot are either all in the result, or none of them. */
+  /** Returns rows with kept parts. The result contains either all parts of a slot or none of them. */
   #keptRows(table: number, from: Index, to: Index): Promise<KeptColumns[]> {
     const { schema } = this.#settings
     const kept = `"${schema}".kept_${table}`

@@ -16,9 +16,9 @@ export interface WriteConnection {
 }
 
 /**
- * Settings that the session must not inherit from the server, the database or the role. They also allow only index
- * scans, which read in order and can stop early. Otherwise, Postgres could make a plan while a table is empty that
- * scans or sorts the whole table, and still use that plan when the table is large.
+ * Settings that the session must not inherit from the server, the database or the role. These settings also allow only
+ * index scans, which read in order and can stop early. Without this restriction, Postgres could plan a full scan or
+ * sort while a table is empty, and still use that plan when the table is large.
  */
 const sessionSettings: Readonly<Record<string, string>> = {
   synchronous_commit: 'on',

@@ -3,7 +3,7 @@
  * BEGIN and COMMIT. The first part of the statement updates the fence row. It finds no row if another boot owns the
  * store, if this write has already been executed (`write_sequence`), or if the settings of the server have become
  * unsafe. In that case, the other parts write nothing either. All headers, entries and values are sent as one binary
- * parameter, which the statement splits up, because pg would send an array of bytea as hexadecimal text.
+ * parameter, which the statement splits up. The reason is that pg would send an array of bytea as hexadecimal text.
  *
  * All parts of a `with` statement see the tables as they were before the statement. So a truncation must leave out the
  * rows that another part writes. The statement names the tables of the pieces directly, because writes to partitions of
@@ -145,8 +145,8 @@ function slotPart(schema: string, table: number, slots: readonly SlotRow[], para
 
 /**
  * Writes a new header for a slot whose entry is already stored. The entry is neither sent nor written again. Uses
- * `insert`, which fails if the row is missing, because there is no entry to insert. An `update` would ignore a missing
- * row.
+ * `insert`, so that the statement fails if the row is missing: a new row would have no entry. An `update` would ignore
+ * a missing row.
  */
 function headerPart(schema: string, table: number, { epoch, index, header, entry }: SlotRow, parameter: Parameter, parts: string[]): void {
   const [ofEpoch, at] = [parameter(epoch, 'bigint'), parameter(index, 'bigint')]

@@ -1,8 +1,8 @@
 /**
- * The log of a node that takes no part in its cluster, but keeps running to say why. There are two possible reasons.
- * The store may belong to another node or cluster. In that case, the node leaves it unchanged. Or the store may have no
- * genesis record, because it was wiped or never founded. A node without a genesis record must not vote: it may have
- * forgotten a promise, and two such nodes could found a second cluster.
+ * The log of a node that takes no part in its cluster, but keeps running so that it can report why. There are two
+ * possible reasons. The store may belong to another node or cluster. In that case, the node leaves it unchanged. Or the
+ * store may have no genesis record, because it was wiped or never founded. A node without a genesis record must not
+ * vote: it may have forgotten a promise, and two such nodes could found a second cluster.
  *
  * Members can ask a node without a genesis record to join. The node then writes a genesis record with a new
  * incarnation, which has no vote yet, and restarts to learn what was decided (reconfiguration.ts). With the option
@@ -74,7 +74,8 @@ export class AbsentLog<O> implements OrderedLog<O> {
   }
 
   /**
-   * Takes part in founding a new cluster. The member whose name sorts first does the work, and the others answer it.
+   * Takes part in founding a new cluster. The member whose name sorts first does the work, and the other members answer
+   * its questions.
    */
   #found(cluster: string, incarnation: string, exchange: LogExchange, founding: Founding): void {
     const { self, peers, scheduler, onFailure } = this.#options

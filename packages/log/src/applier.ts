@@ -77,7 +77,7 @@ export class Applier<O> {
 
   /**
    * The last slot that the next start does not have to apply again. The state of the log at this slot is durable, and
-   * the machine has synced at least as much.
+   * the machine has synced at least up to this slot.
    */
   get savedSlot(): Slot {
     return this.#savedSlot
@@ -194,9 +194,9 @@ export class Applier<O> {
   }
 
   /**
-   * The machine syncs before the state of the log is saved. Otherwise, a crash could take the machine back to an
-   * earlier slot than the saved state, which would then be useless. And without a usable saved state, a node cannot
-   * start once slots have been reclaimed.
+   * The machine syncs before the state of the log is saved. Otherwise, a crash could take the machine back to a slot
+   * before the saved state, and that state would then be useless. And without a usable saved state, a node cannot start
+   * once slots have been reclaimed.
    */
   async #syncAndSave(slot: Slot, value: Bytes): Promise<void> {
     await this.#machine.sync?.()

@@ -3,7 +3,10 @@ import type { Configuration } from './configuration.ts'
 
 export interface WantedProtocol {
   readonly protocol: string
-  /** As JSON. By default, the current options if this protocol is already running, otherwise the package's defaults. */
+  /**
+   * The options as JSON. If omitted, a protocol that is already running keeps its current options, and any other
+   * protocol uses its package's defaults.
+   */
   readonly protocolOptions?: string
   /** Required for a protocol that acknowledges an entry before a quorum of the nodes have it on disk. */
   readonly acceptDurability?: 'external'
@@ -30,8 +33,9 @@ export type Change =
   | { readonly kind: 'raiseFormats' }
   /**
    * Ends the current epoch by force, because it cannot continue: a majority is lost, or an external sequencer has lost
-   * applied entries. The next epoch begins after every entry that may have been acknowledged, if a remaining voter has
-   * it. Every voter must answer, and none of them may still be able to continue the epoch. The voters in `without` are
-   * exceptions: they are given up. `to` is the protocol of the next epoch, by default the current one.
+   * applied entries. Every entry that may have been acknowledged is kept if a remaining voter has it, and the next
+   * epoch begins after these entries. Every voter must answer, and none of them may still be able to continue the
+   * epoch. The voters in `without` are exceptions: they are given up. `to` is the protocol of the next epoch, by
+   * default the current one.
    */
   | { readonly kind: 'force'; readonly without?: readonly NodeId[]; readonly to?: WantedProtocol }

@@ -13,15 +13,15 @@ import type { Epoch, Index, Slot } from './slot.ts'
 const chunkBytesMax = 2 * 1024 * 1024
 
 /**
- * `reclaimed`: the peer has applied these entries, but has reclaimed the first one. What is left of it can only be
- * fetched with a snapshot. `ended`: the epoch ended before the first of these entries. A node that had applied the same
- * seal would not ask for them. So the asker must have applied different entries, which were given up when the epoch was
- * ended by force.
+ * `reclaimed`: the peer has applied these entries, but has reclaimed the first one. What is left of that entry can only
+ * be fetched with a snapshot. `ended`: the epoch ended before the first of these entries. A node that had applied the
+ * same seal would not ask for them. So the asker must have applied different entries, which were given up when the
+ * epoch was ended by force.
  */
 export type EntriesAnswer = readonly DecidedEntry[] | 'reclaimed' | 'ended'
 
 /**
- * `nextBranch` is the branch of the next epoch, if the asker knows it. After an epoch was ended by force, it may have
+ * `nextBranch` is the branch of the next epoch, if the asker knows it. An epoch that was ended by force may have
  * continued on some nodes with different entries. Such nodes know a different next branch, or none, and must not answer
  * with their entries.
  */

@@ -15,8 +15,8 @@ export class DiskSpace {
   }
 
   /**
-   * Returns the last measurement, and measures again in the background if it is old. Returns undefined if there is no
-   * measurement.
+   * Returns the last measurement, and starts a new one in the background if the last one is old. Returns undefined if
+   * there is no measurement.
    */
   get space(): { readonly bytes: number; readonly freeBytes: number } | undefined {
     if (performance.now() - this.#measuredAt > ageMs) void this.measure()

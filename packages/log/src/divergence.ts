@@ -7,7 +7,7 @@ import type { LogStore, Recovered } from './log-store.ts'
 import { logValue, writeLogValue } from './log-values.ts'
 
 /**
- * The key under which the store saves how the histories differ. An empty value means that an operator has confirmed the
+ * The key for a saved description of how the histories differ. An empty value means that an operator has confirmed the
  * history of this node.
  */
 const divergedKey = 'diverged'

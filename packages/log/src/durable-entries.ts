@@ -9,7 +9,7 @@ import type { DecidedEntry } from './loglet.ts'
 import type { Epoch, Index } from './slot.ts'
 
 const recentBytesMax = 16 * 1024 * 1024
-/** The objects of a small entry take more memory than its bytes. */
+/** For a small entry, the object overhead takes more memory than the entry's bytes. */
 const recentSlotsMax = 16_384
 const batchSlotsMax = 64
 const batchBytesMax = 4 * 1024 * 1024

@@ -18,7 +18,7 @@ export interface EpochRecord {
   readonly base: Slot
   /**
    * A hash of all seals that led to this epoch. If an operator ends an epoch by force although a quorum still serves
-   * it, the epoch also continues at that quorum. In that case, two epochs have the same number, but different branches.
+   * it, that quorum continues the epoch. In that case, two epochs have the same number, but different branches.
    */
   readonly branch: Bytes
   /**

@@ -88,8 +88,8 @@ export class Epochs {
    */
   #forced: { readonly next: Configuration; readonly log: SurvivingLog } | undefined
   /**
-   * A peer that is in a later epoch, and the seal with which it has proved that the running epoch is over. This node
-   * still has to fetch the slots up to that later epoch.
+   * A peer that is in a later epoch, and the seal that this peer sent as proof that the running epoch is over. This
+   * node still has to fetch the slots up to that later epoch.
    */
   #shownEnd: { readonly seal: ShownSeal; readonly peer: NodeId } | undefined
   readonly #others: OtherEpochs
@@ -148,7 +148,8 @@ export class Epochs {
     const factory = await this.#load(record.configuration)
     const { store, recovered } = this.#options
     // A node that only follows its peers does not need the saved state of the protocol. `recoverEpoch` could also fail,
-    // because the slot that was the last decided one when the store was opened may have been reclaimed since.
+    // because it reads the slot that was the last decided one when the store was opened. That slot may have been
+    // reclaimed since.
     const own = typeof factory === 'string' ? undefined : await recoverEpoch(store, recovered, epoch, Math.max(0, flushed - record.base))
     if (this.#closed) return
     this.#options.onOpening(record.configuration)
@@ -158,7 +159,7 @@ export class Epochs {
   }
 
   /**
-   * Fetches slots that are missing at the end of a store that was set back, up to the last slot that the machine has
+   * If the store was set back, fetches the slots that are missing at its end, up to the last slot that the machine has
    * flushed. The machine's events refer to the entries of these slots. Resolves with false if the log was closed before
    * all of them were fetched.
    */
@@ -280,7 +281,7 @@ export class Epochs {
     const entry = encodeEntry(seal)
     const written = slots.map(({ slot, ...stored }): StoreOperation => ({ op: 'slot', epoch, index: slot - base, ...stored }))
     // The slots and the seal must become durable in one write. The protocol of this epoch cannot read these slots, so
-    // it must never be opened again after they were written.
+    // the epoch must never be reopened once they have been written.
     await this.#seal(base + index, seal, [...written, { op: 'slot', epoch, index, header: new Uint8Array(0), entry }])
   }
 
@@ -309,7 +310,9 @@ export class Epochs {
     await this.open(0)
   }
 
-  /** Returns the factory of the loglet, or why this node only follows its peers. Specified: Epochs.tla, TakesPart. */
+  /**
+   * Returns the loglet's factory, or the reason why this node only follows its peers. Specified: Epochs.tla, TakesPart.
+   */
   async #load({ epoch, protocol, protocolOptions, voters }: Configuration): Promise<LogletFactory | string> {
     const { self, incarnation, setBack, halted, loadLoglet } = this.#options
     if (halted !== undefined) return halted
@@ -358,8 +361,8 @@ export class Epochs {
     const first = this.#shownEnd?.peer
     const hasVote = voters.some((voter) => voter.node === self && voter.incarnation === incarnation)
     // This node has stopped voting because a peer has shown the end of the epoch. If that peer is gone, the epoch may
-    // need the vote of this node to end. The node must restart for that, because the promises that it has made are
-    // loaded only when the store is opened.
+    // need the vote of this node to end. To vote again, the node must restart, because its promises are loaded only
+    // when the store is opened.
     const onSilent = (): void =>
       onFailure(
         new LogError(

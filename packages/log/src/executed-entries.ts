@@ -1,11 +1,11 @@
 /**
  * The table of executed entries, which is the same on every node. A protocol may decide an entry twice, and a proposer
- * offers an entry again if it does not know what happened to it. With this table, every node executes an entry at most
- * once.
+ * offers an entry again if the outcome of the earlier offer is unknown. With this table, every node executes an entry
+ * at most once.
  *
  * The table has one row for each node that has proposed an entry in the current epoch, and is emptied when the next
  * epoch begins. This does not cause any entry to be executed again: a proposer enters an epoch only after it has
- * applied all earlier ones, so it never offers an entry there that has already been executed.
+ * applied all earlier ones, so in the new epoch it never offers an entry that has already been executed.
  */
 import type { ByteReader, ByteWriter, NodeId } from '@synod/codec'
 import type { EntryId } from './entry.ts'

@@ -11,14 +11,14 @@ import type { CompleteOptions } from './virtual-log-options.ts'
 /** How long to wait for a page, which may be several megabytes long. Other answers are small. */
 const pageMs = 5_000
 /**
- * After this many failures, a node that can also learn from the log gives up on a snapshot, because its peers may be
- * unable to take one.
+ * If a node can also learn from the log, it stops asking for a snapshot after this many failures, because its peers may
+ * be unable to take one.
  */
 const optionalFailuresMax = 5
 
 /**
- * Installs a snapshot before the machine and the log are opened, if the store is empty and has no vote, or if an
- * earlier installation was interrupted. Resolves with the new content of the store.
+ * Installs a snapshot if the store is empty and has no vote, or if an earlier installation was interrupted. Runs before
+ * the machine and the log are opened. Resolves with the new content of the store.
  */
 export async function fetchSnapshot<O>(
   { store, machine, scheduler, signal, onInstall }: CompleteOptions<O>,

@@ -1,8 +1,9 @@
 /**
  * Ends an epoch by force if it cannot continue, because a majority of its voters is lost, or an external sequencer has
- * lost applied entries. The next epoch begins after every entry that may have been acknowledged, if a remaining voter
- * has it. To find these entries, one node asks all voters. So every voter must answer, and none of them may still be
- * able to continue the epoch. An operator can give up voters, together with the entries that only they have.
+ * lost applied entries. Every entry that may have been acknowledged is kept if a remaining voter has it, and the next
+ * epoch begins after these entries. To find these entries, one node asks all voters. So every voter must answer, and
+ * none of them may still be able to continue the epoch. An operator can give up voters, together with the entries that
+ * only they have.
  */
 import { type Bytes, type NodeId, unlessMalformed, decode, encode } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
@@ -66,7 +67,7 @@ export class ForcedEnd {
 
   /**
    * Resolves with the configuration of the running epoch once that epoch has a working quorum. Rejects with a LogError.
-   * If its code is `refused`, the message names the node that prevents the change.
+   * If the error's code is `refused`, the message names the node that prevents the change.
    */
   async apply({ without = [], to }: Force, signal: AbortSignal | undefined): Promise<Configuration> {
     const { self, epochs, scheduler, read, isUnavailable } = this.#options
@@ -115,7 +116,7 @@ export class ForcedEnd {
     await until(scheduler, () => epochs.running.record.configuration.epoch >= next.epoch || hasEnded(), Infinity)
   }
 
-  /** Returns the state of this node. It includes the slots in its store, starting at the index `from`. */
+  /** Returns the state of this node, including its stored slots, starting at the index `from`. */
   async #state(from: number): Promise<VoterState> {
     const { incarnation, store, epochs, applied, hash } = this.#options
     const { epoch } = epochs.chain.current.configuration

@@ -1,8 +1,8 @@
 /**
  * The formats that the members of a cluster may use. While an operator upgrades one node after the other, builds of
  * different versions work together. A new kind of command, entry or message has to wait until every voter knows it.
- * Until then, the nodes that know it keep using the old ones. The configuration of an epoch names its formats, and a
- * seal introduces newer ones (raise-formats.ts).
+ * Until then, upgraded nodes keep using the old formats. The configuration of an epoch names its formats, and a seal
+ * introduces newer ones (raise-formats.ts).
  */
 import { record, u53 } from '@synod/codec'
 import type { StateMachine } from './state-machine.ts'

@@ -1,7 +1,8 @@
 /**
  * Founds a new cluster automatically if the stores of all its members are empty. The member whose name sorts first asks
- * each of the others for the incarnation of its empty store. When all of them answer at the same time, it composes the
- * founding record of the cluster, sends it to the others so that they join, and finally writes it into its own store.
+ * each of the others for the incarnation of its empty store. When all of them answer at the same time, the first member
+ * composes the cluster's founding record. It sends the record to the other members so that they join, and finally
+ * writes the record into its own store.
  *
  * Only a node with an empty store answers the first question. So no new cluster is founded while any member still has
  * the store of an earlier cluster. A member that has lost its store never gets its vote back in this way, because the
@@ -65,8 +66,8 @@ export async function foundTogether(options: FoundTogetherOptions): Promise<Conf
 }
 
 /**
- * Asks all others until they answer at the same time. An earlier answer does not count: the node's store may have been
- * empty only for a moment, for example because its disk was not mounted yet.
+ * Keeps asking the other members until all of them answer at the same time. An earlier answer does not count: the
+ * node's store may have been empty only for a moment, for example because its disk was not mounted yet.
  */
 async function founders(options: FoundTogetherOptions): Promise<readonly Voter[]> {
   const { plan, scheduler } = options

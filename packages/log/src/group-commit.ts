@@ -1,6 +1,6 @@
 /**
  * Group commit: while a transaction is running, new writes wait. They then share the next transaction, in the order in
- * which they were called. Every LogStore that writes to a disk can use it.
+ * which they were called. Every LogStore that writes to a disk can use this module.
  */
 import type { StoreCommit, StoreError } from './log-store.ts'
 

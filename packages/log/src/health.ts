@@ -7,7 +7,7 @@ import type { Slot } from './slot.ts'
 
 /** An election may take this long before callers are told that there is no quorum. */
 const graceMs = 3000
-/** A node counts as behind if it has not yet applied more than this many decided slots. */
+/** A node counts as behind if more than this many decided slots are still waiting to be applied. */
 const behindSlots = 256
 
 /** Explains to an operator what has to be decided when the log has two branches. */

@@ -5,9 +5,9 @@
  *
  * Two members compare their histories before they accept each other's protocol messages. Otherwise, the one that is
  * behind would adopt whatever the other one claims to be decided. Each member tells the other its last slot and the
- * hash at that slot. The member that is ahead then compares that hash with its own. If it no longer has the hash of
- * that slot, it compares the last entries up to that slot instead. If neither member can compare yet, they try again
- * later. The right history is the one that a majority of the voters shares.
+ * hash at that slot. The member that is ahead then compares that hash with its own. If that member no longer has the
+ * hash of that slot, it compares the last entries up to that slot instead. If neither member can compare yet, they try
+ * again later. The right history is the one that a majority of the voters shares.
  *
  * In its answer, a member also names the latest opening of this node's storage that it has seen. If that opening is
  * later than the current one, the whole disk, including the journal, is an older copy. In that case, the node begins a
@@ -38,13 +38,13 @@ interface HistoryComparisonOptions {
   readonly epochs: Epochs
   readonly state: Readonly<Pick<LogState, 'slot' | 'hash'>>
   readonly hashes: RecentHashes
-  /** Whether this node already knows that its history is the wrong one. If so, it asks no other member. */
+  /** Whether this node already knows that its history is the wrong one. If so, the node asks no other member. */
   readonly hasDiverged: boolean
   /** Called with a warning for the operator if another member has a different history. */
   readonly warn: ((message: string) => void) | undefined
   /**
    * Called with a LogError `restart` if this node has the wrong history, or if its disk is an older copy. The reason is
-   * saved before that, so that the node knows it after the restart.
+   * saved before this call, so that the node knows it after the restart.
    */
   readonly onFailure: (error: Error) => void
 }
@@ -207,8 +207,8 @@ export class HistoryComparison {
   #onClaim(member: Member, claim: Claim): void {
     const own = this.#isComparable(claim) ? this.#options.hashes.at(claim.slot) : undefined
     if (own !== undefined) this.#onCompared(member, bytesEqual(own, claim.hash))
-    // If this node no longer has the hash of the claimed slot, the member is far behind. It will make the comparison
-    // itself when it has applied the slot that this node claims.
+    // If this node no longer has the hash of the claimed slot, the member is far behind. The member will make the
+    // comparison itself once it has applied the slot that this node claims.
     member.claim = claim.slot > this.#options.state.slot ? claim : undefined
   }
 
@@ -221,7 +221,7 @@ export class HistoryComparison {
     this.#later(shortPauseMs)
   }
 
-  /** Whether the claim is about the same branch of the log as this node's. */
+  /** Whether the claim is about the branch of the log that this node is on. */
   #isComparable({ branch }: Claim): boolean {
     return bytesEqual(branch, this.#options.epochs.chain.current.branch)
   }

@@ -22,8 +22,9 @@ const incarnationKey = 'life'
 const savedShape = record<{ readonly incarnation: string; readonly why: string }>({ incarnation: hex(16), why: text })
 
 /**
- * Resolves with the current incarnation once it is durable. If the store was set back, it begins the new incarnation
- * that `draw` returns, unless `isTrusted`: an operator vouches for the store, so it continues in its first incarnation.
+ * Resolves with the current incarnation once it is durable. A store that was set back begins the new incarnation that
+ * `draw` returns. The exception is `isTrusted`, which means that an operator vouches for the store. The store then
+ * continues in its first incarnation.
  */
 export async function presentIncarnation(
   self: NodeId,

@@ -6,7 +6,7 @@ import { PeerNetwork } from './peer-network.ts'
 import type { CompleteOptions } from './virtual-log-options.ts'
 
 /**
- * The objects with which a node exchanges messages about the log as a whole. They can be used even before the node
+ * The objects that a node uses to exchange messages about the log as a whole. They can be used even before the node
  * takes part in an epoch.
  */
 export interface LogPeers {

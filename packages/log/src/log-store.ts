@@ -129,8 +129,8 @@ export interface LogStore {
    *
    * Atomic: if the promise rejects, the piece is either unchanged or reclaimed. Rejects with a StoreError: `reclaimed`
    * if a part to be kept was already reclaimed, `unavailable` if the caller may try again. Rejects with a RangeError if
-   * there is no such piece, or if nothing after it is decided, because every start reads the last decided slot as a
-   * whole.
+   * there is no such piece. Also rejects with a RangeError if nothing after the piece is decided, because every start
+   * reads the last decided slot as a whole.
    */
   reclaim(epoch: Epoch, piece: Piece, keep: AsyncIterable<readonly KeptSlot[]>): Promise<void>
   /** Returns the values that `meta` operations have saved in an epoch, by key. */
@@ -145,14 +145,13 @@ export interface LogStore {
    * the parts that the peer has kept. The result is the same as if this store had reclaimed these slots itself, and
    * every slot up to `to` counts as decided. Existing slots in the range are replaced, and those after it remain.
    * Atomic and durable. The caller must not write anything else at the same time. Throws a RangeError unless `from` is
-   * above `decidedThrough` and the entries are in the range, or a StoreError like `write`.
+   * above `decidedThrough` and the entries are in the range. Throws a StoreError in the same cases as `write`.
    */
   writeKept(epoch: Epoch, range: Pick<Piece, 'from' | 'to'>, entries: readonly KeptEntry[]): Promise<void>
   /**
-   * Replaces decided slots that are damaged or missing with copies from a peer. If the same damage has made other slots
+   * Replaces damaged or missing decided slots with copies from a peer. If the same damage has made other slots
    * unreadable, these are missing afterwards, and can be repaired in the same way. Atomic and durable. Throws a
-   * RangeError unless each slot is decided and was not reclaimed, or a StoreError `unavailable` if the caller may try
-   * again.
+   * RangeError if a slot is undecided or was reclaimed. Throws a StoreError `unavailable` if the caller may try again.
    */
   repair(epoch: Epoch, slots: readonly StoredSlot[]): Promise<void>
   /**
@@ -190,8 +189,8 @@ export interface StoreCommit {
 export interface LogStoreFactory {
   readonly name: string
   /**
-   * Throws a StoreError `invalid_options` if the options are invalid. Reads and writes nothing, because that begins
-   * with `writeGenesis` or `open`.
+   * Throws a StoreError `invalid_options` if the options are invalid. Does no I/O, which only begins with
+   * `writeGenesis` or `open`.
    */
   create(options: LogStoreOptions): LogStore
 }
@@ -263,7 +262,10 @@ export function requireOwner(genesis: Genesis | undefined, self: NodeId, cluster
     )
 }
 
-/** Returns the error for a store that was opened as `boot` and has been opened again since, as `present`. */
+/**
+ * Returns the error for a store that was opened with the boot number `boot`, and has since been reopened with the boot
+ * number `present`.
+ */
 export function fencedError(boot: number, present: number): StoreError {
   return new StoreError(
     'fenced',

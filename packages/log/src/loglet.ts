@@ -95,8 +95,8 @@ export interface LogletFactory {
   /** The rules that determine which entries may have been chosen if a quorum is lost. */
   readonly survivors: SurvivorRules
   /**
-   * Ensures that an epoch can begin with this configuration: that the loglet supports these voters, and that everything
-   * it needs outside the nodes exists. May be called repeatedly. Rejects with an error that says what to do. Factories
+   * Ensures that an epoch can begin with this configuration: the loglet must support these voters, and all external
+   * resources that it needs must exist. May be called repeatedly. Rejects with an error that says what to do. Factories
    * without this method can begin every epoch.
    */
   prepare?(configuration: Configuration): Promise<void>

@@ -79,8 +79,8 @@ export class MemoryPieces {
   }
 
   /**
-   * Adds slots that a peer has reclaimed, after the decided ones. They become a reclaimed piece, or extend the previous
-   * one. A new last piece begins after them.
+   * Adds slots that a peer has reclaimed. They follow the decided slots, and either become a reclaimed piece or extend
+   * the previous piece. A new last piece begins after them.
    */
   add({ from, to }: Pick<Piece, 'from' | 'to'>, decided: Index, kept: Map<Index, KeptParts>): void {
     // Accepted slots may have filled whole pieces in which nothing is decided yet. These pieces are replaced.

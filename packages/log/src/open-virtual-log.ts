@@ -94,9 +94,9 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
 }
 
 /**
- * Rethrows the error. If the machine has restored only a part of a snapshot, this first saves that the installation has
- * to continue. The store has lost this information if it was set back during the installation, and without it, no start
- * would ever succeed.
+ * Rethrows the error. If the machine has restored only a part of a snapshot, this function first records that the
+ * installation has to continue. A store that was set back during the installation has lost that record. Without the
+ * record, no start would ever succeed.
  */
 async function continueAtNextStart(store: LogStore, error: unknown): Promise<never> {
   if ((error as { readonly code?: unknown }).code === 'incomplete') await installAtNextStart(store)

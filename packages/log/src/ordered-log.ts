@@ -36,8 +36,8 @@ export interface LogStatus {
   readonly hash: string
   /**
    * `recovering` means that the store was set back, and that the node learns until it gets its vote back. `diverged`
-   * means that the node's entries differ from those of the majority, and that it takes no part until an operator has
-   * decided which history is right.
+   * means that the node's entries differ from those of the majority, and that the node takes no part in the cluster
+   * until an operator has decided which history is right.
    */
   readonly state: 'serving' | 'catchingUp' | 'unavailable' | 'recovering' | 'diverged' | 'wiped' | 'foreign' | 'stopped'
   /** Tells an operator why the state is not `serving`. */

@@ -66,8 +66,8 @@ const hintMs = 200
 /** How long to wait for a seal. After that, the peer's next message triggers another question. */
 const sealMs = 500
 /**
- * How often a node asks its peers about the other branch while the log has two. A member of that branch is forgotten if
- * it has been silent for `splitSilentMs`.
+ * While the log has two branches, a node asks its peers about the other branch at this interval. A member of that
+ * branch is forgotten if it has been silent for `splitSilentMs`.
  */
 const splitAskMs = 1000
 const splitSilentMs = 5000
@@ -141,14 +141,14 @@ export class OtherEpochs {
     try {
       isOver = next !== undefined && chain().leadsTo(next.configuration) && (next.taken === undefined || (await isTakenOver(next.taken)))
     } catch (error) {
-      // If the store has failed, its next write reports the error. Otherwise this node asks again.
+      // If the store has failed, its next write reports the error. After any other error, this node asks again.
       if (error instanceof StoreError) return
       throw error
     } finally {
       this.#asked.delete(peer)
     }
-    // After an epoch was shown to be over, this node stores the rest of it. Its votes then differ from those that the
-    // forced end has taken, but it is not in another branch.
+    // Once an epoch has been shown to be over, this node stores the rest of that epoch. The node's votes then differ
+    // from those that the forced end took into account, but the node is not in another branch.
     if (answer === undefined || current !== chain().current || current === this.#over) return
     if (isOver) this.#over = current
     if (isOver) onOver(peer, answer.seal!)
@@ -156,8 +156,8 @@ export class OtherEpochs {
   }
 
   /**
-   * Answers a request for a seal. The request may be forged, so this node does not trust anything in it. At most, it
-   * sends a question back.
+   * Answers a request for a seal. The request may be forged, so this node does not trust anything in it. At most, the
+   * node sends a question back.
    */
   #answer(from: NodeId, epoch: Epoch, branch: Bytes): Answer {
     const { chain: chainNow, part, scheduler } = this.#options
@@ -173,7 +173,7 @@ export class OtherEpochs {
     return isOther || next === undefined ? place : { ...place, seal: { current, next } }
   }
 
-  /** Only nodes with a vote ask. Others follow their peers, and have no branch of their own. */
+  /** Only nodes with a vote ask. Nodes without a vote follow their peers, and have no branch of their own. */
   #ask(peer: NodeId): void {
     if (!this.#asked.has(peer) && !this.#isClosed && this.#options.part().hasVote) void this.#askForSeal(peer)
   }

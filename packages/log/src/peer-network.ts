@@ -43,7 +43,7 @@ export interface PeerNetworkOptions {
    * dropped, as if the network had lost them.
    */
   readonly accepts?: (from: NodeId, opening: Opening) => boolean
-  /** Called once for each peer in whose name two processes are sending. */
+  /** Called once per peer if two processes are sending in that peer's name. */
   readonly warn?: ((message: string) => void) | undefined
 }
 
@@ -58,7 +58,7 @@ type Listener = (from: NodeId, body: Bytes) => void
 
 interface Peer {
   /**
-   * The only incarnation of the peer whose frames are accepted. Undefined in epoch 0, which accepts frames of any
+   * Frames are accepted only from this incarnation of the peer. Undefined in epoch 0, which accepts frames of any
    * incarnation, because its messages contain no promises or votes.
    */
   readonly incarnation: Bytes | undefined
@@ -119,7 +119,7 @@ export class PeerNetwork {
     return [...this.#peers.keys()]
   }
 
-  /** The latest known opening of the storage of a peer. Undefined if the peer has not sent anything yet. */
+  /** The latest known opening of a peer's storage. Undefined if the peer has not sent anything yet. */
   latestOpening(node: NodeId): Opening | undefined {
     const peer = this.#peers.get(node)
     return peer === undefined || peer.boot === 0 ? undefined : { incarnation: peer.seenIncarnation, boot: peer.boot, nonce: peer.nonce }

@@ -1,7 +1,7 @@
 /**
  * The commands that this node has proposed. All commands of one turn of the event loop become one entry. This node
- * keeps offering the entry until it has applied it, or until all callers have given up. The entry keeps its identity,
- * so it is executed at most once however often it is offered (executed-entries.ts).
+ * keeps offering the entry until the entry is applied here, or until all callers have given up. The entry keeps its
+ * identity, so it is executed at most once however often it is offered (executed-entries.ts).
  */
 import type { Bytes } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
@@ -30,8 +30,8 @@ interface Batch<O> {
   readonly number: number
   proposals: readonly Proposal<O>[]
   /**
-   * The encoded entry, or undefined until it may have reached a node. While it is undefined, a command is removed from
-   * the batch if its caller gives up.
+   * The encoded entry. Undefined as long as the entry cannot have reached any node. During that time, a command is
+   * removed from the batch if its caller gives up.
    */
   entry: Bytes | undefined
 }

@@ -49,8 +49,8 @@ export class Reads {
   }
 
   /**
-   * Resolves when this node has applied every slot that the read has to see, with the last of these slots. Rejects with
-   * a LogError: `busy`, `aborted`, `closed`, or `unavailable` if there is no quorum and none is expected soon.
+   * Resolves with the last slot that the read has to see, once this node has applied every slot up to that one. Rejects
+   * with a LogError: `busy`, `aborted`, `closed`, or `unavailable` if there is no quorum and none is expected soon.
    */
   async read(signal: AbortSignal | undefined): Promise<Slot> {
     const { state, waiters, refusal } = this.#options

@@ -22,7 +22,8 @@ const busyPauseMs = 100
 
 /**
  * Frees the space of old slots in the background, for machines that never read the log. Returns a function that stops
- * this. If a piece is being reclaimed at that moment, the reclaim is either completed or refused by the closed store.
+ * the reclaiming. If a piece is being reclaimed at that moment, the reclaim is either completed or refused by the
+ * closed store.
  */
 export function reclaimOldSlots({ scheduler, space, applied, keptSlotsMin, warn }: OldSlotsOptions): () => void {
   return repeat(scheduler, pauseMs, async () => {

@@ -4,7 +4,8 @@
  * can be requested again at any node. That node completes the change, or does nothing if the change is already
  * complete.
  *
- * Before a node gets a vote, it learns without one (`join`), so that the next epoch does not have to wait for it.
+ * Before a node gets a vote, it catches up as a learner (`join`), so that the next epoch does not have to wait for that
+ * node.
  */
 import { bytesEqual, record, u53, type Bytes, type NodeId, decode, encode, hex } from '@synod/codec'
 import { pause } from '@synod/scheduler'
@@ -25,8 +26,8 @@ interface ReconfigurationOptions extends Omit<ForcedEndOptions, 'provide'> {
   readonly isServing: () => boolean
   readonly loadLoglet: (protocol: string, protocolOptions: string) => Promise<LogletFactory>
   /**
-   * Connects to a node that is to be added. Tries only this address, to find out whether it is right: the other members
-   * will use it too.
+   * Connects to a node that is to be added. Tries only this address, to verify it, because the other members will use
+   * the same address.
    */
   readonly connect: (node: NodeId, address: string) => void
   /** Connects to every member at its known addresses. */
@@ -111,8 +112,9 @@ export class Reconfiguration {
     const leader = loglet.status().leader ?? this.#options.self
     const firstLeader = next.voters.some(({ node }) => node === leader) ? leader : next.voters[0]!.node
     const fate = await loglet.offer(encodeEntry({ kind: 'seal', next: { ...next, firstLeader } }))
-    // The offer may have been refused because there is no leader, or abandoned, in which case the seal may still be
-    // decided. In both cases, the seal can be offered again, because only the first seal of an epoch counts.
+    // The offer may have been refused because there is no leader. Or it may have been abandoned, in which case the seal
+    // may still be decided. In both cases, the seal can be offered again, because only the first seal of an epoch
+    // counts.
     await until(
       scheduler,
       () => epochs.chain.endOf(next.epoch - 1) !== undefined && epochs.running.record.configuration.epoch >= next.epoch,
@@ -134,8 +136,8 @@ export class Reconfiguration {
   }
 
   /**
-   * Ensures that a majority of the members can load the package, and that no member has answered that it cannot load
-   * it. Also ensures that everything the protocol needs outside the nodes exists.
+   * Ensures that a majority of the members can load the package, and that no member has reported a failure to load it.
+   * Also ensures that all external resources that the protocol needs exist.
    */
   async #prepare(next: Configuration, { acceptDurability }: WantedProtocol): Promise<void> {
     const { self, exchange } = this.#options
@@ -262,8 +264,8 @@ export function encodeJoined(joined: Joined): Bytes {
 }
 
 /**
- * Answers nodes that ask this node to join a cluster. This node already belongs to a cluster, so it refuses any other
- * one.
+ * Answers nodes that ask this node to join a cluster. This node already belongs to a cluster, so it refuses to join a
+ * different one.
  */
 export function answerJoin(exchange: LogExchange, { incarnation, configuration }: Genesis, formats: Formats, applied: () => Slot): void {
   const founding = encode(configurationShape, configuration)

@@ -24,8 +24,9 @@ export interface StateMachine<O> {
    */
   readonly commandVersion?: number
   /**
-   * Called once, before `open`, with a way to ask the machines of the other nodes. It is meant for data that must not
-   * be in the log. The result of a command must not depend on the answers. Absent if the machine asks nothing.
+   * Called once, before `open`, with a way to ask the machines of the other nodes. Such questions are meant for data
+   * that must not be in the log. The result of a command must not depend on the answers. Absent if the machine asks
+   * nothing.
    */
   connect?(peers: MachinePeers): void
   /**
@@ -55,7 +56,8 @@ export interface StateMachine<O> {
   /** Makes everything that has been flushed so far durable. Absent if a flush is durable at once. */
   sync?(): Promise<void>
   /**
-   * False if so much is waiting to be flushed that new commands must be refused as `busy`. Absent if it is always true.
+   * False if so much is waiting to be flushed that new commands must be refused as `busy`. Absent if the machine always
+   * accepts commands.
    */
   accepting?(): boolean
   /**

@@ -44,7 +44,7 @@ export class StoreOperationChecker {
 
   /**
    * Throws a RangeError unless these slots can be repaired. `pieces` are the current pieces of the epoch. They are
-   * needed to know which slots were really reclaimed, because `beginReclaim` also counts failed attempts.
+   * needed to determine which slots were really reclaimed, because `beginReclaim` also counts failed attempts.
    */
   checkRepair(epoch: Epoch, slots: readonly Pick<StoredSlot, 'index'>[], pieces: readonly Piece[]): void {
     const decided = this.#decided.get(epoch) ?? 0
@@ -87,9 +87,9 @@ function wholeNumber(operation: StoreOperation, name: string, value: number, min
 }
 
 /**
- * Checks one batch of the slots to be kept from a piece: the slots and their parts must be in ascending order and
- * within the piece. Throws a RangeError that names the first mistake. `last` is what the call for the previous batch
- * returned, or 0 for the first batch.
+ * Checks one batch of a piece's kept slots: the slots and their parts must be in ascending order and within the piece.
+ * Throws a RangeError that names the first mistake. `last` is what the call for the previous batch returned, or 0 for
+ * the first batch.
  */
 export function checkKept({ from, to }: Pick<Piece, 'from' | 'to'>, batch: readonly KeptSlot[], last: Index): Index {
   let before = last

@@ -1,7 +1,7 @@
 /**
  * Finds the slots that survive when an epoch is ended by force. A survivor is a voter that is not lost. The result
  * begins with the slots that any survivor knows to be decided. After them come the slots that may have been chosen,
- * whichever survivor has them. So the result is the same on every survivor.
+ * no matter which survivor has them. So the result is the same on every survivor.
  */
 import { bytesEqual, record, u53, unlessMalformed, type Bytes, type NodeId, decode, encode } from '@synod/codec'
 import { nextHash } from './chain-hash.ts'

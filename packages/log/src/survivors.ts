@@ -1,8 +1,8 @@
 /**
  * The rules by which the entries of an epoch are recovered if it has lost its quorum. The remaining voters, the
  * survivors, may not know which entries were decided last. But every voter that accepted an acknowledged entry has it
- * in its store. The protocol decides which of the accepted entries may have been chosen. It cannot run at that time, so
- * it decides only from the contents of the stores.
+ * in its store. The protocol decides which of the accepted entries may have been chosen. The protocol cannot run
+ * without a quorum, so it bases this decision only on the contents of the stores.
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import type { StoredSlot } from './log-store.ts'
@@ -35,7 +35,7 @@ export interface SurvivorRules {
   /**
    * Returns the entries that follow the decided ones, in order. Each entry is the one that may have been chosen at its
    * index, or undefined if no survivor has an entry there. If the votes do not show which of several entries was chosen
-   * at an index, one of them stays there, and the others are added at the end, so that none is lost.
+   * at an index, one of these entries stays at that index, and the rest are added at the end, so that none is lost.
    */
   mayBeChosen(survivors: Survivors): readonly (HeldEntry | undefined)[]
 }

@@ -42,8 +42,8 @@ export interface VirtualLogOptions<O> {
   readonly transport: Transport
   /**
    * Loads the consensus package that a configuration names. The name may come from a peer or a request, so this must
-   * reject packages that the operator of this node has not allowed. If it rejects, the node follows the others, and
-   * says why.
+   * reject packages that the operator of this node has not allowed. If loading is rejected, the node follows its peers,
+   * and reports why.
    */
   readonly loadLoglet: (protocol: string, protocolOptions: string) => Promise<LogletFactory>
   readonly machine: StateMachine<O>
@@ -61,9 +61,8 @@ export interface VirtualLogOptions<O> {
    */
   readonly cluster?: string
   /**
-   * The protocol of a new cluster. If the stores of all nodes in `peers` are empty and all of them have this option,
-   * they found the cluster together. Without this option, a node with an empty store takes no part until a member asks
-   * it to join.
+   * The protocol of a new cluster. If all nodes in `peers` have an empty store and this option, they create the cluster
+   * together. Without this option, a node with an empty store takes no part until a member asks it to join.
    */
   readonly founding?: Founding
   /** The nodes in the config. A node without a vote learns from them. By default, the nodes in `addresses`. */
@@ -87,7 +86,7 @@ export interface VirtualLogOptions<O> {
   readonly keptSlotsMin?: number
   /**
    * An operator vouches for the store: the node takes part even though its store was set back, or its history differs
-   * from that of the others.
+   * from that of the other nodes.
    */
   readonly keepsHistory?: boolean
   /** Aborts the installation of a snapshot. */

@@ -9,7 +9,7 @@ import { repeat, within } from './waiting.ts'
 interface VoteReturnOptions {
   readonly self: NodeId
   readonly incarnation: string
-  /** Whether the store of this node was set back. If so, the node asks the other members for its vote. */
+  /** Whether the store of this node was set back. If so, the node asks the other members to give its vote back. */
   readonly wasSetBack: boolean
   readonly epochs: Epochs
   readonly exchange: LogExchange
@@ -28,7 +28,7 @@ const replaceMs = 5000
  * incarnation with the new one. For this, a quorum of the other nodes decides a seal. In the next epoch, no node relies
  * on the forgotten promises.
  *
- * Returns a function that stops the requests for the node's own vote.
+ * Returns a function that stops this node from asking to get its own vote back.
  */
 export function returnVotes(options: VoteReturnOptions): () => void {
   const { self, incarnation, epochs, exchange, scheduler } = options

@@ -1,12 +1,12 @@
 /**
- * An attempt to connect with nats.js whose socket can be closed at any time.
+ * An attempt to connect with nats.js. The attempt's socket can be closed at any time.
  *
  * nats.js does not give access to its sockets, which causes three problems. An attempt that times out leaves its socket
- * open, for example to a suspended server, which accepts connections but does not answer. A connection that has become
- * stale is closed only when its last bytes have been written, which never happens if the server is dead. And after a
- * connection has been closed, the kernel still delivers the bytes that it has buffered, however old they are. So this
- * class closes the sockets itself. It gets them from Node, which reports each new socket on a diagnostics channel. The
- * asynchronous context shows which attempt a socket belongs to.
+ * open. This happens, for example, with a suspended server, which accepts connections but does not answer. A connection
+ * that has become stale is closed only when its last bytes have been written, which never happens if the server is
+ * dead. And after a connection has been closed, the kernel still delivers the bytes that it has buffered, however old
+ * they are. So this class closes the sockets itself. It gets them from Node, which reports each new socket on a
+ * diagnostics channel. The asynchronous context shows which attempt a socket belongs to.
  *
  * Reconnecting is turned off, because nats.js would hold messages back in the meantime and deliver them late. To get a
  * new connection, make a new attempt.
@@ -19,7 +19,7 @@ import { connect, type NatsConnection } from '@nats-io/transport-node'
 export interface DialOptions {
   /** How often the server is probed, in milliseconds. After two unanswered probes, the connection counts as stale. */
   readonly pingMs: number
-  /** How long connecting to one server may take, in milliseconds. */
+  /** The time limit for connecting to one server, in milliseconds. */
   readonly dialMsMax: number
   /** The credentials for the server, if it needs any: either `user` and `password`, or `token`. */
   readonly user?: string

@@ -1,9 +1,9 @@
 import pg from 'pg'
 
 /**
- * Opens a pool whose connections may be lost at any time. A statement that is running then fails, and the pool opens
- * another connection. pg reports each loss as an event as well, which would end the process if nobody listened. The
- * pool itself only listens while a connection is idle.
+ * Opens a pool whose connections may be lost at any time. When a connection is lost, its running statement fails, and
+ * the pool opens another connection. pg also emits an event for each loss, which would end the process if nobody
+ * listened. The pool itself only listens while a connection is idle.
  */
 export function openPool(options: pg.PoolConfig): pg.Pool {
   const pool = new pg.Pool(options)

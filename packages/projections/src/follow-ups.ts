@@ -37,8 +37,8 @@ const queueMax = 500
 /** The maximum time that a timer runs. A newly scheduled follow-up ends the wait early. */
 const waitMsMax = 60_000
 /**
- * The events of follow-ups that were appended are hidden after this time. Until then, a handler that is called again
- * for the same event does not schedule its follow-ups a second time.
+ * Once a follow-up has been appended, the events that track it are hidden after this time. Until then, a handler that
+ * is called again for the same event does not schedule its follow-ups a second time.
  */
 const keptMs = 30 * 24 * 60 * 60 * 1000
 /** Events are only hidden if there are at least this many, because hiding them takes an entry in the log. */
@@ -83,7 +83,7 @@ export class FollowUps {
     }
   }
 
-  /** Appends all follow-ups that are due. If one of them cannot be appended, the others still are. */
+  /** Appends all follow-ups that are due. A failure to append one does not stop the others. */
   async #appendAll(open: OpenFollowUps): Promise<void> {
     const failures: unknown[] = []
     for (const followUp of open.due(Date.now())) {
@@ -188,7 +188,7 @@ function tagOf(id: string): string {
   return `follow-up:${id}`
 }
 
-/** Waits for an append. Ignores a refusal which means that the same events were appended before. */
+/** Waits for an append. Ignores a refusal if it means that the same events were already appended. */
 async function unlessDone(appending: Promise<unknown>): Promise<void> {
   try {
     await appending

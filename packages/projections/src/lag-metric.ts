@@ -1,8 +1,8 @@
 import { metrics, type ObservableResult } from '@opentelemetry/api'
 
 /**
- * Offers a consumer's lag to OpenTelemetry between `start` and `stop`. `lag` is only called when the process has an SDK
- * that collects metrics.
+ * Reports a consumer's lag to OpenTelemetry between `start` and `stop`. `lag` is only called when the process has an
+ * SDK that collects metrics.
  */
 export class LagMetric {
   readonly #observe: (result: ObservableResult) => Promise<void>

@@ -38,9 +38,9 @@ const ignore = (): void => undefined
 const heard = new WeakSet<PgConnection>()
 
 /**
- * Takes a connection from the pool, and listens to its errors, which would otherwise end the process. It cannot wait for
- * the promise of `pool.connect`, because the server may close the connection before that resolves. The listener stays,
- * because the pool no longer listens to a connection that it is ending.
+ * Takes a connection from the pool, and listens to its errors, which would otherwise end the process. This function
+ * cannot await `pool.connect`, because the server may close the connection before the promise resolves. The listener is
+ * never removed, because the pool stops listening to a connection while it closes that connection.
  */
 function connect(pool: PgPool<PgConnection>): Promise<PgConnection> {
   return new Promise((resolve, reject) => {

@@ -142,8 +142,8 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
 
   /**
    * Handles the events that have arrived, all in one transaction: a single event if the projection is up to date, and
-   * up to `batchMax` if it is behind. Transactions begin small after each start. So if an event cannot be handled, the
-   * events before it are saved.
+   * up to `batchMax` if it is behind. After each start, the first transactions are small. So if an event cannot be
+   * handled, the events before it still get saved.
    */
   async #follow(lease: ProjectionLease<Db>, signal: AbortSignal, succeeded: () => void): Promise<void> {
     const { client, filter, leaseMs } = this.#options
@@ -186,12 +186,15 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
   }
 }
 
-/** Whether more events follow that were upcast from the same stored event. */
+/** Whether more events that were upcast from the same stored event are still to come. */
 function isPartial(message: SubscriptionMessage | undefined): boolean {
   return message?.kind === 'event' && message.position < message.event.position
 }
 
-/** Returns the position of the last event, or 0. Reads no event, because the client may refuse it or leave it out. */
+/**
+ * Returns the position of the last event, or 0. Does not read that event, because the client may refuse it or leave it
+ * out.
+ */
 async function lastPosition<In extends EventType, Out extends EventType>(client: Client<In, Out>): Promise<number> {
   const { position } = await client.query({ items: [{ tags: ['no event has this tag'] }] }, { consistency: 'local' })
   return Number(position)

@@ -43,7 +43,7 @@ export interface ProjectionOptions<
 > extends ProjectionDefinition<Out, Db, F> {
   readonly client: Client<In, Out>
   readonly store: ProjectionStore<Db>
-  /** How long other instances wait before they replace a silent one, in milliseconds. Defaults to 5,000. */
+  /** How long other instances wait before they take over from a silent instance, in milliseconds. Defaults to 5,000. */
   readonly leaseMs?: number
   /** Called with the error when the projection has failed, before it starts again. Defaults to `console.error`. */
   readonly onError?: (error: Error) => void
@@ -76,7 +76,10 @@ export interface Projection extends AsyncDisposable {
    * instance is active. By default, rejects after 30 s with a TimeoutError.
    */
   waitFor(position: bigint, options?: { readonly signal?: AbortSignal }): Promise<void>
-  /** Returns the name of the table that readers should use now: that of the newest version that has caught up. */
+  /**
+   * Returns the name of the table that readers should use now. This is the table of the newest version that has caught
+   * up.
+   */
   table(): Promise<string>
   progress(): Promise<ProjectionProgress>
 }

@@ -1,10 +1,10 @@
 /**
  * A ProjectionStore for SQL databases. It keeps one row for each version of a projection, in a table that it creates.
  *
- * Every transaction first updates that row, on condition that it still names this lease and the position that was saved
- * last. The row then stays locked until the transaction ends, so nobody can take over in between. The condition on the
- * position also reveals a transaction that was rolled back without an error, for instance because `write` ignored a
- * failed statement.
+ * Every transaction first updates that row, on condition that the row still names this lease and the position that was
+ * saved last. The row then stays locked until the transaction ends, so nobody can take over in between. The condition
+ * on the position also reveals a transaction that was rolled back without an error, for instance because `write`
+ * ignored a failed statement.
  */
 import { randomUUID } from 'node:crypto'
 import {
@@ -158,8 +158,8 @@ class SqlLease<Db> implements ProjectionLease<Db> {
 
   /**
    * Makes this version live if no live version has got further. The first statement locks the live versions until the
-   * transaction ends. Otherwise, a reader could see an event in one of them, and a moment later miss it in this
-   * version.
+   * transaction ends. Without that lock, a reader could see an event in one of those versions, and a moment later miss
+   * it in this version.
    */
   async #replace(db: Db, position: bigint): Promise<boolean> {
     const { name, version } = this.#options

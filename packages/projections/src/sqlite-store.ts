@@ -5,14 +5,14 @@ import { SqlProjectionStore, type SqlClient } from './sql-projection-store.ts'
 
 /**
  * Settles when the last transaction of this process has ended. The process runs one transaction at a time, because
- * SQLite blocks the whole process while it waits for another connection. Two transactions could otherwise wait for each
- * other forever.
+ * SQLite blocks the whole process while it waits for another connection. Two concurrent transactions could wait for
+ * each other forever.
  */
 let lastTransaction: Promise<unknown> = Promise.resolve()
 
 /**
- * Keeps a projection in SQLite. All projections of a process can share the connection. Everything else that the process
- * writes needs another connection, because it would become part of a transaction of the projection. A handler must not
+ * Keeps a projection in SQLite. All projections of a process can share the connection. All other writes of the process
+ * need another connection, because on this one they would become part of a projection's transaction. A handler must not
  * wait for anything but the database, because other connections cannot write in the meantime.
  */
 export function sqliteStore(database: DatabaseSync): ProjectionStore<DatabaseSync> {

@@ -12,7 +12,7 @@ import type { SimNode } from './world/sim-node.ts'
 
 /**
  * How long to wait for a moment when the survivors have accepted everything that any node has applied, but have not
- * applied all of it themselves. After this time, the survivors may also have applied all of it.
+ * applied all of it themselves. After this time, a moment when they have applied all of it will also do.
  */
 const undecidedMsMax = 2_000
 const anyMsMax = 10_000

@@ -15,8 +15,8 @@ import type { SimNode } from './world/sim-node.ts'
 export const convergeMsMax = 10_000
 const settleMsMax = 30_000
 /**
- * To get its vote back, a node asks up to four other members one after another, and loses 6 s with each silent one
- * (`vote-return.ts`).
+ * To get its vote back, a node asks up to four other members one after another, and loses 6 s for each member that does
+ * not answer (`vote-return.ts`).
  */
 export const returnMsMax = 4 * 6_000 + convergeMsMax
 
@@ -122,8 +122,8 @@ export async function settle(run: Run): Promise<void> {
   const clients = clientsOf(run)
   let clientsLeft = clients.length
   for (const client of clients) void client.done.then(() => clientsLeft--)
-  // `applied` is undefined while a node starts. If a node was already stopping when it was healed, it may have served
-  // before it stopped, and be starting again now.
+  // `applied` is undefined while a node starts. A node that was already stopping when it was healed may have served
+  // first, then stopped, and may now be starting again.
   const isEqual = (): boolean => {
     const applied = quorum.map(({ serving }) => serving?.log.status().applied)
     return applied[0] !== undefined && new Set(applied).size === 1

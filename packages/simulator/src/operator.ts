@@ -53,7 +53,7 @@ function drawChange(run: Run, dice: Dice): Change {
   return { kind: 'switch', protocol: core.package, protocolOptions: JSON.stringify(core.drawOptions(dice)) }
 }
 
-/** Starts the node with its current disk, and returns a change that gives it a vote. */
+/** Starts the node with its current disk, and returns a change that gives the node a vote. */
 export function admit(run: Run, dice: Dice, { id }: SimNode): Change {
   mend(run, [...new Set([...run.asked.nodes, ...run.nodes.filter((node) => node.id === id)])])
   const isVoter = run.latest.configuration.voters.some(({ node }) => node === id)

@@ -79,8 +79,8 @@ export interface SeedResult {
 }
 
 /**
- * After this many turns, no more faults are injected. Otherwise a tenth of the seeds would take as long as all the
- * others.
+ * After this many turns, no more faults are injected. Without this limit, a tenth of the seeds would take as long as
+ * all the others.
  */
 const faultyTurnsMax = 60_000
 /** One violation is sufficient for a failure, and a few more help to find the cause. */
@@ -138,8 +138,8 @@ export async function runSeed(options: SeedOptions): Promise<SeedResult> {
 
 /**
  * Replays the steps of the cores through the specification. A step that is not allowed is a violation. Runs with a
- * single node are not replayed, because a single node sends its proposals to nobody. Nor are runs with several epochs,
- * because the specification has only one.
+ * single node are not replayed, because a single node sends its proposals to nobody. Runs with several epochs are not
+ * replayed either, because the specification has only one epoch.
  */
 function compare({ recorder, nodes, plan, quorums, onViolation, tally }: Run): Replayed | undefined {
   if (nodes.length === 1 || plan.changeRate > 0 || !coreOf(plan.mode).isReplayed) return undefined

@@ -18,7 +18,7 @@ import {
 /** An event that has happened. Name its stream only if the tested functions or their filter look at it. */
 export type GivenEvent<E extends EventType = EventType> = NewEvent<E> & { readonly stream?: string }
 
-/** The result of a decision: events for its stream or, if it is made on a query, writes. */
+/** The result of a decision: events if it is made on a stream, or writes if it is made on a query. */
 export type Decision<E extends EventType = EventType> = NewEvent<E> | StreamWrite<E>
 
 /** The decider that `client.decide` takes. If `decide` returns a promise, the test fails; use `memoryClient` instead. */

@@ -3,8 +3,8 @@
  *
  *   nats://host:port[,host:port…]/subject      nats://10.0.0.9:4222,10.0.0.10:4222/synod.orders.n1
  *
- * A node connects to the servers in its own address, and tries them in the given order. Of the other nodes' addresses,
- * it uses only the subjects. So nodes may use different servers of one NATS cluster. Credentials are options, never
+ * A node connects to the servers in its own address, and tries them in the given order. It uses only the subject from
+ * each other node's address. So nodes may use different servers of one NATS cluster. Credentials are options, never
  * part of an address.
  */
 import { TransportError } from '@synod/transport'

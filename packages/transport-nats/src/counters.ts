@@ -18,7 +18,7 @@ export function peerCountersFromZero() {
     droppedQueueFull: 0,
     /** The server only accepts smaller messages. Its limit became known after the frame had been sent. */
     droppedTooLargeForServer: 0,
-    /** Frames that arrived after frames that the peer had sent over a later connection. */
+    /** Frames that were overtaken by frames from a later connection of the same peer. */
     droppedStale: 0,
     /** How many times the peer has started to answer. Frames are sent to a peer only while it answers. */
     linksOpened: 0,

@@ -1,6 +1,6 @@
 import type { NodeId } from '@synod/codec'
 
-/** How many instances of one peer are remembered at most. The oldest one is forgotten first. */
+/** The maximum number of instances to remember for each peer. The oldest one is forgotten first. */
 const livesMax = 4
 
 /**

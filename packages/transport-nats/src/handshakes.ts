@@ -67,7 +67,7 @@ export class Handshakes {
 
   /**
    * Begins a handshake, unless one with this peer is in progress. `isThere` means that the peer is certainly listening
-   * now. If so, a handshake that it has not answered yet is begun again, because the peer missed its first message.
+   * now. In that case, an unanswered handshake is restarted, because the peer missed the first message.
    */
   begin(peer: NodeId, subject: string, isThere = false): void {
     const former = this.#begun.get(peer)
@@ -78,7 +78,7 @@ export class Handshakes {
     const stream = new MessageStream((part) => send(peer, subject, { id, answerTo, part }))
     const begun: Begun = { id, stream, isDone: false, timer: setTimeout(() => this.#end(this.#begun, peer), handshakeMs) }
     this.#begun.set(peer, begun)
-    // The server name tells the other node to which of its handshakes this connection belongs.
+    // The server name tells the other node which handshake this connection belongs to.
     const socket = connect({ socket: stream, ...tlsClientOptions(credentials, peer), servername: id })
     socket.on('error', (error) => {
       const why = explainTlsError(error, peer)

@@ -28,8 +28,8 @@ const lengthBytes = 4
 export const framesMax = 4096
 
 /**
- * The maximum size of a seal, a head, and the length field of one frame together. The largest possible frame is this
- * many bytes smaller than the largest message that the server accepts.
+ * The maximum combined size of a seal, a head, and one frame's length field. The largest possible frame is this many
+ * bytes smaller than the largest message that the server accepts.
  */
 export const overheadBytesMax = sealBytes + 4 + 1 + 1 + 65 + 65 + 8 + 4 + lengthBytes
 

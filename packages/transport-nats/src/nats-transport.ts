@@ -45,7 +45,7 @@ export const transport: TransportFactory = {
 
 /** The server is asked to confirm what it has received when this many bytes are unconfirmed, and every `pingMs`. */
 const confirmBytes = 256 * 1024
-/** How many messages from strangers are answered per `pingMs` at most. */
+/** The maximum number of messages from strangers to answer per `pingMs`. */
 const refusalsMax = 16
 
 type KnownMessage = Exclude<Message, { kind: 'otherVersion' }>

@@ -133,7 +133,7 @@ export class PeerLink implements Link<string> {
 
   /**
    * Returns a function that marks everything published so far as confirmed. Call that function when the server has
-   * confirmed them.
+   * confirmed those bytes.
    */
   mark(): () => void {
     const published = this.#published
@@ -153,7 +153,7 @@ export class PeerLink implements Link<string> {
     if (this.#up) this.#send(encodeBye(this.#head()))
   }
 
-  /** Called when the peer has begun a handshake. If it is a new process, the link has to start again. */
+  /** Called when the peer has begun a handshake. If the peer is a new process, the link has to start again. */
   onHandshake(life: number): void {
     if (this.#up && life === this.#answeredBy) return
     this.#down()

@@ -65,7 +65,7 @@ export class ServerConnection {
     return this.#openings
   }
 
-  /** The largest message that the server of the last connection accepts. */
+  /** The largest message that the most recently connected server accepts. */
   get payloadBytesMax(): number {
     return this.#payloadBytes
   }

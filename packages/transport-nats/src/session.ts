@@ -2,14 +2,15 @@
  * Seals the messages between two nodes that have proven to each other who they are. Other users of the NATS server
  * cannot read, change or repeat a sealed message.
  *
- * The proof is a TLS handshake (handshakes.ts), which also yields the keys, as in RFC 5705. The messages themselves cannot
- * use that TLS connection, because it would break with the first message that is lost, or that a stranger sends.
+ * The proof is a TLS handshake (handshakes.ts), which also yields the keys, as in RFC 5705. The messages themselves
+ * cannot use that TLS connection, because the connection would break as soon as a message was lost or a stranger sent
+ * one.
  *
  *   sealed message = "SYNs" · version u8 · session 8 · number u53 · content, encrypted with AES-256-GCM · tag 16
  *
  * The number is the nonce, and increases with every message. The receiver refuses a message unless its number is higher
- * than all before. So it refuses repeated messages, and also messages that were overtaken, which happens only after the
- * sender has switched to another server.
+ * than all previous numbers. So it refuses repeated messages, and also messages that were overtaken, which happens only
+ * after the sender has switched to another server.
  */
 import { createCipheriv, createDecipheriv, createSecretKey, type KeyObject } from 'node:crypto'
 import type { TLSSocket } from 'node:tls'

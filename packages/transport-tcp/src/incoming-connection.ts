@@ -15,7 +15,7 @@ import type { TcpOptions } from './tcp-options.ts'
 /** How often this node sends signs of life while frames arrive, even if the peer does not ask for them. */
 const signMsMin = 100
 /**
- * The peer sends a probe every `pingMs` of its own options. The peer counts as gone when this many probes in a row have
+ * The peer sends probes at its own `pingMs` interval. The peer counts as gone when this many probes in a row have
  * failed to arrive.
  */
 const pingsMissedMax = 3
@@ -66,15 +66,16 @@ export class IncomingConnection {
   }
 
   /**
-   * The token of the peer's greeting, once it has been accepted. Another token means another process, or another link.
+   * The token of the peer's greeting, once it has been accepted. A different token means a different process or a
+   * different link.
    */
   get token(): number | undefined {
     return this.#token
   }
 
   /**
-   * Called every `pingMs` of this node. It counts calls instead of measuring time, because a process that was suspended
-   * must first read what has arrived in the meantime.
+   * Called at this node's `pingMs` interval. The connection counts these calls instead of measuring time, because a
+   * process that was suspended must first read what has arrived in the meantime.
    */
   tick(): void {
     if (++this.#ticksSilent > this.#ticksSilentMax) {

@@ -6,7 +6,7 @@
  *      ▲──────────────────┴──── closed, refused, late, silent ────┘
  *
  * A peer may have several addresses, and some may be outdated. The addresses are tried in turn. If certificates are not
- * required yet, an address that does not answer with TLS is tried again without it.
+ * required yet, an address that does not answer with TLS is tried again without TLS.
  *
  * After its answer to the greeting, the peer regularly sends a byte to show that it is reading. Nothing else counts as
  * a sign of life, because the kernel continues to accept bytes for a dead peer for a long time.
@@ -187,7 +187,7 @@ export class OutgoingLink implements Link<Address> {
       this.#onData(chunk)
       if (this.#up) clearTimeout(late)
     })
-    // Other errors need nothing here, because 'close' follows, and is counted.
+    // Other errors need no handling here, because they are followed by 'close', which counts the failure.
     socket.on('error', (error) => credentials && this.#onTlsError(error, credentials))
     socket.once('close', () => {
       clearTimeout(late)

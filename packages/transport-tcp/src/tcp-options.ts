@@ -2,7 +2,7 @@ import { invalidOption, parseLinkOptions, type LinkOptions } from '@synod/transp
 
 /** `transport.options` in the config file. Every field has a default. */
 export interface TcpOptions extends LinkOptions {
-  /** How long connecting and exchanging greetings may take on either side, in milliseconds. */
+  /** The time that each side allows for connecting and exchanging greetings, in milliseconds. */
   readonly greetingMsMax: number
   /**
    * The maximum number of connections that have not sent a greeting yet. If there are more, the oldest one is closed.

@@ -19,7 +19,7 @@ export class SeldomWarning {
     if (this.untold(reason) !== undefined) this.#warn(message)
   }
 
-  /** Whether messages with this reason are counted. If there are too many reasons, the others are not. */
+  /** Whether messages with this reason are counted. Once there are too many reasons, new ones are not counted. */
   counts(reason: string): boolean {
     return this.#reasons.has(reason)
   }

@@ -1,7 +1,7 @@
 /**
  * The Transport port sends frames between nodes. A frame is a sequence of bytes that the transport does not interpret.
- * It may lose, duplicate, delay and reorder frames, but it never alters or invents one. There are no remote procedure
- * calls and no guarantees of delivery, so the layers above must never wait for a frame without a timeout.
+ * The transport may lose, duplicate, delay and reorder frames, but it never alters or invents one. There are no remote
+ * procedure calls and no guarantees of delivery, so the layers above must never wait for a frame without a timeout.
  */
 import type { Bytes, NodeId } from '@synod/codec'
 
@@ -12,10 +12,10 @@ export interface Transport {
    */
   readonly frameBytesMax: number
   /**
-   * Makes a node a peer, or replaces the addresses of a peer. The peer listens at one of them. They are tried in turn,
-   * starting with the first, and outdated ones are not an error. An existing link to one of them is kept. Calling this
-   * for the node itself has no effect, so callers can pass all members. Throws a TransportError `invalid_options` if
-   * none of the addresses is valid.
+   * Makes a node a peer, or replaces the addresses of a peer. The peer listens at one of these addresses. They are
+   * tried in turn, starting with the first, and an outdated address is not an error. An existing link to any of the
+   * addresses is kept. Calling this for the node itself has no effect, so callers can pass all members. Throws a
+   * TransportError `invalid_options` if none of the addresses is valid.
    */
   connect(peer: NodeId, addresses: readonly string[]): void
   /**
@@ -35,9 +35,9 @@ export interface Transport {
    */
   onFrame(listener: (from: NodeId, frame: Bytes) => void): void
   /**
-   * Returns everything that has been counted since the transport was opened: `framesSent` (without those that `send`
-   * dropped), `framesReceived` (by the listener), a counter for each reason to drop a frame, whose name begins with
-   * `dropped`, and any others. Counters never decrease, even when a peer is removed. Their names become metric labels.
+   * Returns everything that has been counted since the transport was opened: `framesSent` (excluding frames that `send`
+   * dropped), `framesReceived` (by the listener), one `dropped…` counter for each reason to drop a frame, and any other
+   * counters. Counters never decrease, even when a peer is removed. Their names become metric labels.
    */
   counters(): Readonly<Record<string, number>>
   /**
@@ -46,7 +46,7 @@ export interface Transport {
    * `queueBytes` and `queueBytesMax`. A transport may leave this out.
    */
   peerCounters?(): ReadonlyMap<NodeId, Readonly<Record<string, number>>>
-  /** Explains to operators why a peer that answers cannot be linked. A transport may leave this out. */
+  /** Explains to operators why there is no link to a peer even though it answers. A transport may leave this out. */
   refusals?(): ReadonlyMap<NodeId, string>
   /**
    * Resolves when all sockets and timers are closed. May be called again. Afterwards, `send`, `connect` and
@@ -63,7 +63,7 @@ export type LinkState = 'up' | 'down'
  */
 export interface Credentials {
   /**
-   * Whether peers without a certificate are refused. Otherwise, they are accepted without any proof, so that the nodes
+   * Whether peers without a certificate are refused. If false, they are accepted without any proof, so that the nodes
    * of a running cluster can get their certificates one by one.
    */
   readonly isRequired: boolean
@@ -93,7 +93,10 @@ export interface TransportOptions {
    * checks every frame.
    */
   readonly cluster?: Bytes
-  /** Only given to a factory that `usesCredentials`. Without them, every peer is believed to be who it says it is. */
+  /**
+   * Only given to a factory that `usesCredentials`. Without credentials, every peer is believed to be who it says it
+   * is.
+   */
   readonly credentials?: Credentials
   /** The config file's `transport.options`. The factory validates them and throws a TransportError. */
   readonly options?: unknown

@@ -1,6 +1,6 @@
 /**
- * Judges a run: compares the events of all nodes, and checks what the clients saw with the checkers of the simulator.
- * The load has ended, and every append has an answer.
+ * Judges a run: compares the events of all nodes, and runs the simulator's checkers on what the clients saw. The load
+ * has ended, and every append has an answer.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { checkGroup, checkHistory, type SeenEvent, type WitnessEvent } from '@synod/simulator/checkers'
@@ -80,9 +80,9 @@ function firstDifference(one: readonly SeenEvent[], other: readonly SeenEvent[])
 }
 
 /**
- * Returns the log of a node, including its hidden events, which no read returns. These are known from the answers to
- * their appends. Any other event that is missing has been lost. The lost events are added to the log as well, so that
- * each of them is reported only once.
+ * Returns the log of a node, including its hidden events, which no read returns. The hidden events are known from the
+ * answers to their appends. Any other event that is missing has been lost. The lost events are added to the log as
+ * well, so that each of them is reported only once.
  */
 function logOf(node: string, visible: readonly SeenEvent[], { appends }: History): { witness: WitnessEvent[]; lost: Violation[] } {
   const witness: WitnessEvent[] = []

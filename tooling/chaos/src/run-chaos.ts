@@ -36,7 +36,7 @@ export interface ChaosResult {
   readonly delivered: number
   readonly consumed: number
   readonly backups: number
-  /** The share of the seconds in which an append was acknowledged. */
+  /** The fraction of one-second intervals in which at least one append was acknowledged. */
   readonly availability: number
 }
 

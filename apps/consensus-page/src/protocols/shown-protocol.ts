@@ -26,7 +26,7 @@ export interface Saying {
 }
 
 export interface Vote {
-  /** The ballot or term of the promise, and that of the accepted entry. */
+  /** The ballots or terms of the promise and of the accepted entry. */
   readonly promised?: string | undefined
   readonly accepted?: string | undefined
 }

@@ -20,7 +20,9 @@ export interface Part {
   readonly text: string
   /** Changes the world at the beginning of this part. */
   readonly begin?: (world: AnyWorld) => AnyWorld
-  /** The part ends when this becomes true. Without it, nothing moves in this part until the visitor lets time run. */
+  /**
+   * The part ends when this becomes true. If it is absent, nothing moves in this part until the visitor lets time run.
+   */
   readonly until?: (world: AnyWorld) => boolean
 }
 

@@ -12,15 +12,16 @@ export function circle(at: number, count: number, centre: Point, radius: number)
   return { x: centre.x + radius * Math.cos(angle), y: centre.y + radius * Math.sin(angle) }
 }
 
-/** Returns the direction to the right of the way between two points, as a vector of length 1. */
+/** Returns the unit vector that points to the right, as seen when travelling from `from` to `to`. */
 export function rightOf(from: Point, to: Point): Point {
   const length = Math.hypot(to.x - from.x, to.y - from.y)
   return { x: (from.y - to.y) / length, y: (to.x - from.x) / length }
 }
 
 /**
- * Returns the point at this fraction of the way, from 0 to 1. The way begins and ends at a distance of `gap` from the
- * two points. It runs `aside` to the right of the line between them, so that messages in both directions do not meet.
+ * Returns the point at this fraction (0 to 1) of the path between two points. The path begins and ends at a distance of
+ * `gap` from the two points. It runs `aside` to the right of the line between them, so that messages in both directions
+ * do not meet.
  */
 export function between(from: Point, to: Point, way: number, gap = 0, aside = 0): Point {
   const right = rightOf(from, to)

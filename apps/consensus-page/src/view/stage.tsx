@@ -45,7 +45,7 @@ export function Stage({ player, refresh }: Played): JSX.Element {
   )
 }
 
-/** A triangle reaches less far down than up, so the circle of three nodes is a little lower. */
+/** A triangle extends further above its centre than below it, so a circle of three nodes is placed a little lower. */
 function centreOf(nodes: number): Point {
   return { x: width / 2, y: height / 2 + (nodes === 3 ? 40 : 15) }
 }
@@ -140,8 +140,8 @@ function Message({ player: { time, protocol }, flight, from, to }: MessageProps)
 }
 
 /**
- * Places the kind of a message on its right, as seen in the direction of travel. So the labels of messages in opposite
- * directions do not overlap.
+ * Places the label with a message's kind to the right of the message, as seen in the direction of travel. So the labels
+ * of messages in opposite directions do not overlap.
  */
 function besides(right: Point, halfWidth: number): SVGAttributes<SVGTextElement> {
   if (Math.abs(right.x) < 0.5) return { y: right.y > 0 ? 28 : -17 }

@@ -1,7 +1,7 @@
 import { useEffect } from 'preact/hooks'
 import type { Played } from './page.tsx'
 
-/** The space bar plays and pauses, and the arrow keys step. Fields and buttons keep their own keys. */
+/** The space bar plays and pauses, and the arrow keys step. Fields and buttons still handle their own keys. */
 export function useKeys({ player, refresh }: Played): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {

@@ -36,7 +36,7 @@ class ClusterWatch {
   readonly #listeners = new Set<() => void>()
   readonly #reads = new ReadTimer()
   answer: ClusterAnswer | undefined
-  /** Whether the node requires a token, and the page has none or an invalid one. */
+  /** Whether the node requires a token, and the page's token is missing or invalid. */
   isSignInNeeded = false
   /** Why the node that served the page does not answer. */
   problem: string | undefined

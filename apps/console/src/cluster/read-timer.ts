@@ -13,8 +13,8 @@ export class ReadTimer {
 
   /**
    * Returns the time of a read in milliseconds. If a read has no answer after `patience`, returns how long it has
-   * waited so far, and the next call continues with it. Undefined means that the read failed. `caller` says which
-   * streams the user may read.
+   * waited so far, and the next call keeps waiting for the same read. Undefined means that the read failed. `caller`
+   * says which streams the user may read.
    */
   async measure(caller: Pick<Caller, 'read'> | undefined, patience: number): Promise<number | undefined> {
     const [prefix] = caller?.read ?? ['']

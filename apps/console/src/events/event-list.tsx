@@ -146,7 +146,7 @@ function FeedState({ feed, query, onToggle }: FeedStateProps): JSX.Element {
   )
 }
 
-/** Offers a way to continue if the list ends before the events do. */
+/** Offers a way to continue if there may be more events beyond the end of the list. */
 function ListEnd({ query, feed }: { readonly query: EventQuery; readonly feed: EventFeed }): JSX.Element | null {
   const { events } = feed
   if (events.isFull) {

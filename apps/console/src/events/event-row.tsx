@@ -6,7 +6,7 @@ import type { StoredEvent } from '../store.ts'
 
 export interface EventRowProps {
   readonly event: StoredEvent
-  /** The rows of one stream have revisions and metadata in place of positions and the stream's name. */
+  /** In the list of a single stream, rows show the revision and metadata instead of the position and stream name. */
   readonly isInStream: boolean
   readonly isSelected: boolean
   readonly onSelect: () => void

@@ -9,8 +9,8 @@ const overhead = 256
 export class EventWindow {
   #events: StoredEvent[] = []
   /**
-   * The index of the oldest event in the array. Events that were removed stay in front of it for a while, because
-   * removing them one by one would move all others each time.
+   * The index of the oldest event in the array. Dropped events stay in the array before this index for a while, because
+   * removing them one by one would shift all other events each time.
    */
   #first = 0
   #characters = 0
@@ -49,7 +49,7 @@ export class EventWindow {
     this.#first = 0
   }
 
-  /** Adds events that are older than all others, the newest of them first. */
+  /** Adds events that are older than all events in the list. `events` is ordered newest first. */
   addOlder(events: readonly StoredEvent[]): void {
     const taken: StoredEvent[] = []
     for (const event of events) {

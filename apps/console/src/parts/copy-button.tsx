@@ -14,7 +14,7 @@ export function CopyButton({ text, label }: { readonly text: string; readonly la
   )
 }
 
-/** Browsers let only pages that come over https, or from this machine, use the clipboard. */
+/** Browsers let a page use the clipboard only if it is served over https or from this machine. */
 async function copyText(text: string): Promise<string> {
   const { clipboard } = navigator as { readonly clipboard?: Clipboard }
   if (clipboard === undefined) return 'select the text and copy it'

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'preact/hooks'
 
-/** Calls the function of a key (as in `KeyboardEvent.key`) while nobody is typing into a field. */
+/** Calls the handler for the pressed key (named as in `KeyboardEvent.key`), unless the user is typing into a field. */
 export function useKeys(keys: Readonly<Record<string, () => void>>): void {
   const current = useRef(keys)
   current.current = keys

@@ -5,7 +5,7 @@ import { client, explain } from '../store.ts'
 export type StreamOrder = NonNullable<ListStreamsOptions['order']>
 
 const pageStreams = 256
-/** Nobody scrolls through more streams than this. The others can be found by a prefix. */
+/** Nobody scrolls through more streams than this. The remaining streams can be found by prefix. */
 const streamsMax = 100_000
 
 export class StreamListing {
@@ -48,7 +48,10 @@ export class StreamListing {
     }
   }
 
-  /** Reads the first page again, unless the user has gone beyond it, because then the list must not move. */
+  /**
+   * Reads the first page again. Does nothing if the user has gone beyond that page, because the list must not move
+   * then.
+   */
   refresh(): void {
     if (this.#pages > 1 || this.#isExtending || this.isReading || document.hidden) return
     this.#refreshing = this.#read(undefined, (page) => {

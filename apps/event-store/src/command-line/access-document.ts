@@ -33,8 +33,7 @@ export class AccessDocument {
     const content = read(path)
     this.isNew = content === undefined
     this.#content = content ?? {}
-    // There is no prototype, because a name in the file may be that of a method that every object has, such as
-    // `toString`.
+    // The object has no prototype, because a name in the file may clash with a built-in method such as `toString`.
     this.names = Object.assign(Object.create(null) as Record<string, Entry>, this.#content.names)
   }
 
@@ -52,7 +51,7 @@ export class AccessDocument {
   /**
    * Replaces the whole file at once, because nodes may be reading it. Its owner, its group and the rights of the group
    * stay the same, so that the nodes can still read it.
-   * @throws ConfigError if a node could not use the new content, and leaves the file as it was
+   * @throws ConfigError if a node could not use the new content. The file is then left unchanged.
    */
   save(): void {
     const next = `${this.path}.new`

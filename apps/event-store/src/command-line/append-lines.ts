@@ -78,7 +78,7 @@ class LinesRun {
       this.#appender.stop()
       setTimeout(() => this.#cut.abort(signal.reason), endMilliseconds).unref()
     }
-    // If only the reader of the --json output is gone, continue appending.
+    // Continue appending if the only problem is that the reader of the --json output is gone.
     signal.addEventListener('abort', () => (exitCodeOf(signal.reason) === 0 ? undefined : onEnd()))
     const pulse = setInterval(() => this.#showProgress(), 100)
     try {

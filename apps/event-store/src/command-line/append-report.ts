@@ -14,8 +14,8 @@ export interface AppendReportOptions {
   /** The number of lines at the beginning that were skipped. */
   readonly skip: number
   /**
-   * The last position in the store when the command began. An append that is answered with this position or a lower one
-   * was made by an earlier run.
+   * The last position in the store when the command began. If an append returns this position or a lower one, an
+   * earlier run made that append.
    */
   readonly head: bigint
 }
@@ -133,8 +133,8 @@ export class AppendReport {
 }
 
 /**
- * A set of line numbers. Each run of consecutive numbers is one entry, so the set stays small if most lines follow each
- * other.
+ * A set of line numbers. Each run of consecutive numbers is one entry, so the set stays small if most lines are
+ * consecutive.
  */
 class LineRanges {
   readonly #ranges: [from: number, to: number][] = []

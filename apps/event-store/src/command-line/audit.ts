@@ -25,7 +25,7 @@ const actions: Readonly<Record<string, string>> = {
   setLimits: 'set the limits',
 }
 
-/** The command `audit`. It reads the log backward until it has found enough. */
+/** The command `audit`. It reads the log backward until it has found enough changes. */
 export function audit(stream: string | undefined, options: AuditOptions): Promise<number> {
   return runCommand(options, async (run) => {
     const { url } = await keepTrying(options.timeout, run, () => findNode(options.nodes, run.signal, run.ask))

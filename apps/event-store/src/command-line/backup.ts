@@ -63,8 +63,8 @@ async function backUpToOutput(options: Omit<Parameters<typeof takeMeasured>[0], 
 }
 
 /**
- * Prefers the node that the last backup came from, because its pages are already in the folder, and otherwise a node
- * that is not the leader.
+ * Prefers the node that the last backup came from, because that node's pages are already in the folder. The second
+ * choice is a node that is not the leader.
  * @throws CommandError `operated_elsewhere`
  */
 async function nodeToAsk({ nodes: urls, timeout }: ClusterOptions, last: string | undefined, run: CommandRun): Promise<OperableNode> {

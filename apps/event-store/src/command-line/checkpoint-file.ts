@@ -109,7 +109,7 @@ const saveMilliseconds = 1000
 
 /**
  * Saves the latest checkpoint to a file within a second, and when the command ends. Only one save runs at a time, so on
- * a slow disk the next one waits. After a failed save, the next call throws its error.
+ * a slow disk the next save waits. If a save fails, the next call throws that error.
  */
 export class CheckpointKeeper {
   readonly #file: Pick<CheckpointFile, 'save'>

@@ -1,6 +1,6 @@
 /**
- * The token with which a command proves to the nodes who it is. It is never an argument, because other users of the
- * machine can see the arguments of all processes.
+ * The token that a command uses to authenticate to the nodes. The token is never passed as an argument, because other
+ * users of the machine can see the arguments of all processes.
  */
 import { readFile } from 'node:fs/promises'
 import { UnauthenticatedError } from '@synod/client'
@@ -14,7 +14,7 @@ export interface CredentialOptions {
   readonly tokenFile?: string
 }
 
-/** Sends a request in the name of the person who runs the command. */
+/** Sends a request on behalf of the person who runs the command. */
 export type Ask = (url: string, options?: Omit<RequestInit, 'headers'>) => Promise<Response>
 
 const refusal = z.object({ code: z.string(), message: z.string() })

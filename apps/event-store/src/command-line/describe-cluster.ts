@@ -4,7 +4,7 @@ import type { Ask } from './credentials.ts'
 
 /**
  * The timeout for one request to one node. On a busy machine, the first request of a process takes two seconds, and a
- * node waits 1.5 seconds for others that hang.
+ * node waits 1.5 seconds for peers that hang.
  */
 const answerMilliseconds = 5000
 
@@ -13,7 +13,10 @@ export function askWith(token: string | undefined): Ask {
   return (url, options) => fetch(url, { ...options, headers: token === undefined ? {} : { authorization: `Bearer ${token}` } })
 }
 
-/** Returns the first answer of any node to `GET /cluster`. @throws NoNodeError, and what `ask` throws if a node refuses */
+/**
+ * Sends `GET /cluster` to every node, and returns the first answer. @throws NoNodeError, and what `ask` throws if a
+ * node refuses
+ */
 export async function describeCluster(urls: readonly string[], signal: AbortSignal, ask: Ask = fetch): Promise<ClusterAnswer> {
   return (await findNode(urls, signal, ask)).answer
 }

@@ -1,4 +1,4 @@
-/** The answer of a failed command to its caller: the exit code and, with `--json`, the fields of the error. */
+/** What a failed command reports to its caller: the exit code and, with `--json`, the fields of the error. */
 import { ClientError, ConditionFailedError, UnavailableError, WrongExpectedRevisionError } from '@synod/client'
 import { exitCodes } from '../exit-codes.ts'
 import { CommandError } from './command-errors.ts'

@@ -18,7 +18,7 @@ const looksMax = 5
 /** Longer than a node waits before it tries to connect to a peer again. */
 const pauseMilliseconds = 1500
 
-/** The command `doctor`. Says what is wrong with a cluster, what that means, and which commands mend it. */
+/** The command `doctor`. Says what is wrong with a cluster, what that means, and which commands fix it. */
 export function doctor(options: ClusterOptions): Promise<number> {
   return runCommand(options, async (run) => {
     const { cluster, findings } = await lookUntilSettled(options, run)
@@ -31,8 +31,8 @@ export function doctor(options: ClusterOptions): Promise<number> {
 }
 
 /**
- * Checks the cluster until it finds the same problems twice in a row, because some problems, such as an election, pass
- * on their own.
+ * Checks the cluster until it finds the same problems twice in a row, because some problems, such as an election, go
+ * away on their own.
  */
 async function lookUntilSettled({ nodes, timeout }: ClusterOptions, run: CommandRun): Promise<Looked> {
   const { ask, signal } = run

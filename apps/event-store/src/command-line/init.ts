@@ -24,7 +24,7 @@ export function init(options: InitOptions): Promise<number> {
 
 /**
  * Founds the store of one node with `write`, and prints what to do next. `command` returns the command to run on the
- * other nodes. It is called after the store has been founded.
+ * other nodes. `command` is called after the store has been founded.
  */
 export async function found({ config: configFile, new: isNew = false }: InitOptions, command: () => string, write: Found): Promise<number> {
   try {

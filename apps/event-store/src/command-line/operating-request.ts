@@ -111,7 +111,7 @@ export interface OperableNode {
 
 /**
  * Returns the nodes whose operating address can be reached from this machine. The address of a node on another machine
- * may be on loopback, and then leads to a different node here, or to none.
+ * may be on loopback, in which case it leads to a different node on this machine, or to no node at all.
  */
 export async function operableFromHere(
   nodes: readonly ClusterNode[],

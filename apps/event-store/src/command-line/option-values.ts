@@ -79,7 +79,7 @@ export function seconds(value: string): number {
   return number
 }
 
-/** Parses a time with its time zone, because the machines of nodes and people may have different ones. */
+/** Parses a time. The time zone is required, because the user and the nodes may be in different zones. */
 export function moment(value: string): Date {
   const time = new Date(/^\d{4}-\d\d-\d\dT\d\d:\d\d.*(Z|[+-]\d\d:\d\d)$/.test(value) ? value : Number.NaN)
   if (Number.isNaN(time.getTime()))

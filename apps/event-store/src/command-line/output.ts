@@ -1,7 +1,7 @@
 /**
  * The standard output of a command. Text is collected for one turn of the event loop, or up to a limit, and written as
- * fast as the reader takes it: `write` resolves when more text may follow. If the reader is gone, that is reported
- * once, and further text is dropped.
+ * fast as the reader takes it: `write` resolves when more text may follow. If the reader goes away, this class reports
+ * it once and drops further text.
  */
 import type { Writable } from 'node:stream'
 

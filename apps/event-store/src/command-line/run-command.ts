@@ -25,7 +25,7 @@ export interface CommandRun {
   readonly client: Client<EventType, TextEventType>
   /** Gets the token of the person who runs the command. Undefined if there is none. */
   readonly token: Credentials['token']
-  /** Sends a request to one node, which the client cannot do, because it chooses the node on its own. */
+  /** Sends a request to a specific node. The client cannot do that, because it chooses the node itself. */
   readonly ask: Ask
   readonly output: Output
   /**
@@ -63,7 +63,7 @@ export async function runCommand(options: ClusterOptions, work: (run: CommandRun
     const { nodes, timeout } = options
     const milliseconds = Math.max(1, Math.round(timeout * 1000))
     const client: CommandRun['client'] = connect<TextEventType>({
-      warn: () => {}, // commands say themselves what they wait for
+      warn: () => {}, // each command reports what it is waiting for
       nodes,
       token: credentials.token,
       appendTimeout: milliseconds,

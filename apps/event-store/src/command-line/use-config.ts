@@ -7,8 +7,9 @@ import { UsageError } from './command-errors.ts'
 import { nodeUrl } from './option-values.ts'
 
 /**
- * Gives a command what it needs to reach the cluster of a config file: the URLs of the nodes, unless `--nodes` names
- * some, and the authority that has signed their certificates. @throws UsageError
+ * Gives a command what it needs to reach the cluster that a config file describes: the nodes' URLs (unless `--nodes` is
+ * given) and the authority that signed their certificates.
+ * @throws UsageError
  */
 export function useConfig(command: Command, file: string): void {
   try {

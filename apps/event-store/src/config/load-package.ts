@@ -12,7 +12,7 @@ import { ConfigError } from './config-error.ts'
 const namesListedMax = 10
 
 export interface LoadedExport {
-  /** The name under which the package exports it. */
+  /** The name under which the package exports the value. */
   readonly name: string
   /** The exported value, unchecked. The caller knows what type its port requires. */
   readonly value: unknown

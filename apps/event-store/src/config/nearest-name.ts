@@ -1,4 +1,4 @@
-/** Returns "did you mean …?" for a mistyped name or, if no name is similar, all of them after `intro`. */
+/** Returns "did you mean …?" for a mistyped name. If no name is similar, returns `intro` followed by all names. */
 export function hintOf(wrong: string, names: readonly string[], intro: string): string {
   const near = nearestName(wrong, names)
   return near === undefined ? `${intro} ${names.join(', ')}` : `did you mean ${near}?`

@@ -76,8 +76,8 @@ const limits = z.strictObject({
 
 const tls = z.strictObject({
   /**
-   * `off`: nodes are believed to be who they say they are. `require`: each node has to prove it with a certificate.
-   * `permit` is for the time in between: nodes without a certificate are accepted too.
+   * `off`: nodes are trusted to be who they say they are. `require`: each node has to prove its identity with a
+   * certificate. `permit` is for the transition between the two: nodes without a certificate are accepted too.
    */
   mode: z.enum(['off', 'permit', 'require']).default('off'),
   /** The paths of PEM files, relative to the config file. By default, those that `synod certificates` creates. */
@@ -96,7 +96,8 @@ export const nodeConfigSchema = z.strictObject({
     host: z.string().min(1).default('127.0.0.1'),
     port,
     /**
-     * Whether clients use HTTPS. The node shows them the same certificate as the other nodes, so `tls` has to be on.
+     * Whether clients use HTTPS. The node presents the same certificate to clients as it does to other nodes, so `tls`
+     * has to be on.
      */
     tls: z.boolean().optional(),
     /**
@@ -105,8 +106,8 @@ export const nodeConfigSchema = z.strictObject({
      */
     clientCertificates: z.boolean().optional(),
     /**
-     * Origins of web pages that may send any request to this node. Without this, only pages from the cluster's own
-     * origins may.
+     * Origins of web pages that may send any request to this node. Without this setting, only pages from the cluster's
+     * own origins may do so.
      */
     origins: z.array(origin).max(100).optional(),
     /** Host names that clients may use for this node, in addition to those in the members' URLs. */
@@ -148,7 +149,7 @@ export const nodeConfigSchema = z.strictObject({
       mebibytesPerSecondMax: z.int().min(1).default(32),
     })
     .optional(),
-  /** Traces the appends of clients that trace theirs. */
+  /** Traces an append if its client also traces it. */
   tracing: z
     .strictObject({
       /** A collector that takes OTLP over HTTP. */

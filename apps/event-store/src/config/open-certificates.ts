@@ -5,12 +5,12 @@ import { CertificateError, CertificateFiles, CertificateFolder } from '@synod/ce
 import { ConfigError } from './config-error.ts'
 import type { NodeConfig } from './node-config.ts'
 
-/** The folder in which `synod certificates` creates them. */
+/** The folder in which `synod certificates` creates the certificates. */
 export function certificateFolder({ cluster }: Pick<NodeConfig, 'cluster'>, configFile: string): CertificateFolder {
   return new CertificateFolder({ folder: resolve(dirname(configFile), 'certificates'), cluster })
 }
 
-/** Returns the text of the PEM file with the certificate of the cluster's authority. @throws ConfigError */
+/** Returns the text of the PEM file that holds the cluster authority's certificate. @throws ConfigError */
 export function readAuthority(config: Pick<NodeConfig, 'cluster' | 'tls'>, configFile: string): string {
   const path = authorityFile(config, configFile)
   try {
@@ -32,7 +32,8 @@ function authorityFile({ cluster, tls }: Pick<NodeConfig, 'cluster' | 'tls'>, co
 }
 
 /**
- * Opens the files with which a node proves to the others who it is. Returns undefined if the config turns this off.
+ * Opens the files that a node uses to authenticate to other nodes. Returns undefined if the config turns this
+ * authentication off.
  * @throws ConfigError
  */
 export function openCertificates(

@@ -1,6 +1,6 @@
 /**
- * Finds out where other machines can reach a node that would not ask them who they are. Such a node refuses to start,
- * unless its config says that something else protects it.
+ * Finds the places where other machines can reach a node without authenticating. Such a node refuses to start, unless
+ * its config says that something else protects it.
  */
 import { isLoopback } from './is-loopback.ts'
 import type { NodeConfig } from './node-config.ts'

@@ -48,8 +48,9 @@ export function readNodeConfig(file: string, options: ReadNodeConfigOptions = {}
 }
 
 /**
- * Reads what is the same for all nodes of a cluster. The file may leave out the id of the node, which often comes from the
- * environment of its service. @throws ConfigError `config_unreadable`, `config_invalid`
+ * Reads the settings that all nodes of a cluster share. The file may leave out the node's id, which often comes from
+ * the service's environment.
+ * @throws ConfigError `config_unreadable`, `config_invalid`
  */
 export function readClusterConfig(
   file: string,

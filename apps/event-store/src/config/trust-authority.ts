@@ -4,8 +4,8 @@ let usual: readonly string[] | undefined
 let trusted: string | undefined
 
 /**
- * Lets all requests of this process trust the authority of the cluster, in addition to the usual ones. `authority` is the
- * text of a PEM file. A later call replaces it.
+ * Makes all requests from this process trust the cluster's authority, in addition to the default authorities.
+ * `authority` is the text of a PEM file. A later call replaces the authority from the earlier call.
  */
 export function trustAuthority(authority: string): void {
   if (authority === trusted) return

@@ -1,6 +1,9 @@
 import type { NodeConfig } from './node-config.ts'
 
-/** Returns the hosts at which a node believes every process that claims to be a member. For NATS, these are its servers. */
+/**
+ * Returns the hosts at which a node trusts every process that claims to be a member. For NATS, these are the NATS
+ * servers.
+ */
 export function unprovenHosts({ id, peers, tls, transport }: Pick<NodeConfig, 'id' | 'peers' | 'tls' | 'transport'>): readonly string[] {
   const address = peers[id]?.address
   if (address === undefined || tls.mode === 'require') return []

@@ -8,7 +8,7 @@ export interface AppendOptions {
   readonly input: Input
   /** The number of concurrent writers. */
   readonly writers: number
-  /** Aborts the appends with its reason. */
+  /** Aborts the appends, which then fail with the signal's reason. */
   readonly signal: AbortSignal
   /**
    * Called after every acknowledgement with the number of events acknowledged so far and the current
@@ -21,9 +21,9 @@ export interface AppendOptions {
 const eventsPerAppend = [1, 1, 1, 1, 1, 1, 1, 3]
 
 /**
- * Appends the events of every stream in order. Each append expects the revision of the previous one, and only one
- * writer works on a stream at a time. The longest streams go first, so that no writer is left with a long one at the
- * end. Returns the number of appends.
+ * Appends the events of every stream in order. Each append expects the revision that the previous append produced, and
+ * only one writer works on a stream at a time. The longest streams go first, so that no writer is left with a long one
+ * at the end. Returns the number of appends.
  * @throws the first failure of a writer, after all writers have ended
  */
 export async function appendFlights({ client, input, writers, signal, onProgress }: AppendOptions): Promise<number> {

@@ -17,7 +17,7 @@ export class ClusterView {
   readonly urls: readonly string[]
   readonly #signal: AbortSignal
 
-  /** @param signal aborts reading, with its reason */
+  /** @param signal aborts reads, which then fail with the signal's reason */
   constructor(urls: readonly string[], signal: AbortSignal) {
     this.urls = urls
     this.#signal = signal

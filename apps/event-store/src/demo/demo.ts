@@ -16,7 +16,7 @@ import { runDemo } from './run-demo.ts'
 
 const flightsMin = 500
 const flightsMax = 20_000
-/** The time limit of the demo itself. Cleaning up takes the rest of five minutes. */
+/** The time limit of the demo itself. It leaves the remainder of a five-minute total for cleaning up. */
 const demoMillisecondsMax = 260_000
 const cleanUpMillisecondsMax = 35_000
 const differencesShownMax = 20

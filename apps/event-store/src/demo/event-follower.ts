@@ -31,7 +31,7 @@ export class EventFollower {
     return 1 + this.#client.status().counters.resumptions
   }
 
-  /** Follows from the first event until `stop`. */
+  /** Subscribes to all events, starting with the first, and collects them until `stop` is called. */
   follow(signal: AbortSignal): void {
     this.#running ??= this.#follow(signal)
   }

@@ -11,8 +11,8 @@ export interface LeaderKill {
   readonly killedAt: number
   readonly newLeader: Promise<{ readonly id: string; readonly at: number }>
   /**
-   * Resolves when the killed node is ready again and has caught up with the position that the others had when it became
-   * ready.
+   * Resolves when the killed node is ready again and has caught up with the position that the other nodes had reached
+   * by that time.
    */
   readonly back: Promise<{ readonly readyAt: number; readonly caughtUpAt: number }>
 }

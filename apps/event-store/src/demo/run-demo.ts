@@ -13,7 +13,7 @@ export interface DemoRun {
   readonly cluster: TemporaryCluster
   readonly flights: number
   readonly screen: DemoScreen
-  /** Aborts the run with its reason. */
+  /** Aborts the run, which then fails with the signal's reason. */
   readonly signal: AbortSignal
 }
 

@@ -1,6 +1,6 @@
 /**
- * Everything that `synod doctor` can find. `error` needs somebody now: appends fail, or one more failure would stop the
- * cluster or lose data. `warning` needs somebody soon. docs/troubleshooting.md explains each finding, and a test
+ * Everything that `synod doctor` can find. An `error` needs attention now: appends fail, or one more failure would stop
+ * the cluster or lose data. A `warning` needs attention soon. docs/troubleshooting.md explains each finding, and a test
  * compares the two.
  */
 export const findingSeverities = {

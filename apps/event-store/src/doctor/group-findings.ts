@@ -2,7 +2,7 @@ import type { Finding } from './finding.ts'
 import type { ObservedCluster } from './observe-cluster.ts'
 import { word, type Site } from './site.ts'
 
-/** Finds consumer groups that stand still. */
+/** Finds consumer groups that are making no progress. */
 export function groupFindings({ groups }: ObservedCluster, site: Site): readonly Finding[] {
   return groups.flatMap(({ group, consumers, lag, parked, why }) => {
     const findings: Finding[] = []

@@ -3,9 +3,9 @@ import type { Finding, Step } from './finding.ts'
 import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'
 import { word, type Site } from './site.ts'
 
-/** A node that is further behind than this does not just wait for its next batch. */
+/** A node that is further behind than this is not merely waiting for its next batch. */
 const slotsBehindMax = 1_000
-/** The smallest part of a disk that should be free. */
+/** The minimum fraction of a disk that should be free. */
 const freePartMin = 0.1
 const clockMillisecondsMax = 1_000
 const certificateSecondsMin = 30 * 86_400

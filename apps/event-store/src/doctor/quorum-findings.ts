@@ -1,4 +1,4 @@
-/** Finds out why no node accepts appends, or which nodes are missing although the others accept them. */
+/** Finds out why no node accepts appends, or which nodes are missing while the rest still accept appends. */
 import type { Finding, Step } from './finding.ts'
 import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'
 import { listed, word, type Site } from './site.ts'
@@ -51,7 +51,7 @@ function noQuorum(nodes: readonly ObservedNode[], down: readonly ObservedNode[],
     return {
       ...common,
       meaning: `${needed} Too many of them have lost acknowledged writes at the same time, so nobody can tell them what they have lost.`,
-      // With a quorum again, the remaining nodes learn what they have lost.
+      // Once there is a quorum again, the remaining nodes learn what they have lost.
       steps: setBack.slice(0, missing).map(({ id }) => site.keepHistory(id)),
     }
   return {

@@ -1,6 +1,6 @@
 /**
- * Writes the commands that mend a cluster. They depend on how the nodes run: by `synod start` on this machine, or as
- * the service of docs/operating.md on machines of their own.
+ * Writes the commands that repair a cluster. The commands depend on how the nodes run: under `synod start` on this
+ * machine, or on their own machines as the service described in docs/operating.md.
  */
 import { dirname } from 'node:path'
 import type { Step } from './finding.ts'
@@ -133,7 +133,7 @@ export class Site {
   }
 }
 
-/** Returns the text as one word of a shell. */
+/** Returns the text as a single shell word. */
 export function word(text: string): string {
   return /^[\w./:@-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`
 }

@@ -1,6 +1,6 @@
 /**
- * Asks nodes for their own state with `GET /node`. A node with access control only tells it to those who prove who they are:
- * `token` is that of a caller, or a pass of a node.
+ * Asks nodes for their own state with `GET /node`. A node with access control answers only authenticated requests, so
+ * `token` is either a caller's token or a node's pass.
  */
 import { nodeShape, type NodeAnswer } from './http/cluster-json.ts'
 import type { Member } from './node-view.ts'

@@ -27,7 +27,7 @@ export interface BackedUp extends MeasuredBackup {
 
 /**
  * Adds a backup to a folder, and deletes old ones. Rejects with a ServerError `data_in_use` if another process is doing
- * the same, and otherwise like `takeBackup`.
+ * the same. Other errors are the same as for `takeBackup`.
  */
 export async function backUp({ path, keep, ...options }: BackUpOptions): Promise<BackedUp> {
   mkdirSync(path, { recursive: true })

@@ -47,11 +47,11 @@ export interface NodeCallbacks {
   readonly onInstall?: VirtualLogOptions<unknown>['onInstall']
   /** See the option `keepsHistory` of the log. */
   readonly keepsHistory?: boolean
-  /** Whether the members found a new cluster if the stores of all of them are empty. */
+  /** Whether the members should found a new cluster if all their stores are empty. */
   readonly foundsTogether?: boolean
   /**
-   * The result of `openCertificates`. With this, a node that opens again does not depend on the files, which may be
-   * damaged or half renewed at that moment. By default, they are opened each time.
+   * The result of `openCertificates`. If it is given, a node that reopens does not depend on the certificate files,
+   * which may be damaged or half renewed at that moment. By default, the files are opened each time.
    */
   readonly certificates?: CertificateFiles | undefined
   /** Aborts the opening of the node, if it has not finished yet. */
@@ -82,7 +82,7 @@ async function composeOn(store: LogStore, config: NodeConfig, configFile: string
   const transportFactory = await loadTransport(config, configFile)
   const addresses = new Map(Object.entries(config.peers).map(([id, { address }]) => [id, address]))
   // The transport opens before the log takes over the store. So if another process of the same node is running, this
-  // process fails because the address is in use, and does not take the store away from the other.
+  // process fails because the address is in use, and does not take the store away from the running process.
   const genesis = await store.genesis()
   const founding = foundsTogether && genesis === undefined ? await foundingProtocol(config, configFile) : undefined
   const transport = await transportFactory.open({

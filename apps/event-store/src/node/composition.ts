@@ -1,7 +1,7 @@
 /**
- * Opens a node's packages, and opens them again when its log asks for it: because an empty store has joined the
- * cluster, a snapshot has to be installed, or the node has left an epoch that still needs its vote. Everything is then
- * closed and composed again, while the HTTP server keeps running and reports the state.
+ * Opens a node's packages, and reopens them when the node's log asks for that. The log asks when an empty store has
+ * joined the cluster, a snapshot has to be installed, or the node has left an epoch that still needs its vote.
+ * Everything is then closed and composed again, while the HTTP server keeps running and reports the state.
  */
 import { LogError } from '@synod/log'
 import type { OpenNode } from './open-node.ts'

@@ -1,5 +1,5 @@
 /**
- * Founds the store of a node, and loads the packages that this takes. `synod start` does this for all nodes before it
+ * Founds the store of a node, and loads the packages needed to do so. `synod start` does this for all nodes before it
  * runs them, so this file loads nothing else.
  */
 import { hostProtocol, type ProtocolFactory } from '@synod/consensus'

@@ -22,7 +22,7 @@ import { readAudit, type AuditPage, type AuditQuery } from './read-audit.ts'
 const againMilliseconds = 50
 
 const servingMilliseconds = 2_000
-/** States that may last a long time, so a request fails at once instead of waiting for their end. */
+/** States that may last a long time, so a request fails at once instead of waiting for the state to change. */
 const unable: ReadonlySet<NodeStatus['state']> = new Set(['learning', 'recovering', 'diverged', 'wiped', 'foreign', 'stopping', 'stopped'])
 
 /** The HTTP layer's view of a node, from the first moment of its process to the last. */
@@ -207,8 +207,8 @@ export class NodeLife implements NodeView {
   }
 
   /**
-   * The mode of the protocol, used while the node does not run it. It is taken from the log's configuration, or from
-   * the config file if the store does not know this cluster.
+   * The protocol mode to report while the node is not running the protocol. The mode is taken from the log's
+   * configuration, or from the config file if the store does not know this cluster.
    */
   #namedMode(): string {
     const configuration = this.#node?.log.configuration()
@@ -234,7 +234,8 @@ export class NodeLife implements NodeView {
 
 /**
  * Lists the voters of a configuration with their URLs. The configuration has the URLs of members that were added later.
- * Founding members have theirs only in the config file. The order is that of the file, then by name.
+ * The URLs of founding members are only in the config file. Voters are sorted by their order in that file, then by
+ * name.
  */
 function membersOf({ voters }: Pick<Configuration, 'voters'>, peers: NodeConfig['peers']): Member[] {
   const listed = Object.keys(peers)

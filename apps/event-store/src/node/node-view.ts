@@ -18,7 +18,7 @@ export interface NodeView {
   readonly cluster: string
   /** The identity of the log that this node's positions belong to. Empty while it has none. */
   readonly log: string
-  /** The voters, in the order of the config file, and this node, whether or not it is one. */
+  /** The voters, in the order of the config file, and this node, even if it is not a voter. */
   readonly members: readonly Member[]
   /** The URL of this node's operating listener. By default it is on loopback, so other machines cannot use the URL. */
   readonly operating: string
@@ -30,7 +30,7 @@ export interface NodeView {
   /** Returns what `synod doctor` wants to know about this node. */
   checkUp(): Checkup
   /**
-   * Explains, by peer, why a peer that can be reached is not connected to this node. For example, it may belong to
+   * For each peer that is reachable but not connected to this node, gives the reason. For example, it may belong to
    * another cluster.
    */
   refusals(): ReadonlyMap<string, string>
@@ -40,13 +40,15 @@ export interface NodeView {
    */
   onChange(listener: () => void): () => void
   /**
-   * Returns the store as this caller may use it, if this node can answer from it, whether or not it is serving. @throws
-   * HttpError 503 with the reason if it cannot
+   * Returns the store, restricted to this caller's rights. The node need not be serving, as long as it can answer from
+   * its store.
+   * @throws HttpError 503 with the reason if the node cannot answer from its store
    */
   store(caller: Caller): EventStore
   /**
    * Changes the protocol or the members, and keeps trying until the signal aborts. Resolves with the new configuration
-   * once a quorum of it serves. Rejects with a LogError, or with a TransportError if a new member's address is invalid.
+   * once a quorum of that configuration serves. Rejects with a LogError, or with a TransportError if a new member's
+   * address is invalid.
    */
   reconfigure(change: Change, signal: AbortSignal): Promise<ClusterConfiguration>
   /** Finds out who requested which changes. Rejects with an HttpError 503 if this node cannot read its log now. */
@@ -75,7 +77,7 @@ export const nodeStates = [
 
 export interface NodeStatus {
   readonly state: (typeof nodeStates)[number]
-  /** Says in plain words why the state is not `serving`, or what needs attention although it is. */
+  /** Says in plain words why the state is not `serving`, or what needs attention even though the node is serving. */
   readonly why?: string
   /** Set if an epoch that was ended by force continues elsewhere. Says what a person has to decide. */
   readonly split?: string

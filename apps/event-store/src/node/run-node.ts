@@ -46,7 +46,7 @@ export interface RunNodeOptions {
    * can decide that.
    */
   readonly keepHistory?: boolean | undefined
-  /** Whether to found a new cluster together with the other members, if the stores of all of them are empty. */
+  /** Whether to found a new cluster together with the other members, if all their stores are empty. */
   readonly found?: boolean | undefined
 }
 

@@ -107,7 +107,7 @@ function refuseOther(data: string, found: ClusterFile, wanted: WantedCluster): v
       `${data} holds a cluster of ${nodes.length} nodes (${nodes.map(({ id }) => id).join(', ')}), not of ${wanted.nodes} (--nodes): ${help}`,
     )
   }
-  // The protocol of a founded cluster may have changed since, so only its running nodes can tell.
+  // The protocol of a founded cluster may have changed since the founding, so only the running nodes know it.
   const { mode } = protocolOptions
   if (found.state === 'founding') refuseOtherConsensus(data, { protocol, mode: typeof mode === 'string' ? mode : '' }, wanted.consensus)
 }

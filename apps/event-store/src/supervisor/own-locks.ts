@@ -1,6 +1,6 @@
 /**
  * Protects a cluster that `start` runs: creates certificates for its nodes, and an access file with an administrator's
- * token. `start` only needs them if other machines can reach the nodes.
+ * token. `start` only needs these files if other machines can reach the nodes.
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { networkInterfaces } from 'node:os'

@@ -26,8 +26,8 @@ async function requireFreePort(host: string, port: number, what: string): Promis
 }
 
 /**
- * Returns each wanted port if it is free and not reserved, and otherwise another one, below the range that systems use
- * for outgoing connections.
+ * Returns each wanted port that is free and not reserved. Replaces every other port with one below the range that
+ * systems use for outgoing connections.
  */
 export async function transportPorts(host: string, wanted: readonly number[], reserved: readonly number[]): Promise<number[]> {
   const chosen: number[] = []

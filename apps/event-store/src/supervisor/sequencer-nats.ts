@@ -1,7 +1,7 @@
 /**
- * Provides JetStream for clusters of `start` that use @synod/consensus-jetstream. It comes from the servers in
- * `NATS_URL` or, if that is not set, from a server that `start` runs and that stores its streams in the data folder.
- * The nodes get its address in their environment.
+ * Provides JetStream for clusters that `start` runs with @synod/consensus-jetstream. JetStream comes from the servers
+ * in `NATS_URL`. If that variable is not set, `start` runs its own server, which stores its streams in the data folder.
+ * The nodes get the address in their environment.
  */
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -11,16 +11,16 @@ import { readNatsUrl, SupervisedNats } from './supervised-nats.ts'
 export const jetstreamPackage = '@synod/consensus-jetstream'
 
 /**
- * The distance from the first node's port to the server's. There are at most 15 nodes, so the server's port is above
- * theirs.
+ * The offset of the server's port from the first node's port. There are at most 15 nodes, so the server's port is above
+ * all their ports.
  */
 const portAbove = 20
 const replicasUsual = 3
 const leftoverMillisecondsMax = 5000
 
 /**
- * The options of @synod/consensus-jetstream for a new cluster. They depend on the number of NATS servers. @throws
- * StartError
+ * The options of @synod/consensus-jetstream for a new cluster. They depend on the number of NATS servers.
+ * @throws StartError
  */
 export function sequencerOptions({ NATS_URL }: NodeJS.ProcessEnv): { readonly replicas: number } {
   const servers = NATS_URL ? readNatsUrl(NATS_URL).servers.length : 1

@@ -32,7 +32,10 @@ const restartMillisecondsMax = 10_000
 const failedSoonMilliseconds = 5000
 const stopMillisecondsMax = 12_000
 const logBytesMax = 16 * 1024 * 1024
-/** Limits the part of the heap that has new objects. It would otherwise take more memory without making a node faster. */
+/**
+ * Limits the part of the heap that holds new objects. Without the limit, that part would take more memory without
+ * making a node faster.
+ */
 const nodeFlags = ['--max-semi-space-size=8']
 /** The command line: `main.ts` in a clone, and `main.js` in the installed package. */
 const main = join(import.meta.dirname, '..', `main${extname(import.meta.filename)}`)
@@ -107,8 +110,8 @@ export class SupervisedNode {
   }
 
   /**
-   * Restarts the database. The node's process may survive without it for a moment. Otherwise, it ends and is restarted
-   * too.
+   * Restarts the database. The node's process may survive the brief outage. If the process ends instead, it is
+   * restarted too.
    */
   #onPostgresExit(): void {
     this.#postgresStarting = undefined

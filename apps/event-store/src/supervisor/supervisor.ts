@@ -285,7 +285,7 @@ export class Supervisor {
 
   async #stopAll(databases: 'fast' | 'immediate'): Promise<void> {
     this.#stopping.abort()
-    // The caller of `start` reports its errors.
+    // The caller of `start` reports any errors from starting.
     await this.#starting?.catch(() => undefined)
     const { report } = this.#options
     await Promise.all(this.#nodes.map((node) => tellIfSlow(node.id, node.stopProcess(), report)))

@@ -35,7 +35,7 @@ const learningMilliseconds = 3_000
 /** States that a node does not leave on its own. */
 const unable: ReadonlySet<string> = new Set(['wiped', 'foreign'])
 
-/** Resolves when every node that can serve does, when no process is left, or when the signal aborts. */
+/** Resolves when every node that can serve is serving, when no process is left, or when the signal aborts. */
 export async function waitUntilReady({ nodes, passes, signal, report, slowMilliseconds = 15_000 }: WaitUntilReadyOptions): Promise<void> {
   const quorum = Math.floor(nodes.length / 2) + 1
   const ready = new Set<AwaitedNode>()
@@ -83,7 +83,7 @@ export async function waitUntilReady({ nodes, passes, signal, report, slowMillis
   }
 }
 
-/** Returns whether the node has been learning for so long that it must be without a vote. */
+/** Returns whether the node has been learning for so long that it evidently has no vote. */
 function isOver(since: Map<AwaitedNode, number>, node: AwaitedNode): boolean {
   const begun = since.get(node) ?? performance.now()
   since.set(node, begun)

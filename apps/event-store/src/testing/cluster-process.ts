@@ -1,6 +1,6 @@
 /**
  * The process of a cluster that a test has started with `startCluster`. It has a channel to the test's process. When
- * the channel closes, even because that process was killed, it stops the cluster and deletes its data.
+ * the channel closes, even if the test's process was killed, this process stops the cluster and deletes its data.
  */
 import { homedir } from 'node:os'
 import { join } from 'node:path'
@@ -19,7 +19,8 @@ const remove = (): void => {
   removing ??= cluster.remove().finally(() => process.exit())
 }
 process.once('disconnect', remove)
-// The terminal sends SIGINT to this process too. The test's process decides what it means, and closes the channel.
+// The terminal sends SIGINT to this process too. The test's process decides what the signal means, and closes the
+// channel.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, signal === 'SIGINT' ? () => {} : remove)
 try {
   await cluster.start()

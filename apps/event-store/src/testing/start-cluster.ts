@@ -18,7 +18,7 @@ export interface RunningCluster extends AsyncDisposable {
   stop(): Promise<void>
 }
 
-/** The cluster's process sends this when it is ready, or if it cannot be. */
+/** The cluster's process sends this when it is ready, or when it has failed to start. */
 export type ClusterMessage = { readonly urls: readonly string[] } | { readonly failure: string }
 
 /** `cluster-process.ts` in a clone, and `cluster-process.js` in the installed package. */

@@ -11,14 +11,14 @@ type CourseEvent =
 const upcast: Upcasters<CourseEvent> = {
   // `CourseOpened` has a new field.
   CourseOpened: { CourseOpened: ({ seats = 10 }: { seats?: number }) => ({ seats }) },
-  // It was renamed.
+  // This type was renamed.
   Registered: { StudentEnrolled: ({ name }: { name: string }) => ({ student: name }) },
-  // It was split.
+  // This type was split.
   CourseCreated: {
     CourseOpened: ({ seats }: { seats: number }) => ({ seats }),
     TeacherAssigned: ({ teacher }: { teacher: string }) => ({ teacher }),
   },
-  // It had two meanings.
+  // This type had two meanings.
   StudentMoved: {
     StudentEnrolled: ({ to, student }: { to?: string; student: string }, { stream }) => (to === stream ? { student } : undefined),
     StudentLeft: ({ to, student }: { to?: string; student: string }, { stream }) => (to === stream ? undefined : { student }),

@@ -1,6 +1,6 @@
 /**
- * Tests a decoder for untrusted input with hostile bytes. The decoder must either decode them or refuse them (see
- * `isRefusal`), and must not keep them in memory.
+ * Feeds hostile bytes to a decoder that handles untrusted input. The decoder must either decode them or refuse them
+ * (see `isRefusal`), and must not keep them in memory.
  */
 import { bytesToHex, type Bytes } from '../bytes.ts'
 import { MalformedError } from '../malformed-error.ts'

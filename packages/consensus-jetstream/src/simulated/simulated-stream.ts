@@ -89,8 +89,7 @@ export class SimulatedStream {
   }
 
   /**
-   * Lets another leader take over, which does not have this many of the newest messages yet. Call this again with 0 to
-   * let it catch up.
+   * Lets a new leader take over that is this many messages behind. Call this again with 0 to let the leader catch up.
    */
   lag(messages: number): void {
     this.#lag = messages

@@ -5,9 +5,9 @@ export interface CoreSettings {
    */
   readonly heartbeatMs: number
   /**
-   * How long a silent node counts as alive. A follower that hears from no leader becomes a candidate after a random
-   * time, which is between one and two times this value. A leader steps down if no quorum has answered for twice this
-   * time, or if its disk has made no progress for that long.
+   * How long a silent node is still considered alive. A follower that hears from no leader becomes a candidate after a
+   * random time, which is between one and two times this value. A leader steps down if no quorum has answered for twice
+   * this time, or if its disk has made no progress for that long.
    */
   readonly electionTimeoutMs: number
   /**
@@ -37,7 +37,7 @@ export interface SlotSettings extends CoreSettings {
   /** The same limit in bytes. */
   readonly heldBytesMax: number
   /**
-   * The maximum number of slots that a node repairs at the same time: slots that other nodes have left undecided.
+   * A node repairs slots that other nodes have left undecided. This is the maximum number of repairs at the same time.
    * Multi-Paxos does not use this setting.
    */
   readonly repairsMax: number

@@ -1,7 +1,7 @@
 /**
  * How a leader stays the leader and when it steps down, in any protocol. Heartbeats are numbered. An answer to a
  * heartbeat proves that the answering node still followed this leader when the heartbeat was *sent*. The leader steps
- * down if no quorum answers (check-quorum), if its disk is stuck but the disks of the other nodes are not, or if the
+ * down in three cases: no quorum answers (check-quorum), its disk is stuck while the other nodes' disks are not, or the
  * runtime asks it to. In the last two cases, it asks the follower with the longest log to take over. A read is
  * confirmed by a heartbeat that was sent after the read arrived.
  */
@@ -16,8 +16,8 @@ export interface LeadershipState {
    */
   readonly readFloor: Index
   /**
-   * When each member was last known to be alive: when the last heartbeat that it answered was *sent*, or when its last
-   * new message of any other kind arrived.
+   * When each member was last known to be alive. For an answer to a heartbeat, this is when the heartbeat was *sent*.
+   * For any other new message, it is when the message arrived.
    */
   heardAt: Map<NodeId, number>
   /**
@@ -30,13 +30,11 @@ export interface LeadershipState {
   /** The decided index, and the last time at which it rose or there was nothing left to decide. */
   progress: { decidedThrough: Index; at: number }
   /**
-   * The last time at which nothing had been decided for longer than `electionTimeoutMs`, although entries were
-   * proposed.
+   * The last time that proposed entries were waiting and nothing had been decided for longer than `electionTimeoutMs`.
    */
   othersSlowAt: number
   /**
-   * Present if the leader no longer accepts offers and reads. At this time at the latest, it asks another node to take
-   * over.
+   * The deadline by which the leader asks another node to take over. Set once it no longer accepts offers and reads.
    */
   handOverAt: number | undefined
 }

@@ -25,10 +25,7 @@ export interface LearnerState {
   /** Everything up to this index is decided, and `peer` knows the decisions. */
   target: Index
   peer: NodeId | undefined
-  /**
-   * The index up to which this node knew all decisions at the last tick, and the time since which that index has not
-   * changed.
-   */
+  /** The index up to which this node knew all decisions at the last tick, and when that index last changed. */
   seenThrough: Index
   stuckSince: number
   fetchedTo: Index
@@ -61,7 +58,7 @@ export class Learner {
 
   /**
    * Records that the entry is decided at the index. With `mustHold`, the limits of the window do not apply, because the
-   * caller has its own. `chosenAt` is the ballot under which the entry was chosen, if known.
+   * caller has its own limits. `chosenAt` is the ballot under which the entry was chosen, if known.
    */
   learn(
     index: Index,
@@ -149,9 +146,9 @@ export class Learner {
       )
       return
     }
-    // If this node accepted the entry under the ballot that chose it, the slot need not be written again: no other
-    // entry can replace it, even if this node forgets that the slot is decided. If this node accepted the entry under a
-    // lower ballot, a late accept message could still overwrite it.
+    // If this node accepted the entry under the ballot that chose it, the slot need not be written again. No other
+    // entry can replace this one, even if this node forgets that the slot is decided. If this node accepted the entry
+    // under a lower ballot, a late accept message could still overwrite it.
     const accepted = held !== undefined && chosenAt !== undefined && sameBallot(held.accepted, chosenAt) && bytesEqual(held.entry, entry)
     if (!accepted && !mustHold && !window.hasRoom(index, entry.length)) return this.#outbox.trace('windowFull', { index })
     const slot = { promised: held?.promised ?? noBallot, accepted: accepted ? held.accepted : noBallot, decided: true, entry }

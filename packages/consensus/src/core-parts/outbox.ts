@@ -1,7 +1,7 @@
 /**
- * Collects the effects of one step in order, and the messages that the node sends to itself, such as its own promises
- * and votes. The node's own votes count only when they are durable, like those of other nodes. Until then, these
- * messages wait here.
+ * Collects the effects of one step, in order. Also collects the messages that the node sends to itself, such as its own
+ * promises and votes. The node's own votes count only when they are durable, like those of other nodes. These messages
+ * wait here until they are durable.
  */
 import type { Effect, ProtocolOptions, Token } from '../protocol.ts'
 import type { Index, StoreOperation } from '@synod/log'

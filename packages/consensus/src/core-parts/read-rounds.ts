@@ -6,7 +6,10 @@
 import type { Index } from '@synod/log'
 import type { NodeId } from '@synod/codec'
 
-/** Where a read came from. The boot number is included because a restarted node no longer wants the answer. */
+/**
+ * Where a read came from. The boot number is included because a node that has restarted since the read no longer needs
+ * the answer.
+ */
 export interface Origin {
   readonly node: NodeId
   readonly boot: number

@@ -110,7 +110,7 @@ export class SlotWindow {
   }
 
   /**
-   * Answers a proposal for a slot whose decision this node knows. Returns false for other slots. Without this answer,
+   * Answers a proposal if this node knows the slot's decision, and returns false if it does not. Without this answer,
    * the proposer could believe that nothing was ever accepted in the slot, because decided slots leave the window.
    */
   answerDecided(from: NodeId, index: Index): boolean {

@@ -1,4 +1,4 @@
-/** A disk or a link counts as broken if it takes longer than this for a mebibyte. */
+/** A disk or a link counts as broken if it takes longer than this to handle one mebibyte. */
 const mebibyteMs = 1000
 
 /**

@@ -50,7 +50,7 @@ export class LabNode<M> {
   #lastId = 0
   #decided = new Map<number, Uint8Array>()
   #tokens = new Map<number, number>()
-  /** The last index that was delivered in order since the last opening. */
+  /** The last index that was delivered in order since the node was last opened. */
   delivered = 0
   /** All slots that were delivered, in this boot or an earlier one. */
   readonly #rowsDelivered = new Map<number, Uint8Array>()
@@ -72,8 +72,8 @@ export class LabNode<M> {
     this.writes = []
     this.#held = []
     this.#lastToken = this.#durable = 0
-    // As in production, ids are unique only within one boot. A core must not mistake an answer to an earlier boot for
-    // an answer to this one.
+    // As in production, ids are unique only within one boot. A core must not mistake an answer meant for an earlier
+    // boot for one meant for the current boot.
     this.#lastId = 0
     this.#decided = new Map()
     this.#tokens = new Map()

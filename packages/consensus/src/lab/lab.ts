@@ -68,7 +68,7 @@ export class Lab<M extends { readonly kind: string }, O extends Oracle<M> = Orac
     }
   }
 
-  /** Answers all fetches with the entries of the requested peer. */
+  /** Answers each fetch with entries from the peer that was asked. */
   serve(): void {
     for (const { by, from, to, peer } of this.fetches.splice(0)) {
       const [any] = [...this.nodes.keys()].filter((id) => id !== by)

@@ -1,5 +1,5 @@
 /**
- * Sees everything that the nodes do, and throws if they break one of the rules that apply to every protocol: each index
+ * Sees everything that the nodes do, and throws if they break a rule. These rules apply to every protocol: each index
  * has one entry, and a read sees everything that was delivered before it. Protocols extend this class with their own
  * rules, without using any of the core's code.
  */

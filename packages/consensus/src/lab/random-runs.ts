@@ -33,7 +33,7 @@ interface Rates {
   readonly stall: number
   /** The chance that one direction of a link is cut. */
   readonly cut: number
-  /** The chance that the leader is cut off from all other nodes, or the first node if there is no leader. */
+  /** The chance that the leader (or the first node, if there is no leader) is cut off from all other nodes. */
   readonly isolate: number
 }
 
@@ -109,7 +109,7 @@ function randomRun<M>(seed: number, { definition, tiny, oracle }: RandomRunsOpti
   return { decided: values.length, reads }
 }
 
-/** Draws which node is cut off from all others, if any. */
+/** Randomly chooses which node, if any, is cut off from all others. */
 function isolate<M>(world: World<M>, rates: Rates, before: NodeId | undefined): NodeId | undefined {
   const isolated = before !== undefined && world.random() < 0.08 ? undefined : before
   if (isolated !== undefined || world.random() >= rates.isolate) return isolated
@@ -118,7 +118,7 @@ function isolate<M>(world: World<M>, rates: Rates, before: NodeId | undefined): 
   return next
 }
 
-/** Draws which of the other faults begin or end now. */
+/** Randomly chooses which of the other faults begin or end now. */
 function drawFaults<M>(world: World<M>, rates: Rates, isIsolated: boolean): void {
   for (const { id, core, writes } of world.nodes.values()) {
     if (core !== undefined && world.random() < rates.crash) world.crash(id, Math.floor(world.random() * (writes.length + 1)))

@@ -11,7 +11,7 @@ const checkpointsMax = 1_000
 export class Timeline<M> {
   /** In chronological order. If several checkpoints have the same time, the last one is valid. */
   readonly #checkpoints: World<M>[]
-  /** The last world that was requested. Later times are reached from here if possible. */
+  /** The last world that was requested. If possible, a request for a later time continues from this world. */
   #current: World<M>
   #end: number
 

@@ -45,7 +45,7 @@ export interface Proposal {
   readonly outcome: 'open' | 'offered' | 'refused' | 'abandoned' | 'crashed'
 }
 
-/** How the links and the disks behave. Each time is drawn from between the two given values. */
+/** How the links and the disks behave. Each duration is a random value between the two given bounds. */
 export interface Conditions {
   readonly messageMs: readonly [number, number]
   readonly writeMs: readonly [number, number]
@@ -224,7 +224,7 @@ export class World<M> {
   }
 
   /**
-   * Crashes a node. This loses everything that is not on its disk, and the letters from it that have not passed the
+   * Crashes a node. Everything that is not on its disk is lost. So are the letters it has sent that have not passed the
    * middle of a link. The first `survive` outstanding writes still reach the disk.
    */
   crash(id: NodeId, survive = 0): this {
@@ -318,7 +318,10 @@ export class World<M> {
     this.#push({ time: (sentAt + arrivesAt) / 2, kind: 'flight', flight })
   }
 
-  /** Whether the letter exists. If its sender crashed before it had passed the middle of the link, it is lost. */
+  /**
+   * Whether the letter still exists. A letter is lost if its sender crashed before the letter passed the middle of the
+   * link.
+   */
   #hasLeft({ from, boot, isPastMiddle }: Flight<M>): boolean {
     const sender = this.node(from)
     return isPastMiddle || (sender.core !== undefined && sender.boot === boot)

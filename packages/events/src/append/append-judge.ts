@@ -63,7 +63,7 @@ export class AppendJudge implements CommandPart<AppendCommand> {
   readonly #subjects: AppendState['subjects']
   /** The offset of the tags in each event of the command that is being judged. */
   readonly #tagsAt: number[] = []
-  /** The position at which the stream of each of these events already has its id, or 0. */
+  /** For each of these events, the position at which its stream already contains its id, or 0. */
   readonly #positions: number[] = []
   #head = 0
 
@@ -133,7 +133,7 @@ export class AppendJudge implements CommandPart<AppendCommand> {
     return this.#refusal(append, states) ?? this.#append(append.writes, blobs, states, sealed)
   }
 
-  /** Returns the data of the events that have a subject, or undefined if it is not sealed. */
+  /** Returns the data of the events that have a subject, or undefined if the data of any of them is not sealed. */
   #sealed(blobs: readonly Bytes[]): readonly SealedData[] | undefined {
     let sealed: readonly SealedData[] = none
     for (let event = 0; event < blobs.length; event++) {

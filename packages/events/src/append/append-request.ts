@@ -58,7 +58,8 @@ export function envelopeOf({ principal, command, records }: CheckedAppend): Enve
 
 /**
  * Validates the request, and then writes the time and missing ids into its records, in place. Throws an EventStoreError
- * `invalid_argument` or `too_large`. If there is a principal, the result has copies of the records that name it.
+ * `invalid_argument` or `too_large`. If there is a principal, the result has copies of the records, each of which names
+ * the principal.
  */
 export function checkAppend(request: AppendRequest, limits: EventLimits, { recordedAt, drawId }: Added): CheckedAppend {
   const { writes, checks, condition, visible, idempotencyKey, principal = '' } = request
@@ -206,8 +207,8 @@ function checkContentType(field: string, contentType: string | undefined): void 
 }
 
 /**
- * A request that contains an id twice for one stream is always a mistake, whatever the stream holds. An error that says
- * that the id is taken would make the caller look in the wrong place.
+ * A request that contains an id twice for one stream is always a mistake, whatever the stream holds. Reporting the id
+ * as taken would make the caller look in the wrong place.
  */
 function checkDistinctIds(records: readonly Bytes[], writes: readonly CommandWrite[]): void {
   const duplicate = findDuplicateId(writes, records, hasId)

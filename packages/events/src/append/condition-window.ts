@@ -1,6 +1,6 @@
 /**
- * The terms of the newest events. A condition is compared with those events that were appended after it was looked up.
- * A term is represented by its mark, the first 32 bits of its hash. Every node holds the same positions with the same
+ * The terms of the newest events. A condition is compared with the events that have been appended since its lookup. A
+ * term is represented by its mark, the first 32 bits of its hash. Every node holds the same positions with the same
  * marks, even after a restart, because the marks are also in the read side (slot-index.ts). So a comparison has the
  * same result on every node.
  *
@@ -30,7 +30,7 @@ export class ConditionWindow {
   #marks = new Uint32Array(1024)
   /**
    * Where the marks of each position end. The marks of a position begin where those of the previous position end. So
-   * the end for the position before the first one is kept too.
+   * this also keeps the end of the position just before the window.
    */
   #ends = new Float64Array(512)
   #end = 0

@@ -9,7 +9,10 @@ export interface DuplicateId {
   readonly second: number
 }
 
-/** Finds the first event that repeats an earlier one's id in its stream. Ignores records for which `counts` is false. */
+/**
+ * Finds the first event that has the same id as an earlier event of the same stream. Ignores records for which `counts`
+ * is false.
+ */
 export function findDuplicateId(
   writes: readonly CommandWrite[],
   records: readonly Bytes[],

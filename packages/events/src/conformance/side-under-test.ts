@@ -6,8 +6,8 @@ import { SampleFlushes, type SampleSlot } from './sample-flush.ts'
 /** Empty storage for one test. */
 export interface ReadSideUnderTest {
   /**
-   * Creates another read side on the same storage, which owns the storage once it is opened. The previous owner need
-   * not have been closed.
+   * Creates another read side on the same storage. Once opened, the new read side owns the storage. The previous owner
+   * need not have been closed.
    */
   create(): ReadSide
   dispose(): Promise<void>

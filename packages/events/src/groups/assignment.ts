@@ -30,8 +30,8 @@ export function assign(owners: readonly (string | undefined)[], members: readonl
 }
 
 /**
- * Returns how many partitions each member gets. If they cannot be divided equally, the members that have the most now
- * get one more; among equals, those that joined first.
+ * Returns how many partitions each member gets. If they cannot be divided equally, the members that currently have the
+ * most get one extra. Ties go to the members that joined first.
  */
 function quotasOf(owners: readonly (string | undefined)[], members: readonly string[]): Map<string, number> {
   const counts = new Map(members.map((member) => [member, 0]))

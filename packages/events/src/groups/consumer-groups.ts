@@ -57,7 +57,7 @@ export interface ConsumerGroups {
   /** Rejects with `group_not_found` if there is no such group. So do `get`, `parked` and `replay`. */
   delete(group: string, options?: Pick<ChangeOptions, 'principal'>): Promise<void>
   get(group: string): Promise<GroupStatus>
-  /** `local` returns what this node has, without asking the others. Defaults to `linearizable`. */
+  /** `local` returns what this node has, without asking the other nodes. Defaults to `linearizable`. */
   list(options?: { readonly consistency?: Consistency }): Promise<readonly GroupStatus[]>
   parked(group: string, options: { readonly after?: number; readonly limit: number }): Promise<readonly ParkedEvent[]>
   /**

@@ -15,7 +15,7 @@ export interface Failure {
   readonly attempt: number
   /** The name of the event's key (partition-key.ts). */
   readonly key: string
-  /** As long as the event is parked, its stream and revision tell whether retention has hidden it since. */
+  /** While the event is parked, its stream and revision are used to check whether retention has hidden it. */
   readonly stream: string
   readonly revision: number
   /**
@@ -53,7 +53,7 @@ export type GroupCommand =
     }
   | { readonly kind: 'leave'; readonly group: string; readonly instance: string; readonly numbers: readonly number[] }
   | { readonly kind: 'heartbeat'; readonly instance: string }
-  /** `seen` is the slot of the instance's last heartbeat that the proposing node knows of. */
+  /** `seen` is the slot of the instance's last heartbeat, as far as the proposing node knows. */
   | { readonly kind: 'expire'; readonly instance: string; readonly seen: number }
   | {
       readonly kind: 'settle'

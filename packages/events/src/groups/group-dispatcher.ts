@@ -45,7 +45,7 @@ export interface GroupDispatcherOptions {
 
 export interface LocalPartition {
   readonly feed: PartitionFeed
-  /** How many unanswered events of the partition its consumer has. */
+  /** How many of the partition's events the consumer has received but not answered. */
   readonly inFlight: number
   /** The oldest event that is not settled, if the consumer has it. */
   readonly oldest: DeliveredEvent | undefined
@@ -55,8 +55,8 @@ export interface LocalPartition {
 
 /**
  * The maximum number of events of one group that this node holds. These are the events that were read for its consumers
- * here and are not settled yet. Each of the group's partitions here has an equal share. More events of a partition are
- * only read when its share has room.
+ * here and are not settled yet. Each of the group's partitions here has an equal share. The node only reads more events
+ * for a partition when that partition's share has room.
  */
 const groupHeldEventsMax = 4096
 /** The maximum size of the events that all groups together hold on this node. A partition may always hold one event. */
@@ -69,8 +69,8 @@ export class GroupDispatcher implements EventSource {
   readonly #scan: GroupScan
   readonly #deadlines: DeliveryDeadlines
   /**
-   * The group that the first consumer joined. If `view` returns another object, this group was deleted and another one
-   * was created with the same name.
+   * The group that the first consumer joined. If `view` returns another object, the group was deleted and then created
+   * again with the same name.
    */
   #view: GroupView | undefined
   #local: LocalGroup | undefined
@@ -379,8 +379,8 @@ export class GroupDispatcher implements EventSource {
 }
 
 /**
- * An event whose handler had started counts as an attempt, whatever happened to the consumer: the event may have
- * crashed it. Events that were still waiting do not count.
+ * If an event's handler had started, that counts as an attempt, whatever happened to the consumer, because the event
+ * may have crashed the consumer. Events that were still waiting do not count.
  */
 function failBegun({ inFlight }: LocalConsumer): void {
   for (const [position, { feed, begunAt }] of inFlight)

@@ -21,7 +21,7 @@ export const groupFormat = {
   consumerBytesMax: 256,
   nodeBytesMax: 256,
   instanceBytesMax: 64,
-  /** The longest reason why an event was parked. */
+  /** The maximum length of the reason for parking an event. */
   reasonBytesMax: 256,
 } as const
 

@@ -1,11 +1,11 @@
 /**
- * Finds out which nodes with consumers are alive. Each such node proposes a heartbeat every few seconds. If a node has
- * not applied any heartbeat of another node for `groupMemberSilenceMs`, by its own monotonic clock, it proposes that
- * the other node has expired, and names the last heartbeat that it knows of. The machine refuses this if a later
+ * Finds out which nodes with consumers are alive. Each such node proposes a heartbeat every few seconds. A node
+ * proposes to expire another node when it has applied no heartbeat from that node for `groupMemberSilenceMs`, measured
+ * by its own monotonic clock. The proposal names the last known heartbeat. The machine refuses this if a later
  * heartbeat was decided. So a node that lags behind cannot expire a live node, and the verdict does not depend on any
  * clock.
  *
- * After a restart, a node proposes at once that its earlier instance has expired.
+ * After a restart, a node immediately proposes to expire its earlier instance.
  *
  * A node whose own heartbeats are not answered ends its consumers with an error, so that they can go elsewhere.
  */

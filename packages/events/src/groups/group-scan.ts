@@ -1,8 +1,7 @@
 /**
  * Scans the events once for all consumers that a group has on this node. Each partition remembers how far it has been
- * read. If a partition is full, the scan continues without it, and comes back to it when half of its events are
- * settled. The scan alternates between the partition that is farthest behind and the one that is farthest ahead, so
- * that neither has to wait long.
+ * read. The scan skips a full partition until half of that partition's events are settled. The scan alternates between
+ * the partition that is farthest behind and the one that is farthest ahead, so that neither has to wait long.
  */
 import { pause, type Scheduler } from '@synod/scheduler'
 import type { GroupDefinition } from './consumer-groups.ts'
@@ -60,7 +59,7 @@ export class GroupScan {
   async #run(): Promise<void> {
     const { pages, scheduler, onFailure } = this.#options
     while (!this.#isStopped) {
-      // Take the ticket before reading, so that an event that is applied between the read and the wait fires it.
+      // Take the ticket before reading, so that it fires if an event is applied between the read and the wait.
       const { promise, resolve } = Promise.withResolvers<void>()
       this.#wake = resolve
       const ticket = pages.ticket(this.#options.feeds()?.definition.filter, resolve)

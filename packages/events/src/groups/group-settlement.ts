@@ -3,7 +3,10 @@ import type { GroupCommand, PartitionReport } from './group-command.ts'
 import type { LocalGroup } from './local-group.ts'
 import type { PartitionFeed } from './partition-feed.ts'
 
-/** A settlement ends with the report that reaches this many positions. The next settlement takes the other reports. */
+/**
+ * Reports are added to a settlement until it has at least this many positions. The remaining reports go into the next
+ * settlement.
+ */
 const positionsMax = 4096
 
 export class GroupSettlement {
@@ -37,7 +40,7 @@ export class GroupSettlement {
     return new GroupSettlement(local, feeds, { kind: 'settle', group, instance, generation: local.generation, parts })
   }
 
-  /** True if one of its partitions has to park an event, but the group's limit is reached. */
+  /** True if one of the settlement's partitions has to park an event, but the group's limit is reached. */
   get isStopped(): boolean {
     return this.#feeds.some((feed) => feed.isStopped)
   }
@@ -55,8 +58,8 @@ export class GroupSettlement {
 
   /**
    * Called when it is unknown whether the command was applied. If the generation is still the same, everything is
-   * reported again. Otherwise the report can no longer take effect, and the replicated state shows whether it already
-   * did.
+   * reported again. Otherwise the report can no longer take effect, and the replicated state shows whether it has
+   * already been applied.
    */
   onUnknown(present: LocalGroup | undefined): void {
     for (const feed of this.#feeds) {

@@ -75,7 +75,7 @@ export class GroupState implements GroupView {
     return this.#partitions[partition] ?? this.#unreported
   }
 
-  /** The partitions that have had a report. */
+  /** The partitions for which a report has been received. */
   *partitions(): Iterable<readonly [number, PartitionState]> {
     for (const [partition, state] of this.#partitions.entries()) if (state !== undefined) yield [partition, state]
   }

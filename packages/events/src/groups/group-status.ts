@@ -124,9 +124,9 @@ interface Seen {
 }
 
 /**
- * Remembers how long partitions have made no progress. If the consumer of a partition is on another node, its status
- * can say no more than that, because only the other node knows the reason. Progress is only checked now and then, so it
- * costs nothing in between.
+ * Remembers how long partitions have made no progress. If the consumer of a partition is on another node, the
+ * partition's status can say no more than that, because only the other node knows the reason. Progress is only checked
+ * now and then, so it costs nothing in between.
  */
 export class ProgressWatch {
   #groups = new Map<string, readonly Seen[]>()

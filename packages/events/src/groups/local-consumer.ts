@@ -22,7 +22,7 @@ const windowFirst = 8
 /** The part of the dispatcher that a consumer uses. */
 export interface EventSource {
   hasEvents(consumer: LocalConsumer): boolean
-  /** Returns events of up to this many bytes together, and at least one if there are any. */
+  /** Returns events with a total size of up to this many bytes. Returns at least one event if there are any. */
   takeEvents(consumer: LocalConsumer, bytesMax: number): readonly GroupEvent[]
 }
 
@@ -38,7 +38,8 @@ export class LocalConsumer {
   /** The generation of the last `assigned` notice. */
   assignedGeneration: number | undefined
   /**
-   * When the consumer gives up joining. Infinite once it has been a member, because it then keeps trying to join again.
+   * When the consumer gives up joining. Infinite once the consumer has been a member, because a former member keeps
+   * trying to rejoin.
    */
   joinBy: number
   /** The events that the consumer has in the current generation, by position. */
@@ -74,7 +75,7 @@ export class LocalConsumer {
     this.#room = room
   }
 
-  /** True if the consumer left on its own, or its process died. False if this node ended it. */
+  /** True if the consumer left on its own, or its process died. False if this node ended the consumer. */
   get hasLeft(): boolean {
     return this.#ended !== undefined && this.#ended.error === undefined
   }
@@ -118,7 +119,9 @@ export class LocalConsumer {
     }
   }
 
-  /** Takes back an event that was answered. Returns its partition, or undefined if the consumer does not have it. */
+  /**
+   * Takes back an event that was answered. Returns its partition, or undefined if the consumer does not have the event.
+   */
   answer(position: number): PartitionFeed | undefined {
     const feed = this.inFlight.get(position)?.feed ?? this.late.get(position)
     if (feed === undefined) return undefined
@@ -129,8 +132,8 @@ export class LocalConsumer {
   }
 
   /**
-   * Takes back an event that was not answered before its deadline, and halves the window, but only once for all events
-   * that are late together.
+   * Takes back an event that was not answered before its deadline, and halves the window. If several events are late
+   * together, the window is halved only once.
    */
   expire(position: number, now: number): PartitionFeed | undefined {
     const feed = this.inFlight.get(position)?.feed
@@ -178,7 +181,7 @@ export class LocalConsumer {
     return { kind: 'events', generation: this.assignedGeneration ?? 0, events }
   }
 
-  /** Asks the reader how many bytes it accepts. Notices are still delivered until it answers. */
+  /** Asks the reader how many bytes it accepts. Notices are still delivered while the answer is pending. */
   #ask(): void {
     if (this.#isAsking) return
     const room = this.#room()

@@ -58,7 +58,7 @@ export class LocalGroup implements FeedSet {
     return this.#members.get(number)?.consumer
   }
 
-  /** Gives the consumer events of up to this many bytes together, and at least one if there are any. */
+  /** Gives the consumer events with a total size of up to this many bytes, and at least one event if there are any. */
   takeEvents(consumer: LocalConsumer, bytesMax: number, now: number): readonly GroupEvent[] {
     const feeds = this.feedsOf(consumer).filter((feed) => feed.hasReady)
     const events: GroupEvent[] = []

@@ -1,11 +1,12 @@
 /**
- * One partition in one generation, on the node whose consumer has it: the events that were read for it and are not
- * settled, in order.
+ * Holds the unsettled events that were read for one partition in one generation, in order. It lives on the node whose
+ * consumer owns the partition.
  *
- * Order: the consumer has at most one event of each key at a time. The next event of the key is only delivered when
- * that one has been acknowledged, skipped or parked. So a retry comes before any later event of its key. Meanwhile,
+ * Order: the consumer has at most one event of each key at a time. The key's next event is only delivered when the
+ * current one has been acknowledged, skipped or parked. So a retry comes before any later event of its key. Meanwhile,
  * events with other keys are delivered, as far as the limits allow. An acknowledgement takes effect here at once, and
- * in the log with the next settlement. If the log refuses it, the event is delivered again in the next generation.
+ * in the log with the next settlement. If the log refuses the settlement, the event is delivered again in the next
+ * generation.
  *
  *   read → waiting → at the consumer → acknowledged ──────────────→ settled
  *                        ↑    └─ rejected, or late → failing ─┬─→ parked
@@ -134,8 +135,8 @@ export class PartitionFeed {
   }
 
   /**
-   * True if there is something to report to the log. If `settled` could only be raised, that is not worth a report
-   * until many events above it are settled.
+   * True if there is something to report to the log. Merely raising `settled` is not worth a report until many events
+   * above it are settled.
    */
   get hasPending(): boolean {
     const { acknowledged, failures } = this.#pending
@@ -149,9 +150,9 @@ export class PartitionFeed {
   }
 
   /**
-   * Called when every event up to this position was looked at, and taken if it belongs to the partition. If the
-   * replicated state says that an event has failed before, but the event was not taken this time, then it is hidden. It
-   * is settled here, because otherwise the partition would wait for it forever.
+   * Called when every event up to this position has been scanned, and the partition has taken its own events. An event
+   * is hidden if the replicated state lists it as failed but it was not taken this time. Such an event is settled here,
+   * because otherwise the partition would wait for it forever.
    */
   passed(through: number): void {
     const { attempts, stoppedAt } = this.view
@@ -192,7 +193,8 @@ export class PartitionFeed {
   }
 
   /**
-   * Returns true if an earlier event with this key is parked, so that an event that is read now has to be parked too.
+   * Returns true if an earlier event with this key is parked. In that case, a newly read event with the key has to be
+   * parked too.
    */
   isParked(key: string): boolean {
     return this.#parkedKeys.has(key)
@@ -259,8 +261,8 @@ export class PartitionFeed {
   }
 
   /**
-   * Called when the last report was not applied, or when this is unknown. The report is sent again, which changes
-   * nothing if it was applied.
+   * Called when the last report was not applied, or when its outcome is unknown. The report is sent again, which
+   * changes nothing if it was applied.
    */
   returned(): void {
     const { acknowledged, failures } = this.#inFlight ?? empty()
@@ -347,7 +349,8 @@ export class PartitionFeed {
 
   /**
    * Returns true if the event has to be parked because an earlier one with its key is parked. For a replayed event,
-   * only events that were parked after the replay count: the operator replayed it although the others were parked.
+   * only events that were parked after the replay count: the operator chose to replay it even though other events were
+   * already parked.
    */
   #follows({ event, key, reopened }: HeldEvent): boolean {
     const parked = this.#parkedKeys.get(key)

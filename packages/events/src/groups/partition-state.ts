@@ -56,10 +56,7 @@ export interface PartitionView {
   readonly reopened: ReadonlyMap<number, number>
   /** The parked events by position, in no particular order. */
   readonly parked: ReadonlyMap<number, Parked>
-  /**
-   * The event at which the partition has stopped, because the group had too many parked events to park this one too. 0
-   * if there is none.
-   */
+  /** The event at which the partition has stopped, because the group had no room to park it. 0 if there is none. */
   readonly stoppedAt: number
   isOpen(position: number): boolean
 }

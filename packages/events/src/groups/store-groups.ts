@@ -252,9 +252,9 @@ export class StoreGroups implements ConsumerGroups {
   }
 
   /**
-   * Removes members of this instance that have no consumer here. If the outcome of a join is unknown, it is proposed
-   * again, and the log may still decide the first one after the consumer has left. That member would keep its
-   * partitions and never answer.
+   * Removes members of this instance that have no consumer here. If the outcome of a join is unknown, the join is
+   * proposed again, and the log may still decide the first proposal after the consumer has left. The resulting member
+   * would keep its partitions and never answer.
    */
   #removeStrays(): void {
     const { instance } = this.#options

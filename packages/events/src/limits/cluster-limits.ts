@@ -57,8 +57,8 @@ export class LimitsPart implements CommandPart<Partial<ClusterLimits>> {
   }
 
   /**
-   * Returns the limits that apply at a node: those of the cluster take precedence over its own. The object is updated
-   * after every change.
+   * Returns the limits that apply at a node: the cluster's limits take precedence over the node's own. The object is
+   * updated after every change.
    */
   effective(own: EventLimits): EventLimits {
     const limits = { ...own }

@@ -35,19 +35,19 @@ export interface EventLimits {
    */
   readonly scanEventsMax: number
   /**
-   * The maximum number of reads that may wait until this node has reached the place where they begin. Further reads are
-   * refused as `busy`.
+   * The maximum number of reads that may wait for this node to reach their starting point. Further reads are refused as
+   * `busy`.
    */
   readonly waitingReadsMax: number
   /**
    * The largest page that is held for a subscriber, in events and in bytes. A slow subscriber takes no more memory than
-   * two of them. If memory is short, its pages are dropped, and read again later.
+   * two such pages. If memory is short, the subscriber's pages are dropped, and read again later.
    */
   readonly subscriptionPageEventsMax: number
   readonly subscriptionPageBytesMax: number
   /**
-   * The memory that the pages of all subscriptions of this node may take together. Beyond it, the page of the slowest
-   * reader is dropped, and read again when that reader wants more. Events that readers are working on cannot be
+   * The memory that the pages of all subscriptions of this node may take together. Above this limit, the page of the
+   * slowest reader is dropped, and read again when that reader wants more. Events that readers are working on cannot be
    * dropped: if these alone exceed the limit, further subscriptions wait before they read.
    */
   readonly subscriptionBytesMax: number
@@ -58,8 +58,8 @@ export interface EventLimits {
   /** A subscription that has advanced sends a checkpoint at least this often. */
   readonly checkpointIntervalMs: number
   /**
-   * A subscription also sends a checkpoint after considering this many events, but at most eight per interval
-   * while it has nothing to deliver.
+   * A subscription also sends a checkpoint after considering this many events, but while it has nothing to deliver, it
+   * sends at most eight per interval.
    */
   readonly checkpointEventsMax: number
   /**
@@ -129,7 +129,7 @@ export const formatLimits = {
 } as const
 
 /**
- * The limits on events, requests and names, with the highest value to which each can be set for a whole cluster
+ * The limits on events, requests and names, each with the highest value that a cluster may set
  * (limits/cluster-limits.ts). A slot of the log has room for a request of 8 MiB.
  */
 export const clusterLimitsMax = {

@@ -4,10 +4,10 @@
  * so the reader cannot miss one. Readers are woken together, once per turn of the event loop.
  *
  * Readers with filters are found by the type, tags and stream of an event. So readers that are not interested in an
- * append do not make it slower. A filter is registered under keys, and every event that passes it has at least one of
- * them. If the filter has items, each item adds one of its tags or, if it has no tags, all its types. Otherwise the
- * keys are the filter's categories or, if it has none, its prefixes. An event's keys lead to the filters that it may
- * pass. Each of these is then checked exactly.
+ * append do not make it slower. A filter is registered under keys, chosen so that every event that passes the filter
+ * has at least one of these keys. If the filter has items, each item adds one of its tags or, if it has no tags, all
+ * its types. Otherwise the keys are the filter's categories or, if it has none, its prefixes. An event's keys lead to
+ * the filters that it may pass. Each of these filters is then checked exactly.
  */
 import { categoryOf, contentMatches, streamMatches, type TypeAndTags } from '@synod/event-record'
 import type { Scheduler } from '@synod/scheduler'
@@ -180,7 +180,8 @@ const prefixKey = (prefix: string): string => `p${prefix}`
 const prefixLength = (key: string): number => (key.startsWith('p') ? key.length - 1 : 0)
 
 /**
- * Returns keys of which every event that passes the filter has at least one. If there are no keys, any event may pass.
+ * Returns the filter's keys. Every event that passes the filter has at least one of them. If there are no keys, any
+ * event may pass.
  */
 function keysOf({ items = [], categories = [], prefixes = [] }: EventFilter): readonly string[] {
   if (items.length > 0) {

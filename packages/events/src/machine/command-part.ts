@@ -1,7 +1,7 @@
 /**
- * A part of the machine: the commands of one kind, the state that they change, and the rules for it. Parts share the
- * streams and the slot's builder, and nothing else. As for the whole machine, a verdict depends on the commands applied
- * before, in log order, and on nothing else.
+ * A part of the machine: the commands of one kind, the state that they change, and the rules for changing it. Parts
+ * share the streams and the slot's builder, and nothing else. As for the whole machine, a verdict depends on the
+ * commands applied before, in log order, and on nothing else.
  */
 import type { ByteReader } from '@synod/codec'
 import type { CommandAt, Envelope } from '@synod/log'
@@ -15,11 +15,14 @@ export interface CommandPart<C> {
    * Decodes a body, starting after its kind. Throws a MalformedError, and does so for the same bytes on every node.
    */
   decode(reader: ByteReader, blobs: number): C
-  /** The streams whose state the verdict needs, whether or not it is in memory. Absent if no verdict needs any. */
+  /**
+   * The streams whose state the verdict needs, whether or not it is in memory. Absent if this part's verdicts never
+   * need a stream.
+   */
   streamsOf?(command: C): Iterable<string>
   /**
-   * Gets what this node must have when the command is applied, although no verdict depends on it. Returns undefined if
-   * there is nothing to wait for.
+   * Fetches data that does not affect any verdict, but that this node must have when the command is applied. Returns
+   * undefined if there is nothing to wait for.
    */
   prepare?(command: C): Promise<void> | undefined
   /** Synchronous, and gives every command a verdict. */

@@ -18,8 +18,8 @@ export interface EventMachineLimits {
    */
   readonly conditionWindow: number
   /**
-   * How many of the newest streams are known in memory. An append to another one may have to wait for the read side.
-   * Each takes about 46 bytes of memory.
+   * How many of the newest streams are known in memory. An append to any other stream may have to wait for the read
+   * side. Each known stream takes about 46 bytes of memory.
    */
   readonly knownStreamsMax: number
   /**
@@ -67,7 +67,7 @@ export function checkEventMachineLimits(limits: EventMachineLimits): EventMachin
   }
   if (limits.conditionWindow > 2 ** 20)
     throw new RangeError(`limit conditionWindow may be at most ${2 ** 20}, not ${limits.conditionWindow}`)
-  // Their rings are addressed by 32 bits.
+  // These limits set the sizes of rings, which use 32-bit addresses.
   for (const name of ['idWindow', 'knownStreamsMax'] as const)
     if (limits[name] > 2 ** 28) throw new RangeError(`limit ${name} may be at most ${2 ** 28}, not ${limits[name]}`)
   return limits

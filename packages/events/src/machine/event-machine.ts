@@ -5,8 +5,8 @@
  *
  * Positions number all events without a gap, and revisions number the events of a stream without a gap. A refused
  * command changes nothing, except that its idempotency key is remembered. When a command is applied, everything that
- * its verdict needs is in memory: event ids, idempotency keys and the terms of the newest events always are, and
- * `prefetch` has loaded the streams.
+ * its verdict needs is in memory: event ids, idempotency keys and the terms of the newest events are always kept there,
+ * and `prefetch` has loaded the streams.
  */
 import { MalformedError, type Bytes } from '@synod/codec'
 import type { CommandAt, Envelope, MachinePeers, MachineSnapshots, Slot, StateMachine } from '@synod/log'

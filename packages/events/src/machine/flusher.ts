@@ -14,14 +14,17 @@ import type { EndedSlot } from './slot-builder.ts'
 import { recordBytes, type Tail } from './tail.ts'
 
 /**
- * If slots change nothing, the mark only moves after this many of them. Applying them again after a restart costs next
- * to nothing.
+ * While slots change nothing, the mark only moves once this many have been applied. Applying them again after a restart
+ * costs next to nothing.
  */
 const idleSlots = 4096
 
 export interface AppliedSlot extends EndedSlot {
   readonly streams: readonly StreamName[]
-  /** How many of the slot's terms are new. A term is new if no earlier event that waits for a flush has it. */
+  /**
+   * How many of the slot's terms are new. A term is new if it does not occur in any earlier event that is waiting for a
+   * flush.
+   */
   readonly terms: number
   /**
    * Idempotency keys up to this sequence were forgotten at the end of the slot. If the read side deleted more, the
@@ -31,7 +34,7 @@ export interface AppliedSlot extends EndedSlot {
 }
 
 /**
- * A second limit beside `unflushedEventsMax`, with the same effects: the maximum number of bytes of events that may be
+ * A second limit besides `unflushedEventsMax`, with the same effects: the maximum number of bytes of events that may be
  * applied but not flushed yet.
  */
 const unflushedBytesMax = 48 * 1024 * 1024

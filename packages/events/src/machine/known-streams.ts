@@ -1,6 +1,6 @@
 /**
- * Remembers the newest streams in few bytes, with their last revisions. So an append needs no lookup in the read side,
- * neither for a stream that was not used for a while nor for a new one.
+ * Remembers the newest streams and their last revisions in a compact form. So an append needs no lookup in the read
+ * side, even if its stream is new or has not been used for a while.
  *
  * A stream is found by a hash of its name: 16 bytes of SHA-256. Each process hashes with a salt of its own, so nobody can
  * look for two names with the same hash.
@@ -23,12 +23,12 @@ export class KnownStreams {
     return this.#names.bytes
   }
 
-  /** True if every stream is known, so that any other name belongs to none. */
+  /** True if every stream is known, so that an unknown name means that the stream does not exist. */
   get hasAll(): boolean {
     return this.#names.first === 1
   }
 
-  /** Starts over, when there are this many streams. */
+  /** Starts over. `count` is the number of streams that already exist. */
   restart(count: number): void {
     this.#names.restart(count + 1)
   }

@@ -20,9 +20,9 @@ export class RecentKeys {
   #streams = new Uint32Array(initialCapacity)
   #revisions = new Float64Array(initialCapacity)
   /**
-   * A bucket has two words: a place + 1, or 0 if the bucket is empty, and the hash of the key at this place. So keys of
-   * other hashes need not be read. There are twice as many buckets as places, and collisions are resolved by linear
-   * probing.
+   * A bucket has two words: a place + 1, or 0 if the bucket is empty, and the hash of the key at this place. So keys
+   * with a different hash need not be read. There are twice as many buckets as places, and collisions are resolved by
+   * linear probing.
    */
   #index = new Uint32Array(initialCapacity * 4)
   /** The ring holds the numbers from `first` to `head`. */
@@ -67,7 +67,7 @@ export class RecentKeys {
     this.#revisions[number % this.#capacity] = revision
   }
 
-  /** Adds the key of number head + 1, which its stream must not have yet. Forgets the key that leaves the window. */
+  /** Adds the key of number head + 1, which must be new to its stream. Forgets the key that leaves the window. */
   add(bytes: Bytes, offset: number, streamNumber: number, revision: number): void {
     const position = this.#head + 1
     if (position - this.#first >= this.#window) this.#forget(this.#first++)

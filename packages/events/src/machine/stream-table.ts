@@ -1,9 +1,9 @@
 /**
  * Finds streams by name. Streams with events in the tail (tail.ts) are called hot, and are always in memory. A bounded
- * cache contains some of the other streams, and names that no stream has. It has two generations: when the young one is
- * full, it becomes the old one, and the previous old one is dropped. Many more streams are known by their numbers and
- * last revisions alone (known-streams.ts). All others are only in the read side. A stream whose retention was changed
- * also stays in memory until the change is flushed.
+ * cache contains some of the other streams, and the names of streams that do not exist. The cache has two generations:
+ * when the young one is full, it becomes the old one, and the previous old one is dropped. Many more streams are known
+ * by their numbers and last revisions alone (known-streams.ts). All others are only in the read side. A stream whose
+ * retention was changed also stays in memory until the change is flushed.
  *
  * Streams that `prefetch` has loaded must still be there at `apply`, however small the cache is. So generations only
  * change in `beginBatch`, when nothing that was prefetched is waiting.
@@ -22,8 +22,8 @@ export class StreamTable {
   readonly #cacheMax: number
   readonly #hot = new Map<string, StreamState>()
   /**
-   * The revisions in here are only valid for streams that no other map has. Those of streams whose retention was ever
-   * changed are not in here.
+   * A revision stored here is only valid if the stream is in none of the other maps. No revision is stored for a stream
+   * whose retention has ever been changed.
    */
   readonly #known: KnownStreams
   #young = new Map<string, StreamState>()
@@ -66,8 +66,9 @@ export class StreamTable {
   }
 
   /**
-   * Learns the names of the streams from before the start, the newest first. Verdicts do not need this: streams that are
-   * not known are loaded. So it may run in the background, and ends early if the read side is closed or fails.
+   * Learns the names of the streams that existed before the node started, newest first. Verdicts do not depend on this,
+   * because unknown streams are loaded on demand. So this method may run in the background, and ends early if the read
+   * side is closed or fails.
    */
   async learnNames(): Promise<void> {
     for (let last = this.#count; last > 0; last -= namesMax) {
@@ -99,7 +100,7 @@ export class StreamTable {
     return other
   }
 
-  /** Returns a stream that `get` does not have as a new object, if it is known. */
+  /** Builds a new state object for a stream that `get` does not have, provided that the stream is known. */
   #recall(name: string): StreamState | undefined {
     const number = this.#known.find(name)
     // The retention of a stream can be set before its first event.
@@ -108,7 +109,7 @@ export class StreamTable {
     return revision === undefined ? undefined : new StreamState(name, number, revision)
   }
 
-  /** Makes `get` know the stream, unless it has to be loaded. Returns whether `get` knows it. */
+  /** Makes the stream available through `get`, unless it has to be loaded. Returns whether it is now available. */
   prepare(name: string): boolean {
     if (this.get(name) !== undefined) return true
     const state = this.#recall(name)
@@ -128,7 +129,7 @@ export class StreamTable {
     this.#generation++
   }
 
-  /** Loads the streams that `get` does not know. After that, `get` also knows which of the names no stream has. */
+  /** Loads the streams that `get` does not know. After that, `get` also knows which of these streams do not exist. */
   async load(names: readonly string[]): Promise<void> {
     // If an earlier command or another reader has loaded a stream in the meantime, its state is newer.
     for (const state of await this.#read(names)) if (this.get(state.name) === undefined) this.#young.set(state.name, state)
@@ -188,7 +189,7 @@ export class StreamTable {
     }
   }
 
-  /** Sets the retention of the stream. `slot` has the command that changes it. */
+  /** Sets the retention of the stream. `slot` is the slot of the command that makes the change. */
   retain(state: StreamState, retention: RetentionState, slot: Slot): void {
     state.retention = retention
     this.#known.update(state.number, undefined)
@@ -261,7 +262,10 @@ export class StreamTable {
     return names
   }
 
-  /** Reads streams as they are in the read side, including names that no stream has. Does not keep them. */
+  /**
+   * Reads streams as they are in the read side, and also returns a state for each stream that does not exist. Does not
+   * keep the states.
+   */
   async #read(names: readonly string[]): Promise<StreamState[]> {
     this.#loads += names.length
     const [rows, cells] = await Promise.all([
@@ -285,7 +289,7 @@ export class StreamTable {
 
   /**
    * Keeps what a reader has found if there is room. A reader must not push out what verdicts need, nor fill the cache
-   * with names that no stream has.
+   * with streams that do not exist.
    */
   #keep(state: StreamState): StreamState {
     const known = this.get(state.name)

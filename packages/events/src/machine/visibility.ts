@@ -36,7 +36,7 @@ export interface Visibility {
 /**
  * Checks the expected revision of an append or a deletion. `lastRevision` is what `Visibility.lastRevision` returns: a
  * deleted stream counts as no stream until it is used again. But because its revisions continue, an append may also
- * expect the last one.
+ * expect its last revision.
  */
 export function isAsExpected(expected: Expected, { revision }: { readonly revision: number }, lastRevision: number): boolean {
   switch (expected) {

@@ -1,9 +1,8 @@
 /**
  * A cache of the terms of types, categories and tags. A term is found by the bytes of its text as they are in a record,
  * without decoding them or computing their SHA-256 again. The cache is direct-mapped: each text has one possible place,
- * and a text that falls on an occupied place replaces the other one, which is hashed again when it comes back. So the
- * cache is bounded, and it affects nothing but speed. It begins small and grows with the number of texts that were not
- * in it.
+ * and replaces any text that is already there. The replaced text is hashed again the next time it occurs. So the cache
+ * is bounded, and it affects nothing but speed. It begins small and grows with the number of texts that were not in it.
  */
 import type { Bytes } from '@synod/codec'
 import { markOf } from '../append/condition-window.ts'
@@ -28,7 +27,7 @@ export class RecentTerm {
   readonly mark: number
   /** Ascending. */
   positions: number[] = []
-  /** True as long as the index lists this term (postings-index.ts). It does so while the term has positions. */
+  /** True as long as the index lists this term (postings-index.ts). A term is listed while it has positions. */
   isListed = false
 
   constructor(term: Term) {

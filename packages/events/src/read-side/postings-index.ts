@@ -1,12 +1,12 @@
 /**
  * Finds the events with a term, across the boundary between memory and the read side. Postings that have been applied
  * but not flushed are here in memory, by term; the others are in the read side. Every question first fixes the
- * boundary, which is the last flushed position: the read side answers up to it, and memory above it. So a flush in the
- * meantime causes neither a gap nor a duplicate.
+ * boundary, which is the last flushed position: positions up to the boundary come from the read side, and later ones
+ * from memory. So a flush in the meantime causes neither a gap nor a duplicate.
  *
  * Postings are collected while commands are applied. This has to be fast, so each posting costs only a lookup and a
- * push. A flush only visits the terms that have something to flush: these queue in the order of their first positions,
- * and a term that has more than what was flushed is carried over to the next flush.
+ * push. A flush only visits the terms that have something to flush: these terms are queued in the order of their first
+ * positions. A term that still has positions after a flush is carried over to the next one.
  */
 import { firstWhere, type Bytes, u32At } from '@synod/codec'
 import { categoryOf, recordTypeAt } from '@synod/event-record'
@@ -86,8 +86,8 @@ export class PostingsIndex {
   }
 
   /**
-   * Adds an event that was just applied, here and to the window of conditions. Positions must ascend. The record must
-   * be valid, and `tagsAt` must be what `recordTagsAt` returned for it.
+   * Adds a newly applied event to this index and to the condition window. Positions must ascend. The record must be
+   * valid, and `tagsAt` must be what `recordTagsAt` returned for it.
    */
   addEvent(position: number, stream: StreamState, record: Bytes, tagsAt: number): void {
     this.#pushMarked(this.#terms.get('type', record, recordTypeAt + 4, u32At(record, recordTypeAt)), position)
@@ -190,8 +190,8 @@ export class PostingsIndex {
   }
 
   /**
-   * Adds a position to a term, and returns the object that now has the term's positions. This is not the given object
-   * if a flush has emptied it and the term has got another one since.
+   * Adds a position to a term, and returns the object that now has the term's positions. The result differs from
+   * `given` if a flush has emptied `given` and the term has since been assigned a new object.
    */
   #push(given: RecentTerm, position: number): RecentTerm {
     if (!given.isListed) return this.#list(given, position)

@@ -5,13 +5,16 @@
  * and in order, each together with its mark.
  *
  * Nothing is ever updated except the mark and the cells. For example, no field holds the last revision of a stream,
- * because it is that of the stream's last event.
+ * because that revision can be read from the stream's last event.
  */
 import type { Bytes } from '@synod/codec'
 import type { MachineRestoration, MachineSnapshot, Slot } from '@synod/log'
 import type { Term } from './terms.ts'
 
-/** How far the read side has got: everything up to this mark is flushed. If all fields are zero, nothing is. */
+/**
+ * How far the read side has got: everything up to this mark is flushed. If all fields are zero, nothing has been
+ * flushed.
+ */
 export interface ReadSideMark {
   readonly slot: Slot
   /** The last position. */
@@ -87,7 +90,9 @@ export interface PostingsQuestion {
   readonly from: number
   readonly to: number
   readonly backward: boolean
-  /** How many positions are wanted. The answer may have more; it only has fewer if there are no more. */
+  /**
+   * How many positions are wanted. The answer may contain more. It contains fewer only if no further positions exist.
+   */
   readonly limit: number
 }
 
@@ -126,18 +131,16 @@ export interface Flush {
 
 export interface ReadSide {
   /**
-   * Takes over the read side: another process that has it open fails at its next flush. The first opening remembers
+   * Takes over the read side: any other process that has it open fails at its next flush. The first opening remembers
    * `settings`, and every later one must pass the same settings. Rejects with a ReadSideError.
    */
   open(settings: string): Promise<ReadSideMark>
   /**
-   * Atomic, and only one at a time. If it rejects, nothing more may be flushed, because it is unknown whether it took
-   * effect.
+   * A flush is atomic, and only one may run at a time. If a flush rejects, nothing more may be flushed, because it may
+   * or may not have taken effect.
    */
   flush(batch: Flush): Promise<void>
-  /**
-   * Makes every flush durable that had finished when this was called. Absent if a flush is durable when it resolves.
-   */
+  /** Makes all flushes that finished before this call durable. Absent if a flush is durable when it resolves. */
   sync?(): Promise<void>
   /** Returns those of the named streams that exist, in any order. */
   streamsNamed(names: readonly string[]): Promise<readonly StreamRow[]>
@@ -149,8 +152,8 @@ export interface ReadSide {
    */
   streamsWith(prefix: string, after: string, limit: number): Promise<readonly StreamName[]>
   /**
-   * Returns for each question the stream's last event up to `revisionMax`, in the order of the questions and in one
-   * round trip. Rejects with `damaged` if a stream has none.
+   * For each question, returns the stream's last event up to `revisionMax`. The answers are in the order of the
+   * questions, and take one round trip. Rejects with `damaged` if a stream has none.
    */
   lastEvents(questions: readonly LastEventQuestion[]): Promise<readonly EventRow[]>
   /**

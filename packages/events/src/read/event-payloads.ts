@@ -9,8 +9,8 @@ import type { EventPlace, RecordedEvent } from '../event-store.ts'
 import { rebuildHint, ReadSideError } from '../read-side/read-side.ts'
 
 /**
- * Neighbouring records share a buffer of at most this size. It stays in memory as long as one of them is in use, so it
- * must not be much larger than what a reader takes at a time.
+ * Neighbouring records share a buffer of at most this size. The buffer stays in memory as long as one of its records is
+ * in use, so it must not be much larger than what a reader takes at a time.
  */
 const sharedBytesMax = 64 * 1024
 
@@ -24,7 +24,9 @@ export interface Found extends EventPlace {
 
 type SlicedLog = Pick<OrderedLog<unknown>, 'slices'>
 
-/** Returns the events with their records, in the order given, and without a promise if all of them came from memory. */
+/**
+ * Returns the events with their records, in the order given. The result is synchronous if all of them came from memory.
+ */
 export function withRecords(log: SlicedLog, found: readonly Found[]): RecordedEvent[] | Promise<RecordedEvent[]> {
   const records = found.map(({ record }) => record)
   if (records.every((record) => record !== undefined)) return withPayloads(found, records)
@@ -35,8 +37,8 @@ export function withRecords(log: SlicedLog, found: readonly Found[]): RecordedEv
 async function fetchRecords(log: SlicedLog, found: readonly Found[], records: (Bytes | undefined)[]): Promise<void> {
   const { slices, sliceOf } = slicesOf(found)
   const parts: readonly (Bytes | undefined)[] = await log.slices(slices)
-  // A slice that covers several records is missing as a whole if anything between them was reclaimed, so ask for each
-  // of its records separately.
+  // If anything between the records of a slice was reclaimed, the whole slice is missing. So ask for each of its
+  // records separately.
   const again: number[] = []
   for (const [at, { offset, length, record }] of found.entries()) {
     if (record !== undefined) continue

@@ -128,7 +128,7 @@ export class EventReader {
     return this.#cut(found, next, page)
   }
 
-  /** Like `filtered`, but without the records of the events, and perhaps with more events than the page may hold. */
+  /** Like `filtered`, but does not add the records, and may return more events than the page can hold. */
   async find(filter: EventFilter, page: ScanPage): Promise<{ readonly found: Found[]; readonly next: number }> {
     const { from, to, backward, limit, scanMax } = page
     const { postings, scheduler, visibility } = this.#index

@@ -3,10 +3,10 @@
  * another log: it may belong to another cluster, or the cluster may have been re-created or restored from a backup
  * since. A reader that waited for such a place would silently miss every event up to it.
  *
- * If a node has not reached the place, it may just lag behind the node that returned the place. So it first does a
- * linearizable read. After that, everything that was acknowledged before is applied here, and a place that is still
- * missing does not exist. If such a read is not possible, because the node has no vote or there is no quorum, it waits
- * until it reaches the place or the read succeeds.
+ * If a node has not reached the place, it may just lag behind the node that returned the place. So the node first does
+ * a linearizable read. After that, everything that was acknowledged before is applied here, and a place that is still
+ * missing does not exist. Such a read is not possible if the node has no vote or there is no quorum. In that case, the
+ * node waits until it reaches the place or the read succeeds.
  */
 import { LogError, type OrderedLog } from '@synod/log'
 import { pause } from '@synod/scheduler'

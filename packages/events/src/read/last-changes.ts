@@ -3,8 +3,8 @@
  * the first event of a stream that the walk meets is the stream's last one.
  *
  * A list has several pages, and all of them describe the streams as of the same position, the head of the list. A later
- * page does not know which streams the earlier ones had. So it looks up whether a stream has a later event, unless that
- * event would be in memory.
+ * page does not know which streams were on the earlier pages. So it looks up whether a stream has a later event. No
+ * lookup is needed if that event would be in memory.
  */
 import type { EventIndex } from '../machine/event-machine.ts'
 import type { SlotRecord } from '../machine/slot-builder.ts'

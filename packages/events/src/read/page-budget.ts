@@ -2,7 +2,7 @@
  * Limits the memory that all subscriptions of a node take together. A page is a copy of what the log has, so it can be
  * dropped and read again: above `subscriptionBytesMax`, the page whose reader has taken nothing for the longest time is
  * dropped. The events that a reader is working on cannot be dropped. If these alone exceed the budget, a subscription
- * has to wait before it reads a page, until one of the others moves on or ends. The more pages there are, the fewer
+ * has to wait before it reads a page, until another subscription moves on or ends. The more pages there are, the fewer
  * bytes are read into each, so that dropping stays rare.
  *
  * Pages that are still being read are not counted yet. At most `storeReadsMax` pages are read from storage at a time,
@@ -55,7 +55,10 @@ export class PageBudget {
     }
   }
 
-  /** Returns a page to read from storage before its reader needs it. Returns undefined unless half of everything is free. */
+  /**
+   * Returns a page to read from storage before its reader needs it. Returns undefined unless at least half of the
+   * memory budget is free and fewer than half of the allowed storage reads are running.
+   */
   takeAhead(): HeldPage | undefined {
     return this.#bytes * 2 <= this.#bytesMax && this.#storeReads * 2 < storeReadsMax ? this.#begin('store') : undefined
   }
@@ -131,8 +134,8 @@ export class HeldPage {
   }
 
   /**
-   * Fills the page with what was read, and takes the first events, as `take` does. The reader gets these even if the
-   * budget is exceeded, so that it always makes progress.
+   * Fills the page with what was read, and takes the first events, as `take` does. The reader gets these events even if
+   * the budget is exceeded, so that it always makes progress.
    */
   fill(events: readonly RecordedEvent[], bytesMax: number): readonly RecordedEvent[] {
     this.#events = events

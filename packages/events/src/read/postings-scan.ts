@@ -16,11 +16,11 @@ import type { EventFilter } from '../event-store.ts'
 import type { PostingsQuestion } from '../read-side/read-side.ts'
 import type { Term, TermKind } from '../read-side/terms.ts'
 
-/** How many postings are asked for at once: few at first, and more each time they are used up. */
+/** How many postings to fetch at once: few at first, and more each time they are used up. */
 const [firstFetch, lastFetch] = [64, 1024]
-/** How many single keys are asked about at once. */
+/** The maximum number of individual keys to look up at once. */
 const pointsMax = 64
-/** Single keys are asked about if they span more than this many stretches; otherwise a stretch is fetched. */
+/** Keys are looked up individually if they span more than this many stretches. Otherwise, a stretch is fetched. */
 const pointsStretches = 4
 /** The maximum number of questions that the read side answers in one call. */
 const questionsMax = 1024
@@ -28,8 +28,8 @@ const questionsMax = 1024
 export const missing = 'missing'
 
 /**
- * The result of seeking a key. No key from the sought one up to `at`, exclusive, passes the filter. If `isHit` is true,
- * `at` passes. Otherwise `at` is the next key to seek.
+ * The result of seeking a key. No key passes the filter between the requested key (inclusive) and `at` (exclusive). If
+ * `isHit` is true, `at` passes. Otherwise `at` is the next key to seek.
  */
 export interface Reached {
   readonly at: number
@@ -44,7 +44,7 @@ type UpcomingKeys = () => readonly number[]
 export interface Seek {
   /** The keys that are asked for must not descend. */
   seek(key: number, upcoming?: UpcomingKeys): Reached | typeof missing
-  /** Returns its own next keys, as far as they are known. Some of them may turn out not to pass. */
+  /** Returns this list's next keys, as far as they are known. Some of them may turn out not to pass. */
   upcoming(): readonly number[]
   /** How many lists a seek looks into. This is its cost. */
   readonly lists: number
@@ -120,7 +120,7 @@ export class TermLists {
   }
 }
 
-/** The postings of one term. Memory holds either a stretch of them, or the answers about single keys. */
+/** The postings of one term. Memory holds either a stretch of them, or the results of looking up individual keys. */
 class TermList implements Seek {
   readonly lists = 1
   readonly #range: ScanRange
@@ -214,7 +214,7 @@ function union(parts: readonly Seek[]): Seek {
 
 function intersection(given: readonly Seek[]): Seek {
   if (given.length === 1) return given[0]!
-  // The part that was the last to skip ahead comes first, because it is probably the rarest.
+  // The part that skipped ahead most recently comes first, because it is probably the rarest.
   const parts = [...given]
   return {
     lists: sum(parts),
@@ -245,8 +245,8 @@ function sum(parts: readonly Seek[]): number {
 }
 
 /**
- * Returns the index of the first element, starting at `start`, that is at or above `key`. A near one is found at once,
- * a far one by doubling the step.
+ * Returns the index of the first element, starting at `start`, that is at or above `key`. A nearby element is found at
+ * once, and a distant one by doubling the step.
  */
 function leap(keys: readonly number[], start: number, key: number): number {
   let [low, step] = [start, 1]

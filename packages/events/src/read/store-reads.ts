@@ -182,8 +182,8 @@ export class StoreReads {
 }
 
 /**
- * Returns the positions from where the read begins to the end
- * in its direction. If nothing is left, `from` is above `to`.
+ * Returns the range of positions that lies ahead of the read, from its starting point to the end in its direction. If
+ * nothing is left, `from` is above `to`.
  */
 function allRange(head: number, backward: boolean, { from }: ReadOptions): { readonly from: number; readonly to: number } {
   return backward ? { from: 1, to: Math.min(head, from ?? head) } : { from: Math.max(1, from ?? 1), to: head }

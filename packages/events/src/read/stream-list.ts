@@ -1,8 +1,9 @@
 /**
- * Lists the streams that have visible events, by their last change or by name, in pages of limited work.
+ * Lists the streams that have visible events, by their last change or by name, in pages. The work for each page is
+ * limited.
  *
- * All pages by last change describe the streams as of the head at the first page. So a stream that changes while the
- * caller goes through the pages is neither missed nor listed twice.
+ * When the list is ordered by last change, all pages describe the streams as they were when the first page was read. So
+ * a stream that changes while the caller goes through the pages is neither missed nor listed twice.
  */
 import { unlessMalformed } from '@synod/codec'
 import { recordTimeBytes, recordTimeOf, type ListedStream } from '@synod/event-record'
@@ -18,12 +19,14 @@ import { compareNames, streamNames } from './stream-names.ts'
 
 /** The maximum number of steps of the walk for one page (last-changes.ts). */
 const walkStepsMax = 65_536
-/** The maximum number of streams that are looked at for one page by name. Many of them may have no visible events. */
+/**
+ * The maximum number of streams to look at for one page when listing by name. Many of them may have no visible events.
+ */
 const namesMax = 4096
 /** The minimum number of names that are fetched at a time. */
 const namesMin = 256
 
-/** Where a page by last change begins. As text, it consists of the three numbers, separated by dots. */
+/** Where a page begins when listing by last change. As text, it consists of the three numbers, separated by dots. */
 export interface ChangePlace {
   /** The list describes the streams as of this position. */
   readonly head: number
@@ -87,7 +90,7 @@ export class StreamList {
     for (let [last, looked] = [after, 0]; ;) {
       const [prefix] = ranges
       if (prefix === undefined) return { found }
-      // One more than necessary shows whether there is another page.
+      // Fetching one extra name shows whether there is another page.
       const wanted = Math.max(namesMin, limit + 1 - found.length)
       const names = await streamNames(this.#index, prefix, last, wanted)
       found.push(...(await this.#visible(await this.#lastEvents(names))))
@@ -147,8 +150,8 @@ export class StreamList {
 }
 
 /**
- * Returns those of the prefixes with which a later name than `after` can begin, in the order of names. A prefix that
- * begins with another one is left out, because the shorter one covers the same names.
+ * Returns the prefixes that can match a name that comes after `after`, sorted like names. A prefix that begins with
+ * another one is left out, because the shorter one covers the same names.
  */
 function rangesAfter(after: string, prefixes: readonly string[]): string[] {
   return [...new Set(prefixes)]
@@ -165,7 +168,7 @@ function timeOf({ position, slot, offset }: Found, record: Uint8Array): number {
   throw new ReadSideError('damaged', `event ${position} is not at offset ${offset} of slot ${slot}: ${rebuildHint}`)
 }
 
-/** Throws an EventStoreError if the text was not the `cursor` of a page by last change. */
+/** Throws an EventStoreError if the text was not the `cursor` of a page that was ordered by last change. */
 export function parseChangePlace(cursor: string): ChangePlace {
   const numbers = /^\d{1,16}\.\d{1,16}\.\d{1,16}$/.test(cursor) ? cursor.split('.').map(Number) : []
   const [head = -1, through = 0, left = 0] = numbers

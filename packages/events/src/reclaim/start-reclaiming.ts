@@ -2,11 +2,11 @@
  * Frees disk space in the background. Each node does so on its own. A piece of the log (LogSpace) is reclaimed if it
  * ends at or below the bound and enough of what it holds is hidden. Only the records of visible events are kept.
  *
- * The bound is the lowest of three slots. Up to the first one, every voter has reported in decided ticks that it has
- * flushed, so no peer will ask for these slots again. Up to the second one, this node will not read the log again when
- * it starts. Up to the third one, this node has flushed, so its read side knows which records have to be kept. If a
- * reader has found an event whose record is reclaimed before it is read, it leaves the event out, because the event is
- * hidden by then.
+ * The bound is the lowest of three slots. The first is the slot up to which every voter has flushed, according to
+ * decided ticks, so no peer will ask for these slots again. The second is the last slot that this node will not need to
+ * read again when it starts. The third is the slot up to which this node has flushed, so its read side knows which
+ * records have to be kept. A record may be reclaimed after a reader has found its event but before the record is read.
+ * The reader then leaves the event out, because the event is hidden by then.
  *
  * The work is gentle: it proceeds in steps of a few slots, each followed by a pause several times as long. A piece that
  * does not change is looked at less and less often.

@@ -1,8 +1,8 @@
 /**
- * Finds the place in the log directly after the append of an event, so that a cluster can be restored as it was then.
- * The machine's state comes from the last backup before the event, and the log from the first backup that has the
- * event. If there is no earlier backup, the log is applied from its beginning. The keys of personal data also come from
- * the later backup. So whatever had been forgotten by then stays forgotten.
+ * Finds the place in the log directly after the append of an event, so that a cluster can be restored to its state at
+ * that moment. The machine's state comes from the last backup before the event, and the log from the first backup that
+ * has the event. If there is no earlier backup, the log is applied from its beginning. The keys of personal data also
+ * come from the later backup. So whatever had been forgotten by then stays forgotten.
  */
 import type { Bytes } from '@synod/codec'
 import { recordTimeOf } from '@synod/event-record'
@@ -149,7 +149,10 @@ class History {
     return later.position
   }
 
-  /** Returns the end of the append that has the event at this position, which must be its last event. */
+  /**
+   * Returns the end of the append that contains the event at this position. That event must be the last one of the
+   * append.
+   */
   async #endAfter(backup: KnownBackup, position: number): Promise<LogEnd> {
     for await (const row of this.#rows(backup)) {
       const event = position - row.firstPosition

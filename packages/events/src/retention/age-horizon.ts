@@ -61,7 +61,7 @@ export class AgeHorizon {
     this.#age(time)
   }
 
-  /** Restores, when the node starts, the ticks that were reported to `onChange`, ascending. */
+  /** Called when the node starts. Restores the ticks that were reported to `onChange`, given in ascending order. */
   restore(kept: readonly { readonly time: number; readonly position: number }[]): void {
     const youngest = kept.at(-1)?.time ?? 0
     this.#levels.length = 0
@@ -74,7 +74,10 @@ export class AgeHorizon {
     }
   }
 
-  /** Adds time that passed after the tick with this position, but was only noticed now. All later ticks move by it. */
+  /**
+   * Adds time that passed after the tick with this position, but was only noticed now. All later ticks are shifted by
+   * that amount.
+   */
   insert(position: number, ms: number): void {
     const kept = this.#levels.toReversed().flat()
     // Ticks are stored by their time. Move the youngest first, so that no tick overwrites one that still has to move.

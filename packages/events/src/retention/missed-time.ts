@@ -1,11 +1,11 @@
 /**
  * Retention time (voter-clocks.ts) misses the time in which no majority of the voters was running, for instance after a
- * power cut. The missed time is added afterwards. Events that were appended before it become older by it, and later
- * ones do not.
+ * power cut. The missed time is added afterwards. Events that were appended before the gap age by that amount, and
+ * later events do not.
  *
  * If a majority of the processes kept running, as in a network partition, their monotonic clocks have measured the
- * time, and it is added at once. Otherwise only wall clocks can tell how long it was. Since hiding an event cannot be
- * undone, wall clocks are only trusted under these rules:
+ * time, and it is added at once. Otherwise only wall clocks can tell how long the gap was. Since hiding an event cannot
+ * be undone, wall clocks are only trusted under these rules:
  * - When a node is restarted, it claims the time by which its wall clock got ahead of retention time while it was down.
  *   Setting the clock forward while the process runs claims nothing, and setting it back withdraws the claim.
  * - If a node ran all the time and has measured no missed time, all claims are dropped.
@@ -47,8 +47,8 @@ interface Witness {
   readonly nonce: number
   readonly clock: number
   /**
-   * Retention time as this process alone has measured it. If it is ahead of retention time by less than `missedMsMin`,
-   * retention time is stored instead.
+   * Retention time as measured by this process alone. If the measurement is ahead of the cluster's retention time by
+   * less than `missedMsMin`, the cluster's value is stored instead.
    */
   readonly time: number
   /** The last position that the node had applied before `time` ran ahead of retention time. */
@@ -118,8 +118,9 @@ export class MissedTime {
   }
 
   /**
-   * Returns how much time retention time has missed, according to a majority of the voters: each counts the time that
-   * it has measured, plus what `claimed` returns for it. Returns undefined if that is too little to add.
+   * Returns how much time retention time has missed, according to a majority of the voters: each voter counts the time
+   * that it has measured, plus what `claimed` returns for that voter. Returns undefined if the result is too little to
+   * add.
    */
   #missing(voters: readonly NodeId[], { time }: Moment, claimed: (witness: Witness) => number): Missed | undefined {
     const known = voters.flatMap((voter) => this.#witnesses.get(voter) ?? [])
@@ -136,7 +137,7 @@ export class MissedTime {
 
   /**
    * Drops the claims after `ms` milliseconds were added to retention time. The wall clocks of restarted nodes are now
-   * ahead of it by that much less.
+   * that much less ahead of retention time.
    */
   #endAbsence(ms: number): void {
     if (this.#absence === undefined) return

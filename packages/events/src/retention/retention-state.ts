@@ -1,8 +1,8 @@
 /**
  * The retention of a stream, as the machine stores it. The state is immutable and is kept beside the stream's number
  * and revision (stream-state.ts); all streams whose retention was never changed share one. Neither an append nor a tick
- * changes the state, because the effect of `maxCount` is computed from the last revision, and that of `maxAge` from
- * retention time.
+ * changes the state, because the effect of `maxCount` is computed from the last revision, and the effect of `maxAge`
+ * from retention time.
  *
  * Hidden events never come back: when metadata is replaced, `belowRevision` and `throughPosition` record which events
  * the old metadata has hidden.

@@ -16,8 +16,8 @@ import { encodeTick } from './tick-command.ts'
 
 const secondMs = 1000
 /**
- * The longest pause between two ticks while there is something to report, and the shortest one if ticks are only needed
- * for reclaiming.
+ * The longest pause between two ticks while there is something to report, and also the shortest pause if ticks are only
+ * needed for reclaiming.
  */
 const minuteMs = 60_000
 /** How long to wait for the answer to a tick. */

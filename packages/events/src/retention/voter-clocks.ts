@@ -8,8 +8,8 @@
  * just started, paused or cut off cannot make it too short. Time that a voter has measured beyond a step is dropped,
  * because it would also age events that were only appended in the meantime.
  *
- * Each moment is stored with the last position that all voters counted in the step had applied when they read their
- * clocks. So no event is ever older by retention time than by a correct clock.
+ * Each moment is stored with a position: the last one that every voter in the step had applied when it read its clock.
+ * So no event is ever older by retention time than by a correct clock.
  *
  * Time in which no majority was running is missed (missed-time.ts).
  */

@@ -5,7 +5,7 @@ import { mkdir, open, readdir, readFile, rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Bytes } from '@synod/codec'
 
-/** Content that may be on disk, where only the requested part is read. A Uint8Array has the same members. */
+/** Content that may be on disk, in which case only the requested part is read. A Uint8Array has the same members. */
 export interface SavedKeys {
   readonly length: number
   subarray(from?: number, to?: number): Bytes
@@ -75,7 +75,9 @@ function contentOf(path: string, length: number): SavedKeys {
   }
 }
 
-/** Overwrites the previous file with zeros, after its name has gone. Otherwise its content would stay on the disk. */
+/**
+ * Overwrites the previous file with zeros, after it has been unlinked. Otherwise its content would stay on the disk.
+ */
 async function replace(path: string, change: () => Promise<void>, folder: string): Promise<void> {
   await using previous = await open(path, 'r+').catch((error: NodeJS.ErrnoException) => {
     if (error.code === 'ENOENT') return undefined

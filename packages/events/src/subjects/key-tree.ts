@@ -1,8 +1,8 @@
 /**
  * The keys of all subjects. They follow from a single secret, the root of a binary tree of 64 levels. The secrets of a
- * node's two children are computed from its own with a hash, and a leaf is the key of one subject. To forget a subject,
- * all secrets on the path from the root to its leaf are deleted, and the secrets beside that path are kept. All other
- * keys can still be computed from these. MLS deletes keys in the same way (RFC 9420, section 9).
+ * node's two children are computed by hashing the node's own secret, and a leaf is the key of one subject. To forget a
+ * subject, all secrets on the path from the root to its leaf are deleted, and the secrets beside that path are kept.
+ * All other keys can still be computed from these. MLS deletes keys in the same way (RFC 9420, section 9).
  *
  *        root              without the third leaf:
  *       /    \
@@ -13,10 +13,10 @@
  * So every node that knows the root computes the same keys, and has the same tree after forgetting the same subjects.
  * Subjects need no space until they are forgotten, and then about 2 KB each on disk.
  *
- * The tree is saved in parts, so that forgetting a subject rewrites only a small file. Part 0 is the trunk. It has
- * every secret until something is forgotten. From then on, the subtree with the same first eight bits has a part of its
- * own. The trunk is always in memory. The nodes of any other part are read from the disk once the part is saved. A part
- * is a list of nodes, in the order of their leaves:
+ * The tree is saved in parts, so that forgetting a subject rewrites only a small file. Part 0 is the trunk. It covers
+ * every secret until a key is forgotten. From then on, the subtree whose leaves share that key's first eight bits has a
+ * part of its own. The trunk is always in memory. The nodes of any other part are read from the disk once the part is
+ * saved. A part is a list of nodes, in the order of their leaves:
  *
  *   node = first leaf u64 · level u8 · secret 32 bytes
  */
@@ -38,7 +38,7 @@ export class KeyTree {
   constructor(parts: Iterable<readonly [part: number, nodes: SavedKeys]>) {
     this.#parts = new Map(parts)
     this.#parts.set(trunk, this.#parts.get(trunk)!.subarray())
-    // A crash may have come between saving a new part and saving the trunk without it.
+    // The node may have crashed after saving a new part, but before saving the trunk from which that part was removed.
     for (const part of this.#parts.keys()) if (part !== trunk) this.#cut(part)
   }
 
@@ -125,7 +125,7 @@ function nodeOf(leaf: bigint, level: number, secret: Bytes): Buffer {
   return node
 }
 
-/** Returns the first leaf under the node that is at this level above the leaf. */
+/** Returns the first leaf of the subtree that is rooted at this level and contains `leaf`. */
 function firstLeaf(leaf: bigint, level: number): bigint {
   const below = BigInt(levels - level)
   return (leaf >> below) << below
@@ -157,7 +157,7 @@ function nodeAt(nodes: SavedKeys, at: number): Buffer {
   return Buffer.from(buffer, byteOffset, length)
 }
 
-/** Computes the secret of the node that is at this level above the leaf. */
+/** Computes the secret of the leaf's ancestor at this level. */
 function secretOf(nodes: SavedKeys, leaf: bigint, level: number): Buffer | undefined {
   const above = nodeAbove(nodes, leaf)
   if (above === undefined) return undefined
@@ -166,7 +166,7 @@ function secretOf(nodes: SavedKeys, leaf: bigint, level: number): Buffer | undef
   return secret
 }
 
-/** Returns nodes from which all secrets can be computed, except those below the node at this level above the leaf. */
+/** Returns nodes from which all secrets can be computed, except those below the leaf's ancestor at this level. */
 function without(nodes: SavedKeys, leaf: bigint, level: number): SavedKeys {
   const above = nodeAbove(nodes, leaf)
   if (above === undefined) return nodes
@@ -183,7 +183,7 @@ function without(nodes: SavedKeys, leaf: bigint, level: number): SavedKeys {
   return Buffer.concat([nodes.subarray(0, above.at), ...left, ...right, nodes.subarray(above.at + nodeBytes)])
 }
 
-/** Returns 0 if the way from a node at this level to the leaf goes to the left, and 1 if it goes to the right. */
+/** Returns 0 if the path from a node at this level to the leaf goes to the left, and 1 if it goes to the right. */
 function sideOf(leaf: bigint, level: number): 0 | 1 {
   return ((leaf >> BigInt(levels - 1 - level)) & 1n) === 0n ? 0 : 1
 }

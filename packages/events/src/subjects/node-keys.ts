@@ -14,9 +14,9 @@ import { KeyTree, leafOf } from './key-tree.ts'
 export const treeIdBytes = 16
 const answerMs = 2000
 const retryMs = 500
-/** If a node has got no keys from the other nodes for this long, it continues without them, and keeps asking. */
+/** If a node has received no keys from the other nodes for this long, it continues without them, and keeps asking. */
 const patienceMs = 15_000
-/** A page ends with the part that reaches this size. */
+/** Parts are added to a page until it reaches this size. */
 const pageBytes = 1024 * 1024
 /** No page of a read side begins with this byte. */
 const pageMark = 0xff
@@ -293,7 +293,7 @@ export class NodeKeys {
   async #save(): Promise<void> {
     try {
       while (this.#unsaved.size > 0) {
-        // A new part must be saved before the trunk without it.
+        // A new part must be saved before the trunk from which it was removed.
         const part = Math.max(...this.#unsaved)
         this.#unsaved.delete(part)
         const id = this.#used!
@@ -326,8 +326,8 @@ function pageOf(tree: string, { parts }: KeyTree, from: number): TreePage {
 }
 
 /**
- * If something was forgotten while the pages were read, the trunk may still have what a later part lacks. KeyTree prefers
- * the part.
+ * If a key was forgotten while the pages were being read, the trunk may still contain secrets that were removed from a
+ * part on a later page. KeyTree prefers the part.
  */
 function treeOf(pages: readonly TreePage[]): KeyTree {
   return new KeyTree(pages.flatMap(({ parts }) => parts.map(({ part, nodes }) => [part, nodes] as const)))

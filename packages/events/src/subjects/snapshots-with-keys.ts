@@ -4,7 +4,7 @@ import { isKeyPage, type NodeKeys } from './node-keys.ts'
 
 /**
  * Adds the keys of personal data to the snapshots of a machine. The keys come after the machine's own pages, so a
- * snapshot never has a key that is forgotten according to its state.
+ * snapshot never has a key that its own state says is forgotten.
  */
 export function snapshotsWithKeys(snapshots: MachineSnapshots, keys: Pick<NodeKeys, 'pages' | 'addPage'>): MachineSnapshots {
   return {

@@ -1,6 +1,7 @@
 /**
- * Encrypts the data of events with a subject before they are proposed, and decrypts it when they leave the store. So
- * everything in between only has encrypted data: the log, its journal, its database, and copies of them.
+ * If an event has a subject, its data is encrypted here before the event is proposed, and decrypted when the event
+ * leaves the store. So everything in between only has encrypted data: the log, its journal, its database, and copies of
+ * them.
  *
  *   encrypted bytes = nonce 12 bytes · data, encrypted with AES-256-GCM · tag 16 bytes
  *
@@ -67,7 +68,7 @@ export class StoreSubjects implements Subjects {
     return sealed
   }
 
-  /** Decrypts the data of events. Events of forgotten subjects have none. */
+  /** Decrypts the data of events. Events of forgotten subjects have no data. */
   open<E extends RecordedEvent>(events: readonly E[]): readonly E[] {
     if (events.every(({ record }) => subjectFormOf(record) === 'none')) return events
     return events.map((event) => (subjectFormOf(event.record) === 'none' ? event : { ...event, record: this.#open(event.record) }))

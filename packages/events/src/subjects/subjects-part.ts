@@ -53,7 +53,10 @@ export class SubjectsPart implements CommandPart<SubjectCommand> {
   readonly #forgotten: Map<string, ForgottenSubject>
   readonly #head: () => number
   #tree: string | undefined
-  /** The first tree that the log has named. The cluster never uses a later one, so there is no need to wait for it. */
+  /**
+   * The first tree that the log has named. The cluster never uses a later one, so there is no need to wait for later
+   * trees.
+   */
   #awaited: string | undefined
 
   /** `forgotten` is shared with `keys`. `head` returns the last position so far. */

@@ -1,19 +1,19 @@
 /**
  * A subscription reads pages from its cursor to the end, and then waits for new events. Past and new events are read in
- * the same way, so there is no switch-over at which events could be lost. A page is read from memory if the newest
- * events there (tail.ts) include its first one, and otherwise from storage. The next page from storage
- * is read ahead (page-ahead.ts). A slow reader keeps at most these two pages in memory, and they are dropped if all
- * pages together take too much memory (PageBudget).
+ * the same way, so there is no switch-over at which events could be lost. A page is read from memory if the tail
+ * (tail.ts) contains the page's first event, and otherwise from storage. The next page from storage is read ahead
+ * (page-ahead.ts). A slow reader keeps at most these two pages in memory, and they are dropped if all pages together
+ * take too much memory (PageBudget).
  *
- * It works in rounds: find the current end; read pages up to there and deliver them; send the notices that are due
- * (`caughtUp`, `checkpoint`); wait. Before it looks for the end, it takes a ticket, which fires when an event for this
- * subscription is applied (advance.ts). As long as the ticket has not fired, all events that were applied in the
- * meantime count as considered without being looked at. So a filtered subscription without matching events costs
+ * A subscription works in rounds: find the current end; read pages up to there and deliver them; send the notices that
+ * are due (`caughtUp`, `checkpoint`); wait. Before it looks for the end, it takes a ticket, which fires when an event
+ * for this subscription is applied (advance.ts). As long as the ticket has not fired, all events that were applied in
+ * the meantime count as considered without being looked at. So a filtered subscription without matching events costs
  * nothing. It still sends checkpoints, and continues at the event that fires its ticket.
  *
  * `caughtUp` is sent when the subscription reaches a fixed place: the end as it was when the subscription began or last
- * fell behind. It might never reach a moving end. After that, it counts as caught up while no more than
- * `fellBehindEvents` are waiting for it.
+ * fell behind. The place is fixed because the subscription might never reach a moving end. Once there, the subscription
+ * counts as caught up while no more than `fellBehindEvents` events are waiting for it.
  *
  * This node may lag behind when the subscription begins. So the first such place is only chosen once the node has
  * everything that was acknowledged before (`isCurrent`). Events are delivered in the meantime.
@@ -32,7 +32,7 @@ import { PageAhead } from './page-ahead.ts'
 export interface SubscriptionRange {
   /** If undefined, the subscription is for all streams. */
   readonly stream?: string | undefined
-  /** A filter as `checkFilter` returns it, only without `stream`. If undefined, every event passes. */
+  /** A filter as `checkFilter` returns it. Only set if there is no `stream`. If undefined, every event passes. */
   readonly filter?: EventFilter | undefined
   /** The first revision or position to deliver. It exists already, or is the next one to come. */
   readonly from: number
@@ -208,7 +208,7 @@ export class Subscription implements Checkpointed {
 
   async #look(): Promise<void> {
     const choosesFirst = this.#mustChooseFirst
-    // Take the ticket before looking, so that an event that is applied between the look and the wait fires it.
+    // Take the ticket before looking, so that it fires if an event is applied between the look and the wait.
     this.#takeTicket()
     const { stream } = this.#range
     // Read the head before the stream. An event that is applied in between is above this head, so it does not count as
@@ -245,8 +245,8 @@ export class Subscription implements Checkpointed {
   }
 
   /**
-   * Returns the stream if it is in memory. After a new event has woken the subscription, it always is, so no promise is
-   * needed.
+   * Returns the stream if it is in memory. The stream is always in memory after a new event has woken the subscription,
+   * so no promise is needed.
    */
   #known(stream: string): StreamState | undefined {
     const state = this.#parts.index.streams.get(stream)

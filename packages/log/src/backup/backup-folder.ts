@@ -15,7 +15,7 @@ export interface Backup {
   /** The name of the file with the manifest. */
   readonly file: string
   readonly takenAt: Date
-  /** The node from which it was taken. */
+  /** The node from which the backup was taken. */
   readonly node: string
   /** The hash of the manifest. */
   readonly name: string
@@ -83,7 +83,7 @@ export class BackupFolder {
   }
 
   /**
-   * Deletes all backups except the newest ones, and the pages that are no longer needed. Returns how many backups and
+   * Deletes all but the newest backups. Also deletes the pages that are no longer needed. Returns how many backups and
    * pages were deleted.
    */
   async keepNewest(count: number): Promise<{ readonly backups: number; readonly pages: number }> {
@@ -131,7 +131,7 @@ function parseFile(file: string): Backup {
   return { file, takenAt, node: decodeURIComponent(node), name }
 }
 
-/** Writes a file so that after a crash, either the complete file exists or none. */
+/** Writes a file so that after a crash, the file is either complete or absent. */
 async function writeWhole(path: string, bytes: Bytes): Promise<void> {
   const part = `${path}.part`
   const handle = await open(part, 'w')

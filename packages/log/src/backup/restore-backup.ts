@@ -32,8 +32,9 @@ export interface RestoreBackupOptions {
 
 /**
  * Resolves when the node can be started. The node must not be running, because its store is taken over. Rejects with a
- * StoreError `already_founded` if the store has other data, which is not changed. Otherwise rejects with a
- * SnapshotError, or with the error of the store or the machine, and can be called again to continue.
+ * StoreError `already_founded` if the store has other data, and leaves that data unchanged. Any other failure rejects
+ * with a SnapshotError, or with the error of the store or the machine. After such a failure, the caller can call this
+ * function again to continue.
  */
 export async function restoreBackup({ folder, point, genesis, store, machine, signal, onProgress }: RestoreBackupOptions): Promise<void> {
   const { node, configuration } = genesis

@@ -35,7 +35,7 @@ export interface BackedUpPage {
   readonly base: Slot
 }
 
-/** Thrown if the later backup lacks slots after the earlier one, because they were reclaimed. */
+/** Thrown if slots between the two backups are missing from the later backup, because they were reclaimed. */
 export class ReclaimedError extends Error {
   /** The first slot that is incomplete. */
   readonly slot: Slot

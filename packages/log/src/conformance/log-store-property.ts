@@ -56,7 +56,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 )
 
 /**
- * Writes random batches, some of them at the same time, opens the store again in between, and compares it with the
+ * Writes random batches, some of them concurrently, and reopens the store between writes. Compares the store with the
  * model.
  */
 export async function storeFollowsModel(create: () => Promise<LogStoreDisk>, runs: number): Promise<void> {

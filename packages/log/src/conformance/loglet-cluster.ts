@@ -156,7 +156,7 @@ export class LogletCluster {
   async wait<T>(promise: Promise<T>, forMs = 60_000): Promise<T> {
     let settled = false
     const seen = promise.finally(() => (settled = true))
-    // The caller gets a rejection below. Until then, it must not count as unhandled.
+    // A rejection is passed to the caller below. Until then, the rejection must not count as unhandled.
     seen.catch(() => undefined)
     if (!(await this.scheduler.runUntil(() => settled, forMs)))
       throw new Error(`the promise did not settle within ${forMs} ms of virtual time`)

@@ -289,8 +289,8 @@ export function logletConformance({ create, sizes = [1, 3, 5] }: LogletConforman
     }
 
     /**
-     * Returns the node whose failure disturbs the others most, but does not stop them. This is the leader, unless it
-     * cannot be replaced.
+     * Returns the node whose failure disrupts the other nodes most without stopping them. This is the leader, unless
+     * the leader cannot be replaced.
      */
     const mostMissed = (): string => {
       const leader = leaderOr('n1')

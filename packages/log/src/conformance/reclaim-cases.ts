@@ -34,8 +34,8 @@ export function reclaimCases(suite: LogStoreConformance, fixture: StoreFixture):
   describe('reclaiming', () => {
     const opened = (disk?: LogStoreDisk) => openWithSmallPieces(fixture, disk)
     /**
-     * Returns a store with 200 decided slots in several pieces. An earlier store on the same disk wrote them, because a
-     * store that stays open may learn about its pieces some time after the slots are durable.
+     * Returns a store with 200 decided slots in several pieces. The slots were written by an earlier store on the same
+     * disk, because a store that stays open may not learn about its pieces until some time after the slots are durable.
      */
     const filled = async (): Promise<{ disk: LogStoreDisk; store: LogStore; pieces: readonly Piece[] }> => {
       const { disk, store: writer } = await opened()

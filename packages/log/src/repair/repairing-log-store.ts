@@ -41,8 +41,8 @@ export class RepairingLogStore implements LogStore {
   readonly #decided = new Map<Epoch, Index>()
   readonly #counters = { damagedSlots: 0, repairedSlots: 0 }
   /**
-   * What this node reads to answer its peers. Reading ends before the first damaged slot, which is repaired afterwards.
-   * If an answer had to wait for the repair, two damaged nodes could wait for each other.
+   * The view of the store that this node uses to answer its peers. Reading ends before the first damaged slot, which is
+   * repaired afterwards. If an answer had to wait for the repair, two damaged nodes could wait for each other.
    */
   readonly undamaged: Pick<LogStore, 'read' | 'readKept' | 'pieces'> = {
     readKept: (epoch, from, to) => this.#store.readKept(epoch, from, to),
@@ -54,8 +54,8 @@ export class RepairingLogStore implements LogStore {
       }),
   }
   /**
-   * Resolves when the running repair is complete. Repairs run one at a time, because a repair may also fix the slots
-   * for which the next one was requested.
+   * Resolves when the running repair is complete. Repairs run one at a time, because one repair may also fix the slots
+   * that the next repair is meant to fix.
    */
   #repairing: Promise<void> = Promise.resolve()
   /** The last damaged part that no peer could provide, so that it is reported only once. */

@@ -58,9 +58,9 @@ export class SlotSource {
   }
 
   /**
-   * Resolves with the slot at `from` and perhaps some of the following ones, with `reclaimed` if no peer has the
-   * complete slot any more, or with undefined if no peer sends it within half a minute. `isOver` resolves with true if
-   * this node can read the slot again, because a disk may fail only for a moment.
+   * Resolves with the slot at `from`, and perhaps some of the following ones. Resolves with `reclaimed` if no peer has
+   * the complete slot any more, or with undefined if no peer sends the slot within half a minute. A disk failure may be
+   * temporary, so `isOver` reports whether this node can read the slot again.
    */
   async fetch(
     chain: EpochChain,

@@ -1,6 +1,6 @@
 /**
- * Snapshots of a machine whose state is one file, such as a database. A copy of the file is cut into pages of equal
- * size, which are joined again on the node that restores them.
+ * Snapshots of a machine whose state is one file, such as a database. A copy of the file is split into pages of equal
+ * size, which the restoring node joins again.
  */
 import { mkdir, open, readdir, rename, rm, type FileHandle } from 'node:fs/promises'
 import { dirname, join } from 'node:path'

@@ -59,7 +59,7 @@ export function isInstalling(recovered: Recovered): boolean {
 }
 
 /**
- * Resolves when the machine and the log can be opened, in the state of the sender. The result is what `LogStore.open`
+ * Resolves when the machine and the log have the sender's state and can be opened. The result is what `LogStore.open`
  * would return now. Rejects with a SnapshotError if no peer has sent a usable snapshot, with the error of the store or
  * the machine if one of them fails, or with the reason of the signal if it was aborted. In all of these cases, the
  * installed pages are kept, and the next call continues from there.
@@ -200,9 +200,9 @@ class Installation {
   }
 
   /**
-   * Returns the values of the log to save. Usually, these are all values of the snapshot. But if this node has a longer
-   * chain of epochs, and every slot that this chain requires, the node keeps its own chain. `#check` has ensured that
-   * one chain is a prefix of the other.
+   * Returns the log values that have to be saved. Usually, these are all values of the snapshot. But this node keeps
+   * its own chain of epochs if that chain is longer and the node has every slot that the chain requires. `#check` has
+   * ensured that one chain is a prefix of the other.
    */
   #meta({ meta }: Manifest): ReadonlyMap<string, Bytes> {
     const [own, given] = this.#chains(meta)

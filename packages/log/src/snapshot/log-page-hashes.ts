@@ -62,7 +62,10 @@ export class LogPageHashes {
   }
 }
 
-/** Splits a page. Each part ends with the slot that reaches `pageBytes`. Reclaimed slots are rarely that large. */
+/**
+ * Splits a page. Each part ends with the slot that brings its size up to `pageBytes`. Reclaimed slots are rarely that
+ * large.
+ */
 function* split(page: LogPage): Iterable<LogPage> {
   if (page.kind === 'reclaimed') return yield page
   let [begin, bytes] = [0, 0]

@@ -8,8 +8,8 @@ import type { Slot } from '../slot.ts'
 export interface MachineSnapshots {
   /**
    * Copies the flushed state, as of one slot, into pages that never change. Meanwhile, the machine continues to apply
-   * and flush. `onPage` gets each page in order, and must resolve before it gets the next one. A machine can have only
-   * one copy at a time, so the caller must release the previous one first.
+   * and flush. `onPage` is called with each page in order, and each call must resolve before the next one is made. A
+   * machine can have only one copy at a time, so the caller must release the previous one first.
    */
   take(onPage: (page: Bytes) => Promise<void>): Promise<MachineSnapshot>
   /**

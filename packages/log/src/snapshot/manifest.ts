@@ -83,8 +83,9 @@ export function encodeManifest(manifest: Manifest): Bytes {
 }
 
 /**
- * Throws a SnapshotError `unknown_version`, or a MalformedError if the bytes are invalid. This includes an invalid
- * chain of epochs, and pages of the log that do not cover every epoch from its first slot to its last.
+ * Throws a SnapshotError `unknown_version`, or a MalformedError if the bytes are invalid. The bytes also count as
+ * invalid if the chain of epochs is invalid, or if the log pages do not cover every epoch from its first slot to its
+ * last.
  */
 export function decodeManifest(encoded: Bytes): Manifest {
   const reader = new ByteReader(encoded)

@@ -6,7 +6,7 @@ export class SnapshotError extends Error {
     | 'damaged'
     | 'wrong_cluster'
     | 'unknown_version'
-    /** The snapshot is too old for the log of this node, which has reclaimed slots that the snapshot requires. */
+    /** The snapshot is too old for this node's log: the node has reclaimed slots that the snapshot requires. */
     | 'outdated'
   constructor(code: SnapshotError['code'], message: string, options?: ErrorOptions) {
     super(message, options)

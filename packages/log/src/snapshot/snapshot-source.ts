@@ -1,8 +1,8 @@
 /**
- * Sends snapshots to nodes that are too far behind. A snapshot is taken when a node asks for one and there is none. It
- * is kept while nodes request its pages, and for a while after that, so that a node that has installed it can still get
- * the later slots. The pages of the log are not copied: they are hashed when the snapshot is taken, and read from the
- * store on request. So nothing may be reclaimed while there is a snapshot (`isHeld`).
+ * Sends snapshots to nodes that are too far behind. A snapshot is taken when a node asks for one and there is none. The
+ * snapshot is kept while nodes request its pages. It is also kept for a while after that, so that a node can still get
+ * the later slots after the installation. The pages of the log are not copied: they are hashed when the snapshot is
+ * taken, and read from the store on request. So nothing may be reclaimed while there is a snapshot (`isHeld`).
  *
  * The snapshot is lost when the process ends. A node that was fetching it continues with the next snapshot, and fetches
  * only the slots that it does not have yet.
@@ -26,7 +26,7 @@ import { decodeRequest, encodeReply, manifestPartBytes, type SnapshotReply, type
 const ageMsMax = 12 * 3600 * 1000
 /** The maximum number of requests that are answered at the same time. Further requests get no answer. */
 const servingMax = 4
-/** The share of the time that taking a snapshot may use if it is only for a backup, which is not urgent. */
+/** The share of time that may be spent taking a snapshot that is only for a backup. A backup is not urgent. */
 const backupShareMax = 0.3
 /** If no node has requested a page for this long, no node is installing the snapshot any more. */
 const installingMs = 30_000
@@ -39,7 +39,7 @@ interface SnapshotSourceOptions {
   /** The current chain of epochs. */
   readonly chain: () => EpochChain
   readonly scheduler?: Scheduler
-  /** The maximum share of the time that taking a snapshot may use, above 0 and up to 1. Default 0.5. */
+  /** The maximum share of time that may be spent taking a snapshot: above 0, and at most 1. Default 0.5. */
   readonly workShareMax?: number
   /** A snapshot is dropped this long after the last request for a page. Default ten minutes. */
   readonly idleMsMax?: number
@@ -127,8 +127,8 @@ export class SnapshotSource {
     const { kind, place } = request
     if (kind === 'manifest')
       return { kind: 'part', bytes: taken.encoded.subarray(place * manifestPartBytes, (place + 1) * manifestPartBytes) }
-    // Only requests for pages keep the snapshot alive. If a snapshot is too old for a node, the node only asks for the
-    // latest snapshot again and again, and needs a new one.
+    // Only requests for pages keep the snapshot alive. If the snapshot is too old for a node, that node needs a new
+    // one, and only keeps asking for the latest snapshot.
     this.#keep(taken)
     if (!isBackup) this.#installedAt = scheduler.now()
     const bytes = kind === 'machine' ? await this.#machinePage(taken, place) : await this.#logPage(taken, place)

@@ -12,7 +12,7 @@ const roundingMs = 2
 export interface AgeOptions {
   /** The true time at which the first node applied each slot. */
   readonly appliedAtMs: (slot: number) => number | undefined
-  /** The maximum difference between the speed of a monotonic clock and 1, the speed of true time. */
+  /** The maximum deviation of a monotonic clock's speed from that of true time, which is 1. */
   readonly driftMax: number
 }
 

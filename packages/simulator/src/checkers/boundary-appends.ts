@@ -1,6 +1,6 @@
 /**
- * Checks appends to several streams. All writes of an append must be in the log next to each other, or none of them.
- * Acknowledged appends must be at the position that the answer gave, and refused ones must not be in the log.
+ * Checks appends to several streams. Either all writes of an append are in the log, next to each other, or none of them
+ * is. Acknowledged appends must be at the position that the answer gave, and refused ones must not be in the log.
  * `LogModel` checks the results in the log, and this checker compares the log with the answers that the clients got.
  * Each write has its own identity: `c1.7/0` is the first write of append `c1.7`.
  */
@@ -21,8 +21,8 @@ export interface BoundaryAppend {
     | { readonly kind: 'refused' }
     | { readonly kind: 'unknown' }
   /**
-   * True if one attempt may be refused while another one takes effect, because there were several attempts and the
-   * cluster does not remember refusals.
+   * True if there were several attempts and the cluster does not remember refusals. One attempt may then be refused
+   * while another one takes effect.
    */
   readonly mayFollowRefusal: boolean
 }

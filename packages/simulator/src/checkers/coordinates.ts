@@ -17,8 +17,8 @@ export function coordinateOfAppend(place: number): number {
 }
 
 /**
- * Returns the interval in which the log was as the read showed it. If the interval is empty (low ≥ high), the log was
- * never in this state.
+ * Returns the interval in which the log was in the state that the read showed. If the interval is empty (low ≥ high),
+ * the log was never in this state.
  */
 export function intervalOf(read: AllRead | StreamRead, witness: Witness): Interval {
   const { low, high } = read.kind === 'readAll' ? ofHead(read.head, witness) : ofRevision(read.stream, read.revision, witness)

@@ -96,14 +96,15 @@ export type HistoryOperation = AppendOperation | AllRead | StreamRead
 /** An event of the final log. */
 export interface WitnessEvent extends Omit<SeenEvent, 'position'> {
   /**
-   * Present if the event is hidden at the end of the run: the last position before it was hidden. Readers that have
-   * seen a later position must not see the event. The hidden events of a stream are always its first ones.
+   * The last position before the event was hidden. Present if the event is hidden at the end of the run. Readers that
+   * have seen a later position must not see the event. The hidden events of a stream are always its first ones.
    */
   readonly hiddenAfter?: number
   /** The time at which the first node hid the event. -Infinity if this is unknown. */
   readonly hiddenSince?: number
   /**
-   * True if this is the first event after its stream was deleted. An append that expected no stream was then correct.
+   * True if this is the first event after its stream was deleted. In that case, the append was right to expect no
+   * stream.
    */
   readonly isReborn?: boolean
 }

@@ -1,13 +1,13 @@
 /**
  * Checks linearizability with the log as the witness, in one sweep over all calls and returns. Each operation has a
  * coordinate in the order of the log (`coordinates.ts`). The sweep keeps the highest coordinate of all operations that
- * have returned. An operation that is called later must not be below it.
+ * have returned. An operation that is called later must not be below that coordinate.
  *
  * An operation that fits into an interval gets the lowest possible coordinate when it is called, because this restricts
  * later operations the least. So the sweep never reports a history that has a valid order. An append without an answer
  * must not be below the operations that had returned before it was called, but it does not restrict later ones. A local
- * read may be outdated, but it must match some moment of the log, and must not show anything that was called after it
- * returned.
+ * read may be outdated, but it must match some moment of the log, and must not show an append that was called after the
+ * read returned.
  */
 import { coordinateOfAppend, intervalOf, whileRevisionIs, type Interval } from './coordinates.ts'
 import type { AppendOperation, HistoryOperation } from './history.ts'

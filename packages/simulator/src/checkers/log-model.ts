@@ -37,7 +37,7 @@ interface Executed {
   /** The latest boot in which the node proposed an entry that was executed. */
   readonly boot: number
   highest: number
-  /** Lower numbers whose entries have not been executed, but would be if they still arrived. */
+  /** Lower numbers whose entries have not been executed yet, but would still be executed if they arrived. */
   overtaken: readonly number[]
 }
 
@@ -235,7 +235,7 @@ export class LogModel {
 
   /**
    * Returns the position of the newest visible match, or 0. If the node had already found a match, only the events that
-   * it searched are considered.
+   * the node searched are considered.
    */
   #newestMatch({ after, items, through, found }: Condition): number {
     if (found === 'tooBroad') return 0

@@ -21,7 +21,7 @@ export function checkPersonalData(node: string, events: readonly RecordedEvent[]
   })
 }
 
-/** Returns a forgotten key that the files of a node still have. */
+/** Returns a forgotten key that is still in a node's files. */
 export function findForgottenKey(files: ReadonlyMap<string, Bytes>, { tree: used, forgotten }: SubjectModel): EventSubject | undefined {
   // A node without the trunk does not have the tree.
   if (!files.has(`${used}-0`)) return undefined

@@ -140,8 +140,8 @@ export class RetentionModel {
   }
 
   /**
-   * Retention time advances by the time that, according to all voters except for a minority, has passed since its last
-   * step. Each voter measures this time between two ticks of the same process.
+   * Each voter measures how much time has passed since the last step of retention time, between two ticks of the same
+   * process. Retention time advances by the amount that all but a minority of the voters have measured.
    */
   tick({ node, nonce, clock, time, position, voters }: Tick, head: number): void {
     const known = this.#told.get(node)

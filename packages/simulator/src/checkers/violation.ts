@@ -25,13 +25,13 @@ export interface Violation {
     | 'group'
     /** A change to retention was lost, or is not as it was requested. */
     | 'retention'
-    /** A node showed data of a forgotten person, or lost that of another. */
+    /** A node showed the data of a forgotten person, or lost the data of a person who was not forgotten. */
     | 'personal data'
     /** A node showed an event that it had hidden before. */
     | 'comeback'
     /** A client saw an older state than before in the same session. */
     | 'session'
-    /** A node stopped or failed without an injected fault, or did not stop after one. */
+    /** A node stopped or failed although no fault was injected, or did not stop after an injected fault. */
     | 'node'
     /** After its faults were repaired, a quorum did not agree or did not serve in time. */
     | 'liveness'

@@ -85,7 +85,7 @@ export class Witness {
   }
 
   /**
-   * Returns the first position, starting at `position`, that no reader could have omitted before the time `by`, or
+   * Returns the first position at or after `position` that no reader could have omitted before the time `by`. Returns
    * Infinity if there is none.
    */
   nextKept(position: number, by: number): number {

@@ -20,7 +20,7 @@ export interface SimulateOptions {
   /** See SeedOptions. */
   readonly isShort: boolean
   readonly folder: string
-  /** The names of the planted faults. This thread has them already. */
+  /** The names of the planted faults. They are already planted in this thread. */
   readonly faultsPlanted: readonly string[]
 }
 
@@ -157,8 +157,8 @@ class Progress {
   }
 
   /**
-   * Counts a finished seed, and shows the progress from time to time. Returns true if it did, because the state should
-   * be saved at the same time.
+   * Counts a finished seed, and shows the progress from time to time. Returns true if it showed the progress, because
+   * the state should be saved at the same time.
    */
   on(state: SimulateState): boolean {
     this.#done++

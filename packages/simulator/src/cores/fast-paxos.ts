@@ -19,7 +19,7 @@ const explored: ExploredCore<FastPaxosMessage> = {
   learnsHeaders: false,
   greetings: (boot) => [{ kind: 'statusAck', boot, sequence: 1, decidedThrough: 0, high: 0 }],
   carry(message, slots) {
-    // Refusals are dropped, because a refused node only does earlier what it would also do after a timeout.
+    // Refusals are dropped, because a refusal only makes a node do sooner what it would do anyway after a timeout.
     const isOfRound = message.kind === 'prepare' || message.kind === 'promise' || message.kind === 'accept' || message.kind === 'accepted'
     return isOfRound && message.index <= slots ? 'sent' : 'lost'
   },

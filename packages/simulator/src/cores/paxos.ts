@@ -7,8 +7,8 @@ import type { Core, CoreOptions } from './core.ts'
 const neverAgain = { retransmitMs: neverMs, offerTimeoutMs: neverMs, readTimeoutMs: neverMs }
 
 /**
- * The parts of a digest that do not distinguish two nodes: what a node has fetched, because any node may learn any
- * decision, and pre-votes, because they are always granted.
+ * The parts of a digest that do not distinguish two nodes. Fetches are ignored because any node may learn any decision.
+ * Pre-votes are ignored because they are always granted.
  */
 const fetchesAndPreVotes = /\b(?:fetchedTo|fruitless|target|seenThrough|nonce):\d+|\bpeer:"\w+"|\bgrants:Set\{[^{}]*\}/g
 

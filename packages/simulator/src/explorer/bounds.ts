@@ -5,8 +5,8 @@ export interface Bounds {
   readonly core: Mode
   readonly nodes: number
   /**
-   * The number of nodes that begin rounds and are offered entries. These are the first ones by name. The others only
-   * answer.
+   * The number of nodes that begin rounds and are offered entries. These nodes come first in name order. The other
+   * nodes only answer.
    */
   readonly proposers: number
   /**
@@ -23,7 +23,7 @@ export interface Bounds {
   readonly crashes: number
   /** True if a write and the messages that wait for it are two steps, so that a crash can come between them. */
   readonly isApart: boolean
-  /** True if one node fewer than needed is enough for a phase-2 quorum. The exploration must then find a violation. */
+  /** True if phase-2 quorums are one node too small. The exploration must then find a violation. */
   readonly hasSmallQuorum: boolean
   /** The search gives up when it has found more states than this. */
   readonly statesMax: number

@@ -25,7 +25,7 @@ export interface Exploration {
   /** A hash of the nodes that were reached. It is equal for explorations that reached the same nodes. */
   readonly nodesHash: string
   /**
-   * The number of nodes that counted as equal to another one and were found to behave like it. 0 without
+   * The number of nodes that counted as equal to another node and were confirmed to behave the same way. 0 without
    * `checksMerged`.
    */
   readonly mergedNodes: number
@@ -89,7 +89,7 @@ export async function explore(bounds: Bounds, options: ExploreOptions = {}): Pro
   return new Search(bounds, setting, options).run()
 }
 
-/** Returns quorums for which one node fewer than needed is enough in phase 2. */
+/** Returns quorums that are one node too small in phase 2. */
 function tooSmall(quorums: Quorums): Quorums {
   return { ...quorums, phase2: (nodes) => quorums.members.some((missing) => quorums.phase2(new Set([...nodes, missing]))) }
 }
@@ -280,7 +280,7 @@ class Search {
   }
 }
 
-/** Returns all permutations of the nodes starting at `first`, except for the identity. */
+/** Returns all permutations that leave the nodes before `first` in place, except for the identity. */
 function exchangesOf(nodes: number, first: number): Exchange[] {
   const fixed = Array.from({ length: Math.min(first, nodes) }, (_, at) => at)
   const rest = Array.from({ length: nodes - fixed.length }, (_, at) => fixed.length + at)

@@ -15,7 +15,7 @@ export interface ExploredCore<M> {
   readonly options: CoreOptions
   /** True if the core has a leader. If so, only a leader is offered entries, because other nodes would forward them. */
   readonly hasLeader: boolean
-  /** True if a node can use a decision only with its header, which contains a term. Otherwise headers are ignored. */
+  /** True if a node can use a decision only with its header, which contains a term. If false, headers are ignored. */
   readonly learnsHeaders: boolean
   /** The messages that a node gets from every other node when it starts. */
   greetings(boot: number): readonly M[]
@@ -33,8 +33,8 @@ export interface ExploredCore<M> {
   /** Names the round that a message of this node begins. Undefined if it begins none. */
   roundOf(message: M, from: NodeId): string | undefined
   /**
-   * Removes from a digest what does not distinguish two nodes: times, and the state of the random generator, which is
-   * only used for times.
+   * Removes the parts of a digest that do not distinguish two nodes: times, and the state of the random generator,
+   * which is only used for times.
    */
   timeless(digest: string): string
   /** Loads the steps of the specification. Absent if the core has none. */

@@ -20,7 +20,7 @@ export interface Transition {
   readonly broken: string | undefined
 }
 
-/** A permutation of the nodes. Element i is the index of the member whose name member i gets. */
+/** A permutation of the nodes. If element i is j, member i gets the name of member j. */
 export type Exchange = readonly number[]
 
 /**
@@ -34,7 +34,7 @@ export class NodeTable {
   readonly #sent: SentMessages
   readonly #exchanges: readonly Exchange[]
   readonly #numbers = new Map<string, number>()
-  /** The nodes by number. Undefined if only the counterpart of a node under a permutation was reached. */
+  /** The nodes by number. Undefined if the search reached only a permuted counterpart of the node. */
   readonly #nodes: (ExploredNode | undefined)[] = []
   readonly #transitions: (Transition | undefined)[][] = []
   readonly #images: (number | undefined)[][] = []
@@ -91,7 +91,7 @@ export class NodeTable {
 
   /**
    * Checks that nodes with the same number react in the same way to every input that was tried. Returns how many nodes
-   * were compared with the first one of their number. Throws an error if two nodes differ.
+   * were compared with the first node that got the same number. Throws an error if two nodes differ.
    */
   checkMerged(): number {
     let count = 0
@@ -191,7 +191,7 @@ export class NodeTable {
 
   /**
    * Renames members in a message or an event according to the permutation. Both are plain data, and any string that
-   * equals the name of a member is that name.
+   * equals a member's name is taken to refer to that member.
    */
   #renamed(message: unknown, exchange: number): unknown {
     const rename = this.#renaming(exchange)

@@ -180,7 +180,7 @@ export class ExploredNode {
     return ExploredNode.#outcome(this.#setting, stepping)
   }
 
-  /** Returns a string that is equal only for nodes that do not differ in anything, not even in their times. */
+  /** Returns a string that is equal only for nodes that are identical, including their times. */
   exactText(): string {
     return `${this.#data.now} ${this.#data.core.digest()}`
   }

@@ -1,8 +1,9 @@
 /**
  * Finds the steps that other nodes can notice. Some steps neither send nor decide anything new, for example if a node
  * receives the first of several promises. Such a step is also possible later, because messages can be delivered at any
- * time. So the search takes such a step only together with the node's next step that sends or decides something, and
- * only if that step would be different without it. The search still reaches every possible message and decision.
+ * time. So the search takes an unnoticed step only together with the node's next step that sends or decides something,
+ * and only if the unnoticed step makes a difference to that next step. The search still reaches every possible message
+ * and decision.
  */
 import type { SpecificationEvent } from '../specification/specification-event.ts'
 import type { NodeTable } from './node-table.ts'
@@ -22,7 +23,7 @@ export interface NodeStep {
 interface Quiet {
   readonly number: number
   readonly depth: number
-  /** The last steps of the shortest ways to this state. */
+  /** The last step of each shortest path to this state. */
   readonly before: { readonly from: Quiet; readonly input: number }[]
 }
 

@@ -43,9 +43,9 @@ export const paxosSteps = (hasNoops: boolean): SpecifiedSteps<PaxosMessage> => (
 
 /**
  * Returns what is wrong with a write to a slot. A decided entry must not be replaced. Before the decision, the promised
- * ballot must not decrease, and the accepted ballot and entry may only change in a vote. A vote is a write whose
- * accepted ballot equals its promised one, and is not lower than before. So the disk always agrees with the acceptor in
- * the model.
+ * ballot must not decrease, and the accepted ballot and entry may only change in a vote. A vote is a write in which the
+ * accepted ballot equals the promised ballot and has not decreased. So the disk always agrees with the acceptor in the
+ * model.
  */
 function fallen({ disk, members }: SpecifiedNode, { index, header, entry }: Extract<StoreOperation, { op: 'slot' }>): string | undefined {
   const before = disk.slots.get(index)

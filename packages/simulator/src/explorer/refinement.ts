@@ -14,7 +14,7 @@ import { entryOf, noop } from './node.ts'
 import type { SentSet } from './sent-messages.ts'
 
 export interface Compared {
-  /** Element n is the number of steps of the core that were n steps of the specification. */
+  /** Element n counts the core's steps that correspond to n steps of the specification. */
   readonly stepCounts: readonly number[]
   /** Undefined if the model has too many states to enumerate. */
   readonly coverage: { readonly covered: number; readonly states: number } | undefined
@@ -45,8 +45,8 @@ export class Refinement {
   readonly #projected: Projected[] = []
   readonly #distinct = new Map<string, Projected>()
   /**
-   * The number of steps of the model to which a step of the core corresponds, by the numbers of the sets before and
-   * after the step.
+   * How many model steps correspond to each step of the core. Indexed by the numbers of the sets before and after the
+   * step.
    */
   readonly #steps: Map<number, number>[] = []
   readonly #stepCounts: number[] = []
@@ -182,7 +182,7 @@ export class Refinement {
     }
   }
 
-  /** Stores the states of the model for a set. If they are wrong, returns the reason. */
+  /** Stores the model states for a set of messages. If the states are wrong, returns the reason. */
   #project({ id }: SentSet, { states, starts }: Projected): string | undefined {
     const keys = states.map((state) => this.#model.key(state))
     const key = `${keys.join('/')} ${starts.map(({ ballot }) => ballotText(ballot)).join()}`

@@ -108,7 +108,7 @@ export function numbersOf(items: string): number[] {
   return Array.from({ length: items.length }, (_, at) => items.charCodeAt(at))
 }
 
-/** Returns the items that are not among the others. */
+/** Returns the items that are not in `others`. */
 export function freshOf(items: string, others: string): string {
   let fresh = ''
   for (let at = 0; at < items.length; at++) if (!others.includes(items[at]!)) fresh += items[at]

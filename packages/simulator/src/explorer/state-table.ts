@@ -13,7 +13,7 @@ export class StateTable {
   #buckets: Int32Array
   #size = 0
 
-  /** `width` is the number of numbers in a state. */
+  /** `width` is how many numbers make up a state. */
   constructor(width: number) {
     this.#width = width
     this.#cells = new Int32Array(width * 1024)

@@ -38,8 +38,7 @@ export interface MutantsResult {
 }
 
 /**
- * The explorer stops at this many states of the unchanged product, to limit the time. It finds every fault much
- * earlier.
+ * To save time, the explorer stops after this many states of the unchanged product. It finds every fault much earlier.
  */
 const unpatchedStatesMax = 100_000
 const seedsAtATime = 30
@@ -87,7 +86,9 @@ function attempt(killer: Killer, faultsPlanted: readonly string[]): Promise<Tria
   return tryTests(killer.folder, killer.file, [killer.test], faultsPlanted)
 }
 
-/** Returns jobs for the unchanged product. They run the seeds that noticed a fault, which must now find nothing. */
+/**
+ * Returns jobs for the unchanged product. They run the seeds that noticed a fault. These seeds must now find nothing.
+ */
 function unpatchedSeeds(tried: readonly Tried[]): Job[] {
   const seeds = new Map<string, SeedToTry>()
   for (const { trial } of tried) if (trial?.seed !== undefined) seeds.set(`${trial.seed.mode} ${trial.seed.seed}`, trial.seed)

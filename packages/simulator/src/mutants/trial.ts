@@ -22,7 +22,7 @@ export class TrialError extends Error {
   override readonly name = 'TrialError'
 }
 
-/** Throws an error if the patched code uses an undefined name. Otherwise, the fault would count as noticed. */
+/** Throws an error if the patched code uses an undefined name. Without this check, the fault would count as noticed. */
 export function requireSoundPatch(what: string): void {
   if (/is not defined|is not a function|Cannot read properties of|has already been declared/.test(what))
     throw new TrialError(`the patch itself is broken: ${firstLine(what)}`)

@@ -5,8 +5,8 @@ import type { TestReport, TestTask } from './test-process.ts'
 const testsMsMax = 180_000
 
 /**
- * Runs the tests of one file whose titles begin with one of `titles`, with or without the title of their group. They
- * run in a process that has the faults planted.
+ * Runs those tests in a file whose titles begin with one of `titles`. A title can be given with or without the title of
+ * its group. The tests run in a process that has the faults planted.
  */
 export async function tryTests(folder: string, file: string, titles: readonly string[], faultsPlanted: readonly string[]): Promise<Trial> {
   const { passed, failed, outside, faults } = await reported({ folder, file, titles, faultsPlanted })

@@ -26,7 +26,7 @@ export interface Replayed {
   readonly stutters: number
   /** Slots with a chosen value. */
   readonly chosen: number
-  /** The number of slots that each node applied, added up. */
+  /** The number of applied slots, summed over all nodes. */
   readonly applied: number
   /** The number of times that nodes started. */
   readonly restarts: number

@@ -93,9 +93,9 @@ export class SlotReplay {
   }
 
   /**
-   * Checks a vote that was sent. It must be durable, or the node must know the decision, because then it agrees without
-   * a write. If the ballot is at or above the one that chose the value, the vote changes nothing, because the value is
-   * the same. If it is lower, the model must allow the vote as a new step.
+   * Checks a vote that was sent. The vote must be durable, unless the node knows the decision, in which case the node
+   * agrees without a write. If the ballot is at or above the one that chose the value, the vote changes nothing,
+   * because the value is the same. If the ballot is lower, the model must allow the vote as a new step.
    */
   compareVote(acceptor: number, ballot: Ballot, isKnown: boolean): string | undefined {
     const rank = this.#rank(ballot)

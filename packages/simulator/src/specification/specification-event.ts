@@ -18,7 +18,7 @@ export interface ReportedVote {
 }
 
 /**
- * The report of a promise about the slots that it covers: decisions and votes. Slots that are not mentioned are empty.
+ * The decisions and votes that a promise reports for the slots that it covers. Slots that are not mentioned are empty.
  */
 export interface Report {
   readonly decidedThrough: Index

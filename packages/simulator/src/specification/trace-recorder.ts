@@ -1,7 +1,7 @@
 /**
  * Records the steps of cores in the terms of the specification. It wraps a protocol, so any runtime can use it, with
- * real or simulated disks. Promises and votes are recorded in the order in which the core emitted them, when the core
- * learns that they are durable. After a crash, only those that are on the disk are recorded.
+ * real or simulated disks. Promises and votes are recorded when the core learns that they are durable, in the order in
+ * which the core emitted them. After a crash, only those that are on the disk are recorded.
  */
 import { type Bytes, bytesEqual, type NodeId } from '@synod/codec'
 import type { Effect, Input, Protocol, ProtocolDefinition, ProtocolOptions, Token } from '@synod/consensus'
@@ -88,9 +88,9 @@ export class TraceRecorder {
 }
 
 /**
- * Returns how many of these writes are on the disk. A crash loses only the last ones. So if the first n writes are on
- * the disk, then for each slot and each promise, the disk contains the last of these n writes. The decided prefix alone
- * proves nothing, because an earlier write may have stored it.
+ * Returns how many of these writes are on the disk. A crash loses only the last ones. So if the first n writes
+ * survived, each slot and each promise on the disk has the last value that those n writes gave it. The decided prefix
+ * alone proves nothing, because an earlier write may have stored it.
  */
 function survivors(writes: readonly OutstandingWrite[], recovered: RecoveredEpoch): number {
   for (let count = writes.length; count > 0; count--) {
@@ -109,7 +109,7 @@ function survivors(writes: readonly OutstandingWrite[], recovered: RecoveredEpoc
 
 /**
  * True if the disk contains the result of this operation. `recovered` does not contain the decided slots. The function
- * returns true for a write to one of them, because the disk may have contained it.
+ * returns true for a write to a decided slot, because that write may have reached the disk.
  */
 function isHeld(operation: StoreOperation, recovered: RecoveredEpoch): boolean {
   const isSame = (left: Bytes | undefined, right: Bytes): boolean => left !== undefined && bytesEqual(left, right)

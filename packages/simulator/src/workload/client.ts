@@ -218,8 +218,8 @@ export class Client {
     if (reply.kind === 'none') return { kind: 'unknown' }
     const { error } = reply
     if (error instanceof WrongExpectedRevisionError) return { kind: 'rejected', actual: error.actual === 'noStream' ? -1 : error.actual }
-    // The nodes of this seed forget ids or keys, and only the model knows when. So it cannot be decided here whether
-    // they were right to refuse an append that reuses ids or a key.
+    // The nodes of this seed forget ids or keys, and only the model knows when. So this client cannot tell whether the
+    // nodes were right to refuse an append that reuses ids or a key.
     const isTaken = this.#options.plan.forgets !== 'nothing' && misused.includes(codeOf(error))
     if (!isTaken && !isTemporary(error)) this.#accuse(`append ${identity} failed: ${String(error)}`)
     return { kind: 'unknown' }
@@ -227,9 +227,9 @@ export class Client {
 
   /**
    * Appends with an id or a key that another append has used. In another stream, the id is still free, so the append
-   * succeeds. It must be refused if the same stream has an event with the id, and the append also contains a new event.
-   * It must also be refused if the key belongs to another request. If the nodes have forgotten the id or the key, the
-   * append counts as a new one.
+   * succeeds. The append must be refused if it contains a new event and the same stream already has an event with the
+   * id. It must also be refused if the key belongs to another request. If the nodes have forgotten the id or the key,
+   * the append counts as a new one.
    */
   async #misuse(taken: Asked): Promise<void> {
     const { tally, name, plan } = this.#options

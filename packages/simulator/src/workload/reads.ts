@@ -12,13 +12,16 @@ export interface ReadDrawn {
    * `events` is undefined if the stream does not exist.
    */
   readonly operation: (events: readonly RecordedEvent[] | undefined) => Revealed | string
-  /** A refusal of the start position proves that the log, or the stream, has not reached the position before it. */
+  /**
+   * If the node refuses the start position, the log or the stream has not yet reached the position just before the
+   * start.
+   */
   readonly refused: Revealed
 }
 
 /**
- * `tail` reads only the newest event, linearizably. `mayHide` is true if retention may hide events. In that case, only
- * the final checks can tell what a read of all events proves.
+ * `tail` reads only the newest event, linearizably. `mayHide` is true if retention may hide events. In that case, no
+ * conclusions can be drawn from a read of all events until the final checks.
  */
 export function drawRead(dice: Dice, kind: 'tail' | 'linearizable' | 'local', streams: readonly string[], mayHide: boolean): ReadDrawn {
   const consistency = kind === 'local' ? 'local' : 'linearizable'

@@ -43,7 +43,7 @@ export function personalEvent(identity: string, subject: string): SimEvent {
   return { type, subject, metadata, data: secretOf(metadata) }
 }
 
-/** Says whether the event shows its data, which must be complete, or that its subject was forgotten. */
+/** Says whether the event shows its data or reports its subject as forgotten. Data that is shown must be complete. */
 export function personalDataOf({ record }: Pick<RecordedEvent, 'record'>): 'shown' | 'forgotten' | 'wrong' {
   const { data, metadata = data, forgotten = false } = decodeRecord(record)
   if (forgotten) return data.length === 0 ? 'forgotten' : 'wrong'

@@ -10,7 +10,7 @@ import { personalDataOf, personalEvent, seen, toWrite } from './sim-event.ts'
 
 const people = ['ada', 'bob', 'eve']
 const stream = 'people'
-/** Few clients have personal data, so they are busy. */
+/** Only a few clients append personal data, so they pause only briefly between operations. */
 const thinkMsMax = 200
 
 export class SubjectClient {

@@ -62,7 +62,7 @@ export function drawWorkload(dice: Dice, forgets: Forgotten): Omit<WorkloadPlan,
   const hasGroup = hasBoundaries && boundaries.chance(0.5)
   const retention = dice.named('retention')
   const hasRetention = hasBoundaries && retention.chance(0.6)
-  // With this name, no seed of the regression tests has such a client.
+  // With this generator name, none of the seeds in the regression tests gets a subject client.
   const subjects = dice.named('forgetting')
   return {
     clients,

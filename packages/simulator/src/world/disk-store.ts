@@ -38,8 +38,7 @@ interface DiskStoreOptions {
   readonly onLife: (life: Bytes) => void
   readonly onReclaim: (epoch: number, slots: readonly StoredSlot[]) => void
   /**
-   * Called when this store gets the remains of reclaimed slots from a peer, which means that the slots also count as
-   * reclaimed here.
+   * Called when a peer sends this store what is left of reclaimed slots. The slots then also count as reclaimed here.
    */
   readonly onKept: (epoch: number, range: Pick<Piece, 'from' | 'to'>) => void
 }
@@ -217,7 +216,7 @@ export class DiskStore implements LogStore {
     this.waiting = []
   }
 
-  /** Waits for the time that reading takes. For a dead process, this never ends. */
+  /** Waits for the time that reading takes. If the process is dead, the wait never ends. */
   async #read(): Promise<void> {
     const { life, readMs } = this.#options
     if (this.#dead !== undefined) throw this.#dead

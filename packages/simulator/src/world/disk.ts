@@ -2,9 +2,9 @@
  * The disk of one node, with a LogStore on it. A write is durable only when its sync has ended. Writes that wait for a
  * sync share the next one.
  *
- * Power can fail at any moment. Synced data survives this, the first part of the data that is being synced may survive,
- * and everything else is lost. A sync may also be slow or fail. After a failure, nobody knows which data is durable, so
- * the store refuses all further calls.
+ * Power can fail at any moment. Synced data survives. Of the data that is being synced, a prefix may survive.
+ * Everything else is lost. A sync may also be slow or fail. After a failure, nobody knows which data is durable, so the
+ * store refuses all further calls.
  */
 import { bytesToHex, type Bytes } from '@synod/codec'
 import { EpochChain, StoreError, type Genesis, type LogStore, type StoredSlot } from '@synod/log'
@@ -150,8 +150,8 @@ export class Disk {
   }
 
   /**
-   * Sets the disk back to an older copy. `why` is the journal's report that acknowledged writes are missing. If it is
-   * undefined, the journal is as old as the rest, and reports nothing.
+   * Sets the disk back to an older copy. `why` is the journal's report that acknowledged writes are missing. If `why`
+   * is undefined, the journal is as old as the rest of the disk, and reports nothing.
    */
   setBack({ content, given, genesis, chain, life, keys }: DiskCopy, why: string | undefined): void {
     this.crash()

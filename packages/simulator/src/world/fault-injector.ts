@@ -244,8 +244,8 @@ export class FaultInjector {
 
   /**
    * Tries to lose acknowledged data that was not durable. A minority is disconnected while the other nodes continue.
-   * Then one of the other nodes, the victim, loses power just after it has written and sent something. It comes back
-   * together with the minority, while the rest is disconnected.
+   * Then one of the other nodes, the victim, loses power just after it has written and sent something. The victim comes
+   * back together with the minority, while the remaining nodes are disconnected.
    */
   #strike(): void {
     const { world, dice, plan, nodes } = this.#options

@@ -1,6 +1,6 @@
 /**
- * Where a node keeps the keys of personal data. It belongs to the node's disk. A save takes a while. If the node crashes
- * before its end, the disk still has what was there before.
+ * The part of a node's disk that holds the keys for personal data. A save takes a while. If the node crashes before the
+ * save has finished, the disk keeps its previous contents.
  */
 import type { Bytes } from '@synod/codec'
 import type { KeyStore } from '@synod/events'

@@ -1,7 +1,7 @@
 /**
  * The network between nodes, with a Transport for each process (`Life`) of a node. Frames are lost, duplicated, or
- * delayed, some of them for so long that they seem to come from an old connection. They are in order only in some
- * seeds. Links are cut in one direction or both, or clogged. The frames on a clogged link arrive when it is mended.
+ * delayed. Some are delayed for so long that they seem to come from an old connection. Only some seeds deliver frames
+ * in order. Links are cut in one direction or both, or clogged. The frames on a clogged link arrive when it is mended.
  *
  * A frame reaches the current process of the receiver if the sender is one of its peers. Two nodes are connected if one
  * of them knows the address of the other, because a real connection carries frames in both directions.
@@ -80,7 +80,7 @@ export class Network {
     this.#addresses = new Map(members.map((member) => [member, member]))
   }
 
-  /** The address of each node in the config files. A node reads them when it starts. */
+  /** The address of each node in the config files. A node reads these files when it starts. */
   get addresses(): ReadonlyMap<NodeId, string> {
     return this.#addresses
   }

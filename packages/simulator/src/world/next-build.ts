@@ -16,7 +16,7 @@ export function presentForm(command: Envelope): Envelope {
 
 /** Returns the machine of the next version. */
 export function upgradedMachine(machine: StateMachine<Verdict>): StateMachine<Verdict> {
-  // The machine recognises prefetched commands by their identity.
+  // The machine recognises prefetched commands by object identity.
   const known = new WeakMap<Envelope, Envelope>()
   const read = (command: Envelope): Envelope => {
     const present = known.get(command) ?? presentForm(command)

@@ -26,7 +26,10 @@ export class ReadDisk {
   readonly #tally: Tally
   #storage: MemoryReadSideStorage = memoryReadSideStorage()
   #flushes: Flush[] = []
-  /** The restored snapshot to which the flushes were added. No crash removes it. Undefined if none was restored. */
+  /**
+   * The restored snapshot to which the flushes were added. It survives every crash. Undefined if no snapshot was
+   * restored.
+   */
   #base: MemoryReadSideStorage | undefined
   /** The number of flushes that survived the last crash. Undefined if all did. */
   #kept: number | undefined

@@ -5,7 +5,7 @@ import type { NodeId } from '@synod/codec'
 import type { Life } from './life.ts'
 import type { Surroundings } from './surroundings.ts'
 
-/** The highest share of the time in which a node may be busy with reclaiming. */
+/** The maximum share of its time that a node may spend reclaiming space. */
 const workShareMax = 0.5
 
 export interface Retaining {

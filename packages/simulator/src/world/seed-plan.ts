@@ -51,7 +51,7 @@ export interface SeedPlan {
   readonly mode: Mode
   readonly nodes: number
   readonly safetyMs: number
-  /** The maximum difference between the speed of a clock and 1, the speed of true time. */
+  /** The maximum deviation of a clock's speed from that of true time, which is 1. */
   readonly driftMax: number
   readonly network: NetworkRates
   readonly disk: DiskRates
@@ -109,7 +109,7 @@ export function drawPlan(dice: Dice, mode: Mode): SeedPlan {
   const apart = dice.named('faults')
   const bounds = drawVerdictBounds(dice.named('verdict bounds'))
   const changeRate = drawChangeRate(dice.named('changes'))
-  // A few seeds have entries so large that disks and links may take seconds for one.
+  // A few seeds have entries so large that a disk or a link may take seconds to handle one.
   const large = dice.named('large')
   const bytesPerSecond = large.chance(0.02) ? large.scaled(2e6, 2e7) : 0
   const crash = isHarsh ? dice.between(0.3, 1) : sometimes(0.6, 0.005, 0.2)

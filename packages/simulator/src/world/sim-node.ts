@@ -301,8 +301,8 @@ export class SimNode {
     if ((error as LogError).code === 'restart') this.#isRestarting = true
     // If a node needs a damaged slot to start, and no peer provides it for a while, the node ends itself.
     const isForDamage = this.disk.isDamaged && (error as StoreError).code === 'damaged'
-    // A node without a vote does not delay the upgrade of the others. If it still runs the present version, it notices the
-    // upgrade when it learns from them again.
+    // The other nodes upgrade without waiting for a node that has no vote. If that node still runs the present version,
+    // it notices the upgrade when it next learns entries from them.
     const isOutdated = !this.#runsNextVersion && !this.#hasVote && (error as LogError).code === 'unknown_version'
     if (isOutdated) this.#isUpgraded = true
     // The disk was set back while a snapshot was being restored. The next start must continue the restoration.

@@ -28,8 +28,8 @@ export function drawWall({ world, plan }: Pick<Surroundings, 'world' | 'plan'>, 
   return () => {
     const right = beginning + world.now * rate + offset
     const jump = Math.ceil(world.now / jumpEveryMs)
-    // Each jump is larger than the one before. Otherwise, a node that believed the first one would not react to the
-    // next one.
+    // Each jump is larger than the one before. Otherwise, a node that believed the first jump would not react to the
+    // next.
     if (jumps && jump * jumpEveryMs - world.now < jumpEveryMs * jumpShare) return right + jump * jumpMs
     return isWild ? right + wildMs * (isWildAnew ? dice.between(-1, 1) : 1) : right
   }

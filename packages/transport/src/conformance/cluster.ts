@@ -73,7 +73,7 @@ export class Cluster {
   }
 }
 
-/** Whether `Cluster.connect` has sent this frame. Some of its frames may arrive after it has resolved. */
+/** Whether `Cluster.connect` has sent this frame. Such frames may still arrive after that call has resolved. */
 export function isProbe(frame: Uint8Array): boolean {
   return new TextDecoder().decode(frame.subarray(0, probe.length)) === probe
 }

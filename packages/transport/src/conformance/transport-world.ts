@@ -26,6 +26,6 @@ export interface TransportConformance {
   readonly invalidOptions: readonly unknown[]
   /** Addresses that `connect` must refuse with `invalid_options`. Absent if every string is a valid address. */
   readonly invalidAddresses?: readonly string[]
-  /** How long it may take until a peer that starts or restarts can be reached, in milliseconds. Default 10,000. */
+  /** How long a peer may take to become reachable after it starts or restarts, in milliseconds. Default 10,000. */
   readonly reachedMsMax?: number
 }

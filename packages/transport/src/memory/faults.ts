@@ -4,7 +4,7 @@
  * A link has a direction, so a fault affects one direction unless it is set for both. `kind` limits a fault to some
  * frames. Each link has its own random numbers, which depend on the seed and the two nodes. So the traffic on one link
  * never changes the faults on another. If the same frames are sent over a link in the same order, the faults affect the
- * same ones.
+ * same frames.
  */
 import { type Bytes, type NodeId, seededRandom } from '@synod/codec'
 
@@ -91,7 +91,7 @@ export class Faults {
     return this.set(selector(from, to), { cut: true })
   }
 
-  /** Undoes `cut` in one direction. The new rule also overrides an earlier cut of more links. */
+  /** Undoes `cut` in one direction. The new rule also overrides an earlier, broader cut. */
   mend(from?: NodeId, to?: NodeId): this {
     return this.set(selector(from, to), { cut: false })
   }

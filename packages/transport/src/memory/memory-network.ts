@@ -1,8 +1,8 @@
 /**
- * A network within one process. The scheduler delivers every frame in a later turn, in the order in which they were
- * sent. So with a virtual scheduler, a run depends only on its seed. The layers above see the same behaviour as with
- * TCP: an address has one listener, a frame to an address where the right node is not listening is dropped and counted,
- * each queue has a limit, and a closed transport sends and delivers nothing.
+ * A network within one process. The scheduler delivers frames in a later turn, in the order in which they were sent. So
+ * with a virtual scheduler, a run depends only on its seed. The layers above see the same behaviour as with TCP: an
+ * address has one listener, a frame is dropped and counted unless the right node is listening at its address, each
+ * queue has a limit, and a closed transport sends and delivers nothing.
  *
  * Frames are not copied, so a sender must not change one after sending it.
  */

@@ -4,7 +4,7 @@ import type { Credentials } from '../transport.ts'
 import { nameDoubt } from './doubts.ts'
 import { minVersion } from './tls-server.ts'
 
-/** Returns the options of `connect` in `node:tls` with which only this peer is accepted. */
+/** Returns options that make `connect` in `node:tls` accept only this peer. */
 export function tlsClientOptions(credentials: Credentials, peer: NodeId): ConnectionOptions {
   const checkServerIdentity = (_host: string, certificate: PeerCertificate): Error | undefined => {
     const doubt = nameDoubt(certificate.subjectaltname, credentials.nameOf(peer))

@@ -5,7 +5,7 @@ import type { NodeId } from '@synod/codec'
 import type { Certificates, Credentials } from '../transport.ts'
 import { issuerDoubt, nameDoubt } from './doubts.ts'
 
-/** Returns why a connection has not proven that it comes from the node `from`, or undefined if it has. */
+/** Returns undefined if the connection has proven that it comes from the node `from`. If not, returns the reason. */
 export type Doubt = (from: NodeId) => string | undefined
 
 export interface TlsServerOptions {
@@ -40,7 +40,7 @@ export class TlsServer {
 }
 
 /**
- * Gives a server its certificates. Returns a function that replaces them if they were renewed, and that must be called
+ * Gives a server its certificates. Returns a function that replaces them if they were renewed. Call that function
  * before every handshake.
  */
 export function renewing(

@@ -99,8 +99,8 @@ export const diskFaults: readonly Fault[] = [
 async function cutPower(machine: Machine): Promise<void> {
   await machine.holdDown()
   await machine.disk.cutPower()
-  // The lock file of Postgres may be back on the disk, and it names this process. After a real restart, no process
-  // would have that id.
+  // The Postgres lock file may have reappeared on the disk, with the id of this process in it. After a real restart, no
+  // process would have that id.
   rmSync(join(machine.data, 'postgres.lock'), { force: true })
   machine.keep()
 }

@@ -10,8 +10,8 @@ export interface Fault {
   /** Whether the fault is possible on this host. Default: it is. */
   readonly isPossible?: () => boolean
   /**
-   * Injects the fault and reverts it. The cluster may still be recovering when the promise resolves. The fault calls
-   * `struck` at the moment from which the recovery time is measured.
+   * Injects the fault and reverts it. The cluster may still be recovering when the promise resolves. The recovery time
+   * is measured from the moment when the fault calls `struck`.
    */
   run(strike: Strike): Promise<void>
 }

@@ -1,6 +1,6 @@
 /**
- * Clients that compete for names. Each name may be claimed once, which a condition on all streams ensures: there must
- * be no event with the tag of this name.
+ * Clients that compete for names. Each name may be claimed once. A condition on all streams ensures this: no event may
+ * have the name's tag yet.
  */
 import { randomUUID } from 'node:crypto'
 import { ConditionFailedError } from '@synod/client'

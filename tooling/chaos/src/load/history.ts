@@ -21,7 +21,7 @@ export type ChaosClient = Client<ChaosEvent>
 
 export class History {
   readonly appends: AppendOperation[] = []
-  /** Appends with a condition that may be refused. */
+  /** Conditional appends, which may be refused. */
   readonly claims: BoundaryAppend[] = []
   readonly reads: (AllRead | StreamRead)[] = []
   readonly followed: SubscriptionSeen[] = []
@@ -33,7 +33,7 @@ export class History {
     rejections: [],
     settled: [],
   }
-  /** The `performance.now()` of each acknowledgement, ascending, and of the call that it belongs to. */
+  /** When each acknowledgement arrived and when its call was made (`performance.now()`), in order of arrival. */
   readonly acknowledged: { readonly at: number; readonly called: number }[] = []
   /** Errors that no fault explains, such as a client that gave up or contradicted its documentation. */
   readonly surprises: string[] = []

@@ -77,7 +77,9 @@ export class Load {
     ].map((running) => this.#watched(running))
   }
 
-  /** A client that ends early is a violation, because only an error that its documentation excludes can end it. */
+  /**
+   * It is a violation if a client ends early, because that takes an error that the client's documentation rules out.
+   */
   #watched(running: Promise<void>): Promise<void> {
     return running.catch((error: unknown) => void this.history.surprises.push(`a client ended: ${(error as Error).stack ?? String(error)}`))
   }

@@ -22,7 +22,8 @@ export class Pace {
 
   /**
    * Appends again, with the same event ids, until the outcome is known. The client itself gives up after its timeout,
-   * which a fault may exceed. Returns undefined if no node answers until a minute after the load has ended.
+   * and a fault may last longer than that. Returns undefined if there is still no answer a minute after the load has
+   * ended.
    * @throws whatever else `append` throws
    */
   async untilKnown<T>(append: () => Promise<T>): Promise<T | undefined> {

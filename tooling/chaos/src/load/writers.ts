@@ -67,7 +67,7 @@ async function read(name: string, client: ChaosClient, history: History, dice: D
     const read = stream === undefined ? client.readAll(page) : client.readStream(stream, page)
     const events = (await Array.fromAsync(read)).map(seen)
     const common = { client: name, call, returned: performance.now(), consistency: page.consistency, events, page }
-    // The final checks find out what the page proves, because retention may have hidden events.
+    // Retention may have hidden some events, so the final checks have to work out what this page proves.
     if (stream === undefined) history.reads.push({ ...common, kind: 'readAll', head: { atLeast: 0 } })
     else history.reads.push({ ...common, kind: 'readStream', stream, revision: { atLeast: -1 } })
   } catch (error) {

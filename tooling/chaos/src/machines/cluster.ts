@@ -33,7 +33,7 @@ export interface ClusterOptions {
   /** Whether each machine has its own network and disk. This needs the namespaces of `private-namespaces.ts`. */
   readonly isIsolated: boolean
   readonly consensus: Consensus
-  /** The path of `main.ts` of the build that the nodes run at first. Default: this one. */
+  /** The path of `main.ts` in the build that the nodes run at first. Default: the current build. */
   readonly program?: string | undefined
   /** The way in which one node damages its events. The run has to notice the damage. */
   readonly damage?: Damage | undefined
@@ -106,7 +106,7 @@ export class Cluster {
     return this.#network
   }
 
-  /** Returns what the first node that answers reports about the cluster. */
+  /** Returns the description of the cluster from the first node that answers. */
   async describe(urls = this.urls): Promise<ClusterAnswer | undefined> {
     for (const url of urls) {
       const answer = await fetch(`${url}/cluster`, { signal: AbortSignal.timeout(answerMilliseconds) }).catch(() => undefined)

@@ -42,7 +42,7 @@ export class Machine {
   readonly data: string
   /** The path of `main.ts` in the build that the node runs when it starts again. */
   program = ownProgram
-  /** The exit codes of the node's processes that were not killed by a signal. */
+  /** The exit codes of the node's processes, except for processes that a signal killed. */
   readonly exits: { readonly code: number; readonly at: number }[] = []
   readonly #options: MachineOptions
   #connectionString = ''
@@ -153,7 +153,7 @@ export class Machine {
     this.#postgres = undefined
   }
 
-  /** Kills the node and Postgres, and does not start them again before `keep` is called. */
+  /** Kills the node and Postgres, and does not start them again until `keep` is called. */
   async holdDown(): Promise<void> {
     this.#isHeldDown = true
     await Promise.all([this.killNode(), this.killPostgres()])

@@ -74,7 +74,10 @@ export class Network {
   }
 }
 
-/** Returns why machines cannot have a network and a disk of their own here, and what to do. Undefined if they can. */
+/**
+ * Returns undefined if machines can have their own network and disk on this host. If they cannot, returns the reason
+ * and what to do.
+ */
 export function whyNoNamespaces(): string | undefined {
   if (process.platform !== 'linux') return 'the others need Linux'
   if (process.getuid?.() !== 0) return 'the others need root (sudo), because they give every node its own network and disk'

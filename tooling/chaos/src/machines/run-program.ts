@@ -3,7 +3,7 @@ import { promisify } from 'node:util'
 
 const execute = promisify(execFile)
 
-/** Runs a program and returns what it printed. Rejects with its command line and its error output. */
+/** Runs a program and returns what it printed. If the program fails, rejects with its command line and error output. */
 export async function run(program: string, ...given: readonly string[]): Promise<string> {
   try {
     return (await execute(program, given, { maxBuffer: 64 * 1024 * 1024 })).stdout

@@ -27,7 +27,7 @@ export function checkAccessFile(path: string): void {
 }
 
 const entryShape = rightsShape.extend({
-  /** The SHA-256 of each token. Two tokens at a time allow replacing one without an interruption. */
+  /** The SHA-256 of each token. With two tokens at a time, one can be replaced without an interruption. */
   tokens: z
     .array(z.string().regex(/^sha256:[0-9a-f]{64}$/, 'must be sha256: and 64 hexadecimal digits, as "synod access" writes them'))
     .max(100)
@@ -73,7 +73,7 @@ export class AccessFile implements Access {
   readonly #reading: NodeJS.Timeout
   #text: string
   #names: ReadonlyMap<string, Known> = new Map()
-  /** By the SHA-256 of their tokens. */
+  /** The callers, keyed by the SHA-256 of their tokens. */
   #callers: ReadonlyMap<string, Caller> = new Map()
   #provider: IdentityProvider | undefined
   readonly #expiring = new ExpiringCallers()

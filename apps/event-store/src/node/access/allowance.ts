@@ -14,8 +14,8 @@ export class Allowance {
   }
 
   /**
-   * Returns false if nothing is left. If the amount is larger than what is left, it is still taken, and later ones have
-   * to wait.
+   * Returns false if nothing is left. If the amount is larger than what is left, it is still taken, and later requests
+   * have to wait.
    */
   take(amount: number): boolean {
     if (!this.isLimited) return true

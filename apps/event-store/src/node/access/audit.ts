@@ -15,7 +15,7 @@ const quietMilliseconds = 10_000
 export class Audit {
   readonly #log: NodeLog
   readonly #seldom = new SeldomWarning(undefined, quietMilliseconds)
-  /** The denials that the next line about others will report. */
+  /** The number of denials that the next `deniedOthers` line will report. */
   #others = 0
 
   constructor(log: NodeLog) {
@@ -23,8 +23,8 @@ export class Audit {
   }
 
   /**
-   * Somebody who tries again and again is logged every ten seconds, with the number of requests in between. If too many
-   * try at the same time, only the number of requests from the others is logged.
+   * A caller who is denied repeatedly is logged every ten seconds, with the number of requests in between. If too many
+   * callers are denied at the same time, the excess callers are not named, and only their number of requests is logged.
    */
   denied(asked: Asked, why: string): void {
     const who = `${asked.name} ${asked.address}`

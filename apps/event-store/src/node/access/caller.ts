@@ -14,7 +14,7 @@ export interface CallerOptions {
   readonly bytesPerSecond?: number | undefined
 }
 
-/** These rights cover the streams or groups whose names begin in certain ways. */
+/** These rights cover the streams or groups whose names begin with certain prefixes. */
 type NamedRight = 'read' | 'append' | 'manage' | 'groups'
 
 const actions: Readonly<Record<NamedRight | 'monitor' | 'operate', string>> = {
@@ -33,7 +33,8 @@ export class Caller {
   readonly #bytes: Allowance
   readonly #controller = new AbortController()
   /**
-   * Aborted when the caller's rights or credentials change, or expire. Everything that was begun with them has to end.
+   * Aborted when the caller's rights or credentials change, or expire. Every operation that was started with the old
+   * rights or credentials has to end.
    */
   readonly ended: AbortSignal
 

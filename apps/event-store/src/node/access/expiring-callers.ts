@@ -5,8 +5,8 @@ const callersMax = 10_000
 const timerMillisecondsMax = 2 ** 31 - 1
 
 /**
- * The callers with tokens that expire, by a hash of the token. So a token is only verified once. If there are too many
- * callers, the oldest one is forgotten, and its token is verified again when it is next used.
+ * Caches the callers whose tokens expire, keyed by a hash of the token, so that each token is verified only once. If
+ * there are too many callers, the oldest one is forgotten, and its token is verified again when it is next used.
  */
 export class ExpiringCallers {
   readonly #callers = new Map<string, { readonly caller: Caller; readonly timer: NodeJS.Timeout }>()

@@ -18,7 +18,10 @@ export const providerShape = z.strictObject({
   audience: z.string().min(1),
   /** Where the provider's public keys are, as a JSON Web Key Set: a URL, or a file relative to the access file. */
   keys: keysShape,
-  /** The claim that has a name of the access file, or a list with some of them. `a.b` means the field `b` of the claim `a`. */
+  /**
+   * The claim that contains a name from the access file, or a list that includes such names. `a.b` means the field `b`
+   * of the claim `a`.
+   */
   claim: z.string().min(1).default('sub'),
 })
 
@@ -26,7 +29,7 @@ export type ProviderSettings = z.infer<typeof providerShape>
 
 /** The content of a valid token. */
 export interface Proven {
-  /** In the order of the token. */
+  /** In the order in which the token lists them. */
   readonly names: readonly string[]
   /** The `sub` of the token, if the names are those of groups. */
   readonly person: string | undefined
@@ -50,7 +53,10 @@ export class IdentityProvider {
   readonly #given: z.infer<typeof keySetShape> | undefined
   #keys: Promise<JWTVerifyGetKey> | undefined
 
-  /** `folder` is that of the access file. Throws an error if the keys are in a file that cannot be used. */
+  /**
+   * `folder` is the folder that contains the access file. Throws an error if the keys are in a file that cannot be
+   * used.
+   */
   constructor(settings: ProviderSettings, folder: string) {
     this.#settings = settings
     const isFetched = /^https?:/.test(settings.keys)

@@ -1,8 +1,8 @@
 /**
- * Nodes ask each other for their state over HTTP. A pass proves who asks: a JSON web token that is signed with the key of
- * the node's certificate, and has the certificate in it (`x5c` of RFC 7515). Unlike a client certificate, it also reaches a
- * node without HTTPS, or behind a proxy. A pass is valid for one node and for a short time, and only lets its holder ask
- * for the state.
+ * Nodes ask each other for their state over HTTP. A pass proves which node is asking. It is a JSON web token that
+ * contains the node's certificate (`x5c` of RFC 7515) and is signed with that certificate's key. Unlike a client
+ * certificate, a pass also reaches a node that has no HTTPS or is behind a proxy. A pass is valid for one node and for
+ * a short time, and only lets its holder ask for the state.
  */
 import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto'
 import { isTrusted, parseCertificates } from '@synod/certificates'

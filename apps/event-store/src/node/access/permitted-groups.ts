@@ -4,7 +4,7 @@ import { covers, coversFilter, type Rights } from './rights.ts'
 
 /**
  * Returns the consumer groups as the caller may use them: only groups with permitted names, and only if the caller may
- * read everything that they deliver.
+ * read everything that those groups deliver.
  */
 export function permittedGroups(groups: ConsumerGroups, caller: Caller, rights: Rights): ConsumerGroups {
   const requireGroup = (group: string): void => {

@@ -1,6 +1,6 @@
 /**
- * The rights of a caller. Streams and consumer groups are named by the beginnings of their names, and an empty beginning
- * means all of them.
+ * The rights of a caller. Streams and consumer groups are specified by name prefixes, and an empty prefix matches all
+ * of them.
  */
 import type { EventFilter } from '@synod/events'
 import { z } from 'zod'

@@ -28,7 +28,10 @@ export class Appends {
     this.#parts = parts
   }
 
-  /** Returns the object that runs the appends of one frame. The bytes of the frame count as in use until all have ended. */
+  /**
+   * Returns the object that runs the appends of one frame. The bytes of the frame count as in use until all its appends
+   * have ended.
+   */
   frame(frameBytes: number): FrameAppends {
     return new FrameAppends(this.#parts, frameBytes, this.#open)
   }
@@ -121,8 +124,8 @@ class FrameAppends implements OpenRequest {
   }
 
   /**
-   * Tells the store to give up, so that it rejects the appends with its own explanation. If the store does not react,
-   * the requests are answered here a little later.
+   * Tells the store to give up, so that the store rejects the appends with its own explanation. If the store does not
+   * react, the requests are answered here a little later.
    */
   #onDeadline(): void {
     this.#deadline = this.#parts.graces.begin(() => {

@@ -1,6 +1,6 @@
 /**
  * Counts the milliseconds during which this process attended to its connections. A process that was suspended, or too
- * busy to check them, has not read what its clients sent. So that time does not count as their silence. The clock only
+ * busy to check them, has not read what its clients sent. So that time does not count as client silence. The clock only
  * advances when the connections are checked, so frequent checks make it more precise.
  */
 export class AwakeClock {

@@ -1,6 +1,7 @@
 /**
- * Closes the WebSocket of a client that was refused, or whose connection has ended. Until the client confirms this, it
- * may send only a little more. Otherwise, somebody without a token could fill the memory of a node with large frames.
+ * Closes the WebSocket of a client that was refused, or whose connection has ended. Until the client confirms the
+ * close, it may send only a little more data. Otherwise, somebody without a token could fill the memory of a node with
+ * large frames.
  */
 import type { WebSocket } from 'ws'
 

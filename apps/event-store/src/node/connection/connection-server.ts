@@ -39,7 +39,7 @@ export interface ConnectionServerOptions {
 }
 
 /**
- * How often the server checks the clients' connections, and looks for changes in the node's state that the log does not
+ * How often the server checks the clients' connections, and looks for state changes that the node's log does not
  * announce.
  */
 const checkMilliseconds = 100

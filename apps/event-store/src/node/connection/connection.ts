@@ -113,8 +113,8 @@ export class Connection {
     if (stalledSince !== undefined && now - stalledSince > subscriberStallMillisecondsMax) return this.drop('stalled')
     if (this.#intake.since !== undefined && now - this.#intake.since > requestMillisecondsMax)
       return this.#end('slowFrame', 1008, 'a frame did not arrive in time: send smaller ones')
-    // While the node does not read from the socket, it cannot hear the client. During that time, only the fact that the
-    // client reads data shows that it is still there.
+    // While the node does not read from the socket, it cannot hear the client. During that time, the only sign that the
+    // client is alive is that it keeps reading data.
     if (this.#isPaused) return
     const silence = now - this.#heardAt
     if (silence > connectionSilenceMillisecondsMax) return this.drop('silent')
@@ -178,7 +178,7 @@ export class Connection {
     this.#take(messages, frame.length)
   }
 
-  /** Returns the number of the first new request whose number is already in use. */
+  /** Returns the first request number that a new request uses although it is already taken. */
   #numberTaken(messages: readonly ClientMessage[]): RequestNumber | undefined {
     const begun = new Set<RequestNumber>()
     for (const message of messages) {

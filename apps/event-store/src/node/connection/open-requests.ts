@@ -42,7 +42,10 @@ export class OpenRequests {
     return true
   }
 
-  /** Cancelling a request that is not open does nothing, because the message may have crossed with the answer. */
+  /**
+   * Cancelling a request that is not open does nothing, because the cancellation and the answer may have crossed in
+   * transit.
+   */
   cancel(request: RequestNumber): void {
     const open = this.#open.get(request)
     if (open === undefined) return

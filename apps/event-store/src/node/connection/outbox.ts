@@ -1,11 +1,11 @@
 /**
- * The messages that a connection sends. Those of one turn of the event loop leave together at its end, as one frame, or
- * as several if there is much to send.
+ * The messages that a connection sends. Messages added during one turn of the event loop are sent together at the end
+ * of that turn, as one frame, or as several if there is much to send.
  *
  * Bytes wait here until the operating system accepts them. Small answers can always be added. The code that produces
  * large messages, such as pages and batches of events, asks for room first, so that a client that reads nothing takes
- * up only about `bytesMax` of memory. A large frame is sent in fragments: if the client accepts some of them, it is
- * slow but not gone.
+ * up only about `bytesMax` of memory. A large frame is sent in fragments: a client that accepts some of the fragments
+ * is slow but not gone.
  */
 import type { Bytes } from '@synod/codec'
 import { nodeFrameWriter, type NodeMessage } from '@synod/client-protocol'
@@ -15,7 +15,7 @@ import type { SendBudget } from './send-budget.ts'
 
 /**
  * A frame with at least this many bytes is complete, and the next message begins a new one. So only the last message of
- * a frame can be as large as a page. If it is a batch of events, the frame still has less than 256 KiB.
+ * a frame can be as large as a page. If that message is a batch of events, the frame still has less than 256 KiB.
  */
 const frameBytes = 160 * 1024
 const fragmentBytes = 256 * 1024
@@ -24,7 +24,10 @@ export interface OutboxOptions {
   readonly bytesMax: number
   readonly budget: SendBudget
   readonly clock: AwakeClock
-  /** Called with true when twice `bytesMax` is waiting, and with false when no more than `bytesMax` is. */
+  /**
+   * Called with true when the waiting bytes reach twice `bytesMax`, and with false when they drop to `bytesMax` or
+   * less.
+   */
   readonly onClogged: (isClogged: boolean) => void
   /** Called once, when the connection turns out to be broken. Nothing is sent afterwards. */
   readonly onLost: () => void

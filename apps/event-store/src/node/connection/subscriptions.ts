@@ -54,15 +54,18 @@ export class Subscriptions {
   }
 
   /**
-   * Credit for a request that is not an open subscription is ignored, because it may have crossed with the end of that
-   * subscription.
+   * Credit for a request that is not an open subscription is ignored, because the subscription may have ended while the
+   * credit was in transit.
    */
   credit({ request, bytes }: MessageOf<'credit'>): void {
     const open = this.#parts.requests.get(request)
     if (open instanceof Feed) open.room.credit(bytes)
   }
 
-  /** Answers from a consumer that is not open are ignored, because they may have crossed with its end. */
+  /**
+   * Answers from a consumer that is not open are ignored, because the consumer may have ended while they were in
+   * transit.
+   */
   answer(message: MessageOf<'begin' | 'acknowledge' | 'reject'>): void {
     const open = this.#parts.requests.get(message.request)
     if (open instanceof Consumption) open.answer(message)

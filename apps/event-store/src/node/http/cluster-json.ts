@@ -11,7 +11,8 @@ const slot = integerFrom(0)
 const version = z.string().exactOptional().describe('The version of Synod that the node runs.')
 const appended = integerFrom(0).describe('The number of appends that this process has acknowledged.')
 
-// States, roles and URLs are described, but not checked when an answer is read, because a newer node may have others.
+// States, roles and URLs are described, but not checked when an answer is read, because a newer node may report other
+// values.
 
 /** The answer to `GET /node`. */
 export const nodeShape = z

@@ -49,7 +49,7 @@ export function encodeQueryPage({ events, considered, isEnd }: QueryPage): Buffe
   return encodeList('{"events":[', events.map(encodeEvent), `],"considered":${considered},"isEnd":${isEnd}}`)
 }
 
-/** Joins parts that are already JSON with commas. */
+/** Joins JSON texts, with commas between them. */
 export function encodeList(before: string, parts: readonly Buffer[], after: string): Buffer {
   const list: Buffer[] = [Buffer.from(before)]
   for (const [index, part] of parts.entries()) {

@@ -126,8 +126,8 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     // All other requests are handled as plain HTTP, whatever upgrade they ask for.
     shouldUpgradeCallback: (request: IncomingMessage) => refusalOf(request) === undefined && accepts(request),
   }
-  // Whether a certificate is needed is decided for each request. With a ticket, a client could resume an earlier
-  // connection, and its certificate would not be checked again.
+  // Whether a certificate is needed is decided for each request. With a TLS session ticket, a client could resume an
+  // earlier connection, and its certificate would not be checked again.
   const [shown, secureOptions] =
     access === openAccess || !clientCertificates ? [{}, 0] : [{ requestCert: true, rejectUnauthorized: false }, constants.SSL_OP_NO_TICKET]
   const app = fastify({
@@ -173,7 +173,8 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
   })
   app.decorateRequest('caller')
   app.addHook('onRequest', async (request, reply) => {
-    // No route reads the body of a GET. Without this, Node.js would read it after the answer, however long it is.
+    // No route reads the body of a GET. If the connection stayed open, Node.js would read the whole body after the
+    // answer, however long the body is.
     if (/^(GET|HEAD)$/.test(request.method) && hasBody(request.raw)) reply.raw.setHeader('connection', 'close')
     const refusal = refusalOf(request.raw)
     if (refusal !== undefined) throw refusal

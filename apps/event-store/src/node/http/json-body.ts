@@ -6,7 +6,7 @@ import { jsonExcess, membersOfObject, type JsonMember, type JsonParts } from './
 
 /**
  * The maximum number of entries in all lists of a request together. The largest append that a node accepts has fewer.
- * If all entries were wrong, an error for each of them would take a lot of time and memory.
+ * The limit exists because, if all entries were wrong, an error for each of them would take a lot of time and memory.
  */
 const entriesMax = 131_072
 /** Payloads of events may have lists of any length. */
@@ -20,7 +20,9 @@ export function parseRequest(bytes: Bytes, depthMax: number, refuse: (what: stri
   return value
 }
 
-/** Subtracts the number of entries in all lists of a value. Stops below 0. */
+/**
+ * Subtracts the number of entries in all of a value's lists from `most`. Stops counting once the result is negative.
+ */
 function entriesLeft(value: unknown, most: number): number {
   if (typeof value !== 'object' || value === null) return most
   let left = most

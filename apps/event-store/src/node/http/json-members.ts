@@ -25,7 +25,7 @@ export class JsonParts {
 
 /**
  * Returns what makes a text dangerous for its readers: brackets and braces that are nested more deeply than `depthMax`,
- * too many of them, or a number with too many digits. Works on any bytes, whether or not they are JSON.
+ * too many objects and arrays, or a number with too many digits. Works on any bytes, whether or not they are JSON.
  */
 export function jsonExcess(bytes: Bytes, depthMax: number, parts = new JsonParts()): string | undefined {
   // Each level takes at least one byte, and so does each digit.

@@ -82,7 +82,7 @@ const operatingServers = [
   { url: 'http://127.0.0.1:2213', description: 'The default operating address. `operating` in `GET /node` has the actual one.' },
 ]
 
-/** Declares the route. It must be called before all other routes are declared, because the document lists them. */
+/** Declares the route. Call this function before declaring any other route, because the document lists those routes. */
 export function openapiRoute(app: App): void {
   const routes: RouteOptions[] = []
   app.addHook('onRoute', (route) => void routes.push(route))

@@ -1,7 +1,7 @@
 /**
  * Routes for operating the cluster: changing its protocol, members and limits, and reading metrics. A request for a
- * change names the desired result, so it can be repeated at any node. It then continues the change, or succeeds at once
- * if the change is done.
+ * change names the desired result, so it can be repeated at any node. A repeated request continues the change, or
+ * succeeds at once if the change is done.
  */
 import { hexToBytes } from '@synod/codec'
 import { LogError, type Change } from '@synod/log'
@@ -43,7 +43,7 @@ const limitsAnswers = { 200: { description: 'The limits that now apply to every 
 
 export function operatingRoutes(app: App, node: NodeView, limits: HttpLimits, bodies: BodyReader, metrics: NodeMetrics): void {
   const { answerMillisecondsMax, jsonDepthMax } = limits
-  // A change may take longer than the listener waits when it closes, so it is then answered with its progress.
+  // A closing listener may not wait long enough for a change to finish, so the request gets a progress report instead.
   const closing = new AbortController()
   app.addHook('preClose', async () => closing.abort())
   const change = (reply: FastifyReply, wanted: Change): Promise<ClusterConfiguration> => changeCluster(reply, node, wanted, closing.signal)

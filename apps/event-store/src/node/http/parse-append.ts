@@ -15,7 +15,7 @@ import { membersOfObject, membersOfObjects, type JsonMember } from './json-membe
 import { expectedShape, itemsShape, positionShape, revisionShape, textShape } from './json-shapes.ts'
 
 const eventsMax = 4096
-/** The store generates an id for an event that has this one. */
+/** A placeholder id. If an event has this id, the store generates a real one. */
 const noId = new Uint8Array(16)
 
 const eventsForm = 'an array of {id?, type, data, metadata?, tags?, subject?}'

@@ -6,7 +6,7 @@ const pipelinedRequestsMax = 64
 
 /**
  * Closes connections with too many unanswered requests. A client that never reads its answers could otherwise fill the
- * node's memory with them. Must be called when the server has its listener for requests.
+ * node's memory with those answers. Call this after the server's request listener has been added.
  */
 export function limitPipelinedRequests(server: Server): void {
   const [answer] = server.listeners('request') as RequestListener[]

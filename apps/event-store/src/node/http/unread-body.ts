@@ -19,7 +19,7 @@ export function isUnread(request: IncomingMessage): boolean {
   return !request.complete && request.readableFlowing === null && hasBody(request)
 }
 
-/** Sends the body of an answer at once, and closes the connection when the request has ended, or soon. */
+/** Sends the body of an answer at once, and closes the connection when the request ends or a short timeout expires. */
 export function endUnread(request: IncomingMessage, response: ServerResponse, body: string): void {
   let left = unreadBytesMax
   const cut = setTimeout(() => request.socket.destroy(), unreadMillisecondsMax)

@@ -14,7 +14,10 @@ interface WebFile {
   readonly changedAt: number
 }
 
-/** The pages have fewer files. Builds replace them by others, which would otherwise add up. */
+/**
+ * The maximum number of cached files, which is more than the pages have. Each build replaces files with new ones, so
+ * without a limit the old files would pile up.
+ */
 const filesMax = 32
 
 const types: Readonly<Record<string, string>> = {
@@ -36,7 +39,7 @@ export class WebFiles {
     return reply.type(types[extname(name)] ?? 'application/octet-stream').send(file.body)
   }
 
-  /** Looks whether the file has changed, so that a new build is served without a restart. */
+  /** Checks whether the file has changed, so that a new build is served without a restart. */
   #find(path: string): WebFile | undefined {
     const changedAt = statSync(path, { throwIfNoEntry: false })?.mtimeMs
     if (changedAt === undefined) return undefined

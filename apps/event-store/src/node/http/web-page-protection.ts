@@ -34,10 +34,10 @@ export function hostRefusal(
 }
 
 /**
- * Checks the origin that a request comes from. Browsers name it; curl and services do not. A page may send requests
- * only if it was served from an address of this cluster, or if its origin is listed in `http.origins`. A different port
- * on the same machine is a different origin. Following a link to a read is allowed, because only the person sees the
- * answer.
+ * Checks the origin that a request comes from. Browsers send the origin; curl and services do not. A page may send
+ * requests only if it was served from an address of this cluster, or if its origin is listed in `http.origins`. A
+ * different port on the same machine is a different origin. Following a link to a read is allowed, because only the
+ * person sees the answer.
  *
  * Returns why a request from a web page is refused, or undefined if it is allowed or does not come from a page.
  */

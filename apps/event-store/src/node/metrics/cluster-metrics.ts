@@ -23,7 +23,7 @@ export const clusterMetrics: readonly SampledMetric[] = [
     ['role'],
     ({ status }) => roles.map((role) => [{ role }, Number(status.role === role)]),
   ),
-  gauge('synod_leader_known', '1 if this node knows a leader, or if the protocol has none.', [], ({ status }) =>
+  gauge('synod_leader_known', '1 if this node knows who the leader is, or if the protocol has no leader.', [], ({ status }) =>
     unlabelled(Number(status.leader !== null || status.role === 'replica')),
   ),
   counter('synod_elections_total', 'How often this node stood for election.', 'log', 'elections'),
@@ -45,7 +45,7 @@ export const clusterMetrics: readonly SampledMetric[] = [
   ),
   gauge(
     'synod_backup_failed',
-    '1 if the last backup that this node tried to take failed, otherwise 0. Only on a node that takes backups on its own.',
+    '1 if the last backup that this node tried to take failed, otherwise 0. Only on a node that takes backups automatically.',
     [],
     ({ source }) => {
       const backup = source.backup?.()

@@ -7,7 +7,7 @@ import { gauge, type SampledMetric } from './sampled-metric.ts'
  * one for the limit.
  */
 interface BoundedThing {
-  /** The value of the label. docs/metrics.md says which limit of docs/limits.md it stands for. */
+  /** The value of the label. docs/metrics.md says which limit in docs/limits.md the value stands for. */
   readonly what: string
   readonly unit: 'items' | 'bytes'
   readonly from: Counting

@@ -11,12 +11,17 @@ export const logMetrics: readonly SampledMetric[] = [
   counter('synod_commands_proposed_total', 'Commands that this node proposed to the log.', 'log', 'proposed'),
   counter(
     'synod_commands_offered_again_total',
-    'Commands that were offered again because a leader was lost or refused them.',
+    'Commands that were offered again, because the leader was lost or because it refused them.',
     'log',
     'offeredAgain',
   ),
   counter('synod_reads_total', 'Linearizable reads that asked a quorum how far the log has got.', 'log', 'reads'),
-  counter('synod_read_rounds_total', 'Rounds in which a quorum answered such reads. Many reads share one round.', 'log', 'barriers'),
+  counter(
+    'synod_read_rounds_total',
+    'Rounds in which a quorum answered linearizable reads. Many reads share one round.',
+    'log',
+    'barriers',
+  ),
   gaugeOf('synod_idempotency_keys', 'Idempotency keys that are remembered.', 'machine', 'idempotencyKeys'),
   gaugeOf('synod_streams', 'Streams that have events.', 'machine', 'streams'),
   {

@@ -60,19 +60,19 @@ export class NodeMetrics {
   })
   readonly #commits = new Histogram({
     name: 'synod_store_commit_seconds',
-    help: 'Seconds from handing a transaction of the log to the database until it is durable, including the fsync.',
+    help: 'Seconds that the database takes to make a log transaction durable, including the fsync.',
     buckets: commitSeconds,
     registers: [this.#registry],
   })
   readonly #answers = new Counter({
     name: 'synod_http_answers_total',
-    help: 'Answers over HTTP. A subscription counts when it ends.',
+    help: 'HTTP responses. A subscription is counted when it ends.',
     labelNames: ['method', 'route', 'status'],
     registers: [this.#registry],
   })
   readonly #refused = new Counter({
     name: 'synod_refused_total',
-    help: 'Refused requests, by the error codes of docs/http.md, such as busy, unavailable or too_large.',
+    help: 'Refused requests, by error code (see docs/http.md), such as busy, unavailable or too_large.',
     labelNames: ['code'],
     registers: [this.#registry],
   })

@@ -3,7 +3,7 @@ import type { NodeCounters } from '../open-node.ts'
 import { entries, gauge, type Labels, type SampledMetric } from './sampled-metric.ts'
 
 export const transportMetrics: readonly SampledMetric[] = [
-  gauge('synod_transport_linked', '1 if this node can send to the peer, as far as it knows.', ['peer'], ofPeers('linked')),
+  gauge('synod_transport_linked', '1 if this node believes that it can send to the peer.', ['peer'], ofPeers('linked')),
   gauge(
     'synod_transport_proven',
     '1 if this node can send to the peer, and the peer has proven with a certificate who it is.',
@@ -25,7 +25,7 @@ export const transportMetrics: readonly SampledMetric[] = [
   gauge('synod_transport_queue_bytes', 'Bytes waiting to be sent to the peer.', ['peer'], ofPeers('queueBytes')),
   gauge(
     'synod_transport_queue_bytes_max',
-    'The limit for waiting bytes. Beyond it, the newest frames are dropped.',
+    'The maximum number of bytes that may wait to be sent. When the queue is full, the newest frames are dropped.',
     ['peer'],
     ofPeers('queueBytesMax'),
   ),
