@@ -81,15 +81,15 @@ export function storedEvents<M extends object>(more: Shape<M>, moreBytes: number
 export function storedEvents(more?: Shape<object>, moreBytes = 0): Shape<readonly StoredRecord[]> {
   return {
     write(writer, events) {
-      const known = new Map<string, number>()
-      const places = events.map(({ stream }) => known.get(stream) ?? known.set(stream, known.size).size - 1)
-      writer.u32(known.size)
-      for (const name of known.keys()) writer.string(name)
+      const places = new Map<string, number>()
+      for (const { stream } of events) if (!places.has(stream)) places.set(stream, places.size)
+      writer.u32(places.size)
+      for (const name of places.keys()) writer.string(name)
       writer.u32(events.length)
-      events.forEach((event, at) => {
-        writer.u32(places[at]!).u53(event.revision).u53(event.position).bytes(event.record)
+      for (const event of events) {
+        writer.u32(places.get(event.stream)!).u53(event.revision).u53(event.position).bytes(event.record)
         more?.write(writer, event)
-      })
+      }
     },
     read(reader) {
       const names: string[] = []

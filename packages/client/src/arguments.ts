@@ -14,18 +14,14 @@ import {
   type StreamCheck,
 } from '@synod/event-record'
 import { InvalidArgumentError, TooLargeError } from './client-error.ts'
-import type { Expected } from './vocabulary.ts'
 
-export function toStream(stream: unknown): void {
-  if (typeof stream !== 'string' || stream === '')
-    throw new InvalidArgumentError(`the name of a stream must be a non-empty string, not ${show(stream)}`)
-  if (!stream.isWellFormed())
-    throw new InvalidArgumentError('the name of a stream must be well-formed text, but it contains a lone surrogate')
+export function toStream(stream: unknown): string {
+  return toName(stream, 'a stream')
 }
 
-export function toExpected(expected: unknown): Expected {
+export function toExpected(expected: unknown): ExpectedMessage {
   if (expected === undefined) return 'any'
-  if (typeof expected === 'bigint' && isPlace(expected)) return expected
+  if (typeof expected === 'bigint' && isPlace(expected)) return Number(expected)
   const word = expectedWords.find((candidate) => candidate === expected)
   if (word === undefined) {
     throw new InvalidArgumentError(
@@ -33,11 +29,6 @@ export function toExpected(expected: unknown): Expected {
     )
   }
   return word
-}
-
-/** Converts an expected revision to its form in a protocol message. */
-export function expectedMessage(expected: Expected): ExpectedMessage {
-  return typeof expected === 'bigint' ? Number(expected) : expected
 }
 
 /** Converts a revision or position to a number. Neither can exceed 2^53 - 1. */
@@ -126,20 +117,18 @@ export function toCondition(condition: unknown): AppendCondition {
 export function toChecks(checks: unknown): readonly StreamCheck[] {
   return toArray(checks, 'checks').map((check) => {
     const { stream, expected } = toObject(check, 'a check', '{ stream, expected }')
-    toStream(stream)
     if (expected === undefined) throw new InvalidArgumentError(`the check of stream ${show(stream)} needs an expected revision`)
-    return { stream: stream as string, expected: expectedMessage(toExpected(expected)) }
+    return { stream: toStream(stream), expected: toExpected(expected) }
   })
 }
 
 export function toVisible(visible: unknown): readonly EventPlace[] {
   return toArray(visible, 'visible').map((event) => {
     const { stream, revision, position } = toObject(event, 'an event in visible', '{ stream, revision, position }')
-    toStream(stream)
     const place = { revision: toPlace(revision, 'revision'), position: toPlace(position, 'position') }
     if (place.revision === undefined || place.position === undefined)
       throw new InvalidArgumentError('each event in visible needs a revision and a position')
-    return { stream: stream as string, revision: place.revision, position: place.position }
+    return { stream: toStream(stream), revision: place.revision, position: place.position }
   })
 }
 

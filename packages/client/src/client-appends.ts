@@ -3,7 +3,6 @@ import type { StoredRecord } from '@synod/client-protocol'
 import type { Bytes } from '@synod/codec'
 import { stampRecord } from '@synod/event-record'
 import {
-  expectedMessage,
   requireFewEntries,
   requireNothingElse,
   toArray,
@@ -160,10 +159,10 @@ function toMessage(given: AppendRequest): GivenAppend {
 }
 
 function toWrite(stream: unknown, events: Events, expected: unknown, what: string): GivenWrite {
-  toStream(stream)
+  const name = toStream(stream)
   const list = Array.isArray(events) ? (events as readonly NewEvent[]) : [events as NewEvent]
   if (list.length === 0) throw new InvalidArgumentError(`${what} needs at least one event`)
-  return { stream: stream as string, expected: expectedMessage(toExpected(expected)), events: list }
+  return { stream: name, expected: toExpected(expected), events: list }
 }
 
 function withRecords(writes: readonly GivenWrite[], records: readonly Bytes[]): AppendMessage['writes'] {

@@ -1,6 +1,8 @@
 /**
  * The errors of this package, one class for each failure that a caller can act on. `code` is stable, and the message
  * says what to do next. Aborting is not a ClientError: the operation rejects with the signal's own reason.
+ *
+ * Fields that a constructor sets are only declared, so that they add no code to a browser's bundle.
  */
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import type { RefusalCode } from '@synod/event-record'
@@ -26,12 +28,12 @@ export abstract class ClientError extends Error {
 export class WrongExpectedRevisionError extends ClientError {
   readonly code = 'wrong_expected_revision'
   /** The first stream that was not at its expected revision. */
-  readonly stream: string
-  readonly expected: Expected
+  declare readonly stream: string
+  declare readonly expected: Expected
   /** The stream's last revision, or `noStream`. */
-  readonly actual: bigint | 'noStream'
+  declare readonly actual: bigint | 'noStream'
   /** All requirements of the append that were not met. The condition comes last. */
-  readonly violations: readonly AppendViolation[]
+  declare readonly violations: readonly AppendViolation[]
   constructor(stream: string, expected: Expected, actual: bigint | 'noStream', violations?: readonly AppendViolation[]) {
     const others = (violations?.length ?? 1) - 1
     const more = others === 0 ? '' : ` (and ${others} more checks failed: see violations)`
@@ -47,8 +49,8 @@ export class WrongExpectedRevisionError extends ClientError {
 export class ConditionFailedError extends ClientError {
   readonly code = 'condition_failed'
   /** The position of the matching event. */
-  readonly position: bigint
-  readonly violations: readonly AppendViolation[]
+  declare readonly position: bigint
+  declare readonly violations: readonly AppendViolation[]
   constructor(position: bigint) {
     super(`the event at position ${position} matches the append's condition: run the query again and make a new decision`)
     this.position = position
@@ -87,7 +89,7 @@ export class EventHiddenError extends ClientError {
  */
 export class TooManyConflictsError extends ClientError {
   readonly code = 'too_many_conflicts'
-  readonly attempts: number
+  declare readonly attempts: number
   constructor(attempts: number, cause: WrongExpectedRevisionError | ConditionFailedError | EventHiddenError) {
     super(
       `all ${attempts} attempts ran into a conflict, and nothing was written: decide again a little later, or base the decision on fewer events (last conflict: ${cause.message})`,
@@ -105,7 +107,7 @@ export class StreamTombstonedError extends ClientError {
 /** The consumer group does not exist. Create it with `groups.put`. */
 export class GroupNotFoundError extends ClientError {
   readonly code = 'group_not_found'
-  readonly group: string
+  declare readonly group: string
   constructor(group: string) {
     super(`consumer group ${JSON.stringify(group)} does not exist: create it with groups.put`)
     this.group = group
@@ -123,7 +125,7 @@ export class GroupExistsError extends ClientError {
 /** The stream has no events. */
 export class StreamNotFoundError extends ClientError {
   readonly code = 'stream_not_found'
-  readonly stream: string
+  declare readonly stream: string
   constructor(stream: string) {
     super(`stream ${JSON.stringify(stream)} does not exist: append an event to create it`)
     this.stream = stream
@@ -170,12 +172,12 @@ export class UnavailableError extends ClientError {
    * True if the request may have been carried out, or may be carried out later. False if neither is possible. Always
    * false for reads.
    */
-  readonly outcomeUnknown: boolean
+  declare readonly outcomeUnknown: boolean
   /**
    * If an append failed, the ids of its events. To retry it, append the same events with these ids. They are then
    * stored only once. Retry soon, because the cluster only recognises the ids of its newest events.
    */
-  readonly eventIds: readonly string[]
+  declare readonly eventIds: readonly string[]
   constructor(
     message: string,
     details: { readonly outcomeUnknown?: boolean; readonly eventIds?: readonly string[] } = {},
@@ -198,13 +200,13 @@ export class BusyError extends ClientError {
 /** An event does not match the schema declared for its type, its type was not declared, or it could not be upcast. */
 export class SchemaError extends ClientError {
   readonly code = 'schema_mismatch'
-  readonly type: string
-  readonly issues: readonly StandardSchemaV1.Issue[]
+  declare readonly type: string
+  declare readonly issues: readonly StandardSchemaV1.Issue[]
   /**
    * The place of the event, if it was read. You can resume reading after it. Undefined if the event was being appended,
    * in which case nothing was written.
    */
-  readonly at: EventPlace | undefined
+  declare readonly at: EventPlace | undefined
   constructor(message: string, type: string, issues: readonly StandardSchemaV1.Issue[], at?: SchemaError['at'], options?: ErrorOptions) {
     super(message, options)
     this.type = type

@@ -6,12 +6,12 @@
  */
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import type { StoredRecord } from '@synod/client-protocol'
-import type { Bytes } from '@synod/codec'
+import { decodeText, type Bytes } from '@synod/codec'
 import { decodeRecord, drawUuid, encodeRecord, parseUuid, type EventContent, type EventPlace } from '@synod/event-record'
 import { InvalidArgumentError, ProtocolViolationError, SchemaError } from './client-error.ts'
 import type { EventSchemas, RecordedEvent, Upcasters } from './event-types.ts'
 import { EventUpcasting } from './event-upcasting.ts'
-import { decodeText, toJson } from './json.ts'
+import { toJson } from './json.ts'
 import type { EventFilter } from './vocabulary.ts'
 import { mergeMetadata, type AddedMetadata } from './with-metadata.ts'
 

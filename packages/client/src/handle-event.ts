@@ -1,7 +1,7 @@
-import { ROOT_CONTEXT, SpanKind, trace } from '@opentelemetry/api'
+import { ROOT_CONTEXT, trace } from '@opentelemetry/api'
 import { readTraceparent } from '@synod/event-record'
 import type { RecordedEvent } from './event-types.ts'
-import { observeOperation, type Operation } from './observe-operation.ts'
+import { consumerKind, observeOperation, type Operation } from './observe-operation.ts'
 import { destinationOf } from './trace-append.ts'
 import { withOnlyMetadata } from './with-metadata.ts'
 
@@ -25,7 +25,7 @@ export function handleEvent<E extends RecordedEvent, T>(
   const isRecent = Date.now() - recordedAt.getTime() < traceMsMax
   const operation: Operation = {
     metric: 'messaging.process.duration',
-    kind: SpanKind.CONSUMER,
+    kind: consumerKind,
     name: 'process',
     target: consumer,
     // The loop that calls this may have been started in a span that has nothing to do with the event.

@@ -1,7 +1,3 @@
-import type { Bytes } from '@synod/codec'
-
-const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
-
 /**
  * Returns a value as JSON text. As with JSON.stringify, `toJSON` is called, and a key whose value is undefined is
  * left out. @throws TypeError for everything else that JSON would leave out or change: functions, symbols, bigints, NaN,
@@ -12,11 +8,6 @@ export function toJson(value: unknown): string {
   if (text === undefined) throw new TypeError(`${typeof value} is not a JSON value`)
   requireNothingLost(value)
   return text
-}
-
-/** @throws TypeError if the bytes are not UTF-8 */
-export function decodeText(bytes: Bytes): string {
-  return decoder.decode(bytes)
 }
 
 interface RawJson {

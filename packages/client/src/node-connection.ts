@@ -16,7 +16,7 @@ import {
 } from '@synod/client-protocol'
 import type { ClientMessage, NodeMessage } from '@synod/client-protocol'
 import type { ClientCounters } from './client-status.ts'
-import { ShortLivedMap } from './short-lived-map.ts'
+import { isRenewalDue } from './is-renewal-due.ts'
 import { tickMilliseconds } from './ticker.ts'
 
 export type AnswerMessage = Extract<NodeMessage, { readonly request: number }>
@@ -84,7 +84,7 @@ export class NodeConnection {
   readonly #counters: ClientCounters
   /** Undefined while the client waits for its token. */
   #socket: WebSocket | undefined
-  #requests = new ShortLivedMap<number, ConnectionRequest>()
+  #requests = new Map<number, ConnectionRequest>()
   readonly #writer = clientFrameWriter()
   #topology: Topology | undefined
   #wasUnauthenticated = false
@@ -129,7 +129,8 @@ export class NodeConnection {
   /** Assigns a number to a request. Answers with this number go to the request until it is released. */
   open(request: ConnectionRequest): number {
     do this.#lastNumber = this.#lastNumber === requestNumberMax ? 1 : this.#lastNumber + 1
-    while (this.#requests.get(this.#lastNumber) !== undefined)
+    while (this.#requests.has(this.#lastNumber))
+    if (isRenewalDue(this.#lastNumber, this.#requests.size)) this.#requests = new Map(this.#requests)
     this.#requests.set(this.#lastNumber, request)
     this.idleTicks = 0
     return this.#lastNumber
@@ -265,7 +266,7 @@ export class NodeConnection {
       socket.close()
     }
     const requests = [...this.#requests.values()]
-    this.#requests = new ShortLivedMap()
+    this.#requests.clear()
     this.#owner.onClosed(this, `${this.url}: ${problem}`, requests)
   }
 }

@@ -7,7 +7,6 @@ import {
   createNoopMeter,
   metrics,
   ProxyTracerProvider,
-  SpanStatusCode,
   trace,
   type Attributes,
   type Context,
@@ -16,8 +15,14 @@ import {
   type MeterProvider,
   type Span,
   type SpanKind,
+  type SpanStatusCode,
 } from '@opentelemetry/api'
 import { ClientError } from './client-error.ts'
+
+// Importing the enums themselves would add all their members to a browser's bundle. The types check these numbers.
+export const producerKind: SpanKind.PRODUCER = 3
+export const consumerKind: SpanKind.CONSUMER = 4
+const errorStatus: SpanStatusCode.ERROR = 2
 
 export interface Operation {
   readonly metric: 'messaging.client.operation.duration' | 'messaging.process.duration'
@@ -58,7 +63,7 @@ export async function observeOperation<T>(operation: Operation, run: (span: Span
   } catch (error) {
     const { name: type = '_OTHER', message = String(error) } = (error ?? {}) as Partial<Error>
     attributes['error.type'] = error instanceof ClientError ? error.code : type
-    span.setAttribute('error.type', attributes['error.type']).setStatus({ code: SpanStatusCode.ERROR, message })
+    span.setAttribute('error.type', attributes['error.type']).setStatus({ code: errorStatus, message })
     throw error
   } finally {
     span.end()

@@ -7,10 +7,10 @@
 import { BusyError, UnauthenticatedError } from './client-error.ts'
 import type { ClientCounters } from './client-status.ts'
 import type { ClusterConnections } from './cluster-connections.ts'
+import { isRenewalDue } from './is-renewal-due.ts'
 import type { NodeConnection } from './node-connection.ts'
 import type { PendingRequest, Refusal } from './pending-request.ts'
 import { RequestQueue } from './request-queue.ts'
-import { ShortLivedMap } from './short-lived-map.ts'
 import type { Ticker } from './ticker.ts'
 
 export interface LaneLimits {
@@ -39,7 +39,8 @@ export class RequestLane {
    * All requests that are not settled, oldest first. They all have the same timeout, so they also expire in this
    * order.
    */
-  readonly #open = new ShortLivedMap<PendingRequest<unknown>, PendingRequest<unknown>>()
+  #open = new Set<PendingRequest<unknown>>()
+  #submitted = 0
   readonly #waiting = new RequestQueue()
   readonly #resting = new RequestQueue()
   /** Requests to be sent again as soon as there is room. */
@@ -79,7 +80,8 @@ export class RequestLane {
     }
     request.lane = this
     request.dueTick = ticker.after(limits.timeoutMilliseconds)
-    this.#open.set(request, request)
+    if (isRenewalDue(++this.#submitted, this.#open.size)) this.#open = new Set(this.#open)
+    this.#open.add(request)
     this.#waiting.push(request)
     this.pump()
   }
@@ -105,19 +107,19 @@ export class RequestLane {
   }
 
   tick(): void {
-    for (const request of this.#open.values()) {
+    for (const request of this.#open) {
       if (request.dueTick > this.#options.ticker.now) return
       request.fail(request.timeoutError(`within ${this.#options.limits.timeoutMilliseconds} ms${this.#options.connections.why}`))
     }
   }
 
   failAll(error: () => Error): void {
-    for (const request of this.#open.values()) request.fail(error())
+    for (const request of this.#open) request.fail(error())
   }
 
   /** Fails all requests because no node accepts the client's token. */
   denyAll(message: string): void {
-    for (const request of this.#open.values()) request.deny(new UnauthenticatedError(message))
+    for (const request of this.#open) request.deny(new UnauthenticatedError(message))
   }
 
   /** Resolves when no request is open. */

@@ -8,7 +8,7 @@ import type { Call } from './call-request.ts'
 import { InvalidArgumentError } from './client-error.ts'
 import type { EventCodec, EventJson } from './event-codec.ts'
 import { parseExactly } from './json.ts'
-import { expectedMessage, requireNothingElse, toChoice, toExpected, toLimit, toObject, toPlace, toStream, toText } from './arguments.ts'
+import { requireNothingElse, toChoice, toExpected, toLimit, toObject, toPlace, toStream, toText } from './arguments.ts'
 import type {
   DeleteStreamOptions,
   ForgottenSubject,
@@ -116,7 +116,7 @@ export abstract class StreamCalls {
   async deleteStream(stream: string, options: DeleteStreamOptions = {}): Promise<StreamMetadataState> {
     toStream(stream)
     const expected = toExpected(options.expected)
-    const argument = { stream, ...(options.isHard === true && { hard: true }), expected: expectedMessage(expected) }
+    const argument = { stream, ...(options.isHard === true && { hard: true }), expected }
     const call = { method: 'deleteStream', argument, subject: { stream }, isRepeatable: false }
     return toMetadataState(await this.ask(call, options.signal))
   }

@@ -1,6 +1,6 @@
-import { context, isSpanContextValid, SpanKind, type Attributes } from '@opentelemetry/api'
+import { context, isSpanContextValid, type Attributes } from '@opentelemetry/api'
 import { categoryOf, toTraceparent } from '@synod/event-record'
-import { observeOperation, type Operation } from './observe-operation.ts'
+import { producerKind, observeOperation, type Operation } from './observe-operation.ts'
 import type { Appended } from './vocabulary.ts'
 import { addedMetadata, type AddedMetadata } from './with-metadata.ts'
 
@@ -21,7 +21,7 @@ export function traceAppend(
   const destination = writes.every((write) => write.stream === stream) ? destinationOf(stream) : undefined
   const operation: Operation = {
     metric: 'messaging.client.operation.duration',
-    kind: SpanKind.PRODUCER,
+    kind: producerKind,
     name: 'append',
     target: destination?.name,
     parent: context.active(),

@@ -3,12 +3,8 @@
  * allocated, so a false length does no harm. Every failure is a MalformedError.
  */
 import type { Bytes } from './bytes.ts'
+import { decodeName, decodeText } from './decode-text.ts'
 import { MalformedError } from './malformed-error.ts'
-import { TextCache } from './text-cache.ts'
-
-// `ignoreBOM` keeps a leading U+FEFF, which is part of the text here. Without it, the decoder would silently remove it.
-const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
-const names = new TextCache(16_384)
 
 export class ByteReader {
   readonly #bytes: Bytes
@@ -27,11 +23,6 @@ export class ByteReader {
 
   get remaining(): number {
     return this.#bytes.length - this.#at
-  }
-
-  /** The number of bytes that have been read. */
-  get offset(): number {
-    return this.#at
   }
 
   u8(): number {
@@ -76,14 +67,12 @@ export class ByteReader {
   }
 
   string(max = Number.MAX_SAFE_INTEGER): string {
-    const length = this.#length(max)
-    return length === 0 ? '' : decoded(this.raw(length))
+    return decodeText(this.bytes(max))
   }
 
   /** Like `string`, but faster for short texts that occur repeatedly, such as the names of nodes, streams and types. */
   name(max = Number.MAX_SAFE_INTEGER): string {
-    const length = this.#length(max)
-    return length === 0 ? '' : names.get(this.#bytes, this.#take(length), length, decoded)
+    return decodeName(this.#bytes, this.#take(this.#length(max)), this.#at)
   }
 
   /**
@@ -118,14 +107,6 @@ export class ByteReader {
       throw new MalformedError(`${length} bytes are expected at byte ${at}, but only ${this.remaining} are left`)
     this.#at = at + length
     return at
-  }
-}
-
-function decoded(bytes: Bytes): string {
-  try {
-    return decoder.decode(bytes)
-  } catch {
-    throw new MalformedError('text that is not UTF-8')
   }
 }
 

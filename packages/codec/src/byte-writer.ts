@@ -63,11 +63,7 @@ export class ByteWriter {
 
   u16(value: number): this {
     if ((value & 0xffff) !== value) throw outOfRange(value, 0xffff)
-    const at = this.#grow(2)
-    const buffer = this.#buffer
-    buffer[at] = value >>> 8
-    buffer[at + 1] = value
-    return this
+    return this.u8(value >>> 8).u8(value & 0xff)
   }
 
   u32(value: number): this {
@@ -99,12 +95,7 @@ export class ByteWriter {
 
   /** Writes a 32-bit length, then the bytes. */
   bytes(bytes: Bytes): this {
-    const { length } = bytes
-    checkU32(length)
-    const at = this.#grow(4 + length)
-    put32(this.#buffer, at, length)
-    this.#buffer.set(bytes, at + 4)
-    return this
+    return this.u32(bytes.length).raw(bytes)
   }
 
   /**

@@ -76,7 +76,7 @@ export function optional<T>({ write, read, size }: Shape<T>): Shape<T | undefine
       if (value !== undefined) write(writer, value)
     },
     read: (reader) => (reader.bool() ? read(reader) : undefined),
-    ...(size !== undefined && { size: (value) => (value === undefined ? 0 : size(value)) }),
+    size: (value) => (value === undefined ? 0 : (size?.(value) ?? 0)),
   }
 }
 
@@ -103,7 +103,6 @@ export function list<T>(item: Shape<T>, itemBytesMin: number): Shape<readonly T[
 export function record<T extends object>(fields: Fields<NoInfer<T>>): Shape<T>
 export function record(fields: Readonly<Record<string, Shape<unknown>>>): Shape<Record<string, unknown>> {
   const all = Object.entries(fields).map(([key, { write, read, size }]) => ({ key, write, read, size }))
-  const large = all.filter(({ size }) => size !== undefined)
   return {
     write(writer, value) {
       for (const { key, write } of all) write(writer, value[key])
@@ -116,11 +115,7 @@ export function record(fields: Readonly<Record<string, Shape<unknown>>>): Shape<
       }
       return value
     },
-    size(value) {
-      let sum = 0
-      for (const { key, size } of large) sum += size!(value[key])
-      return sum
-    },
+    size: (value) => all.reduce((sum, { key, size }) => sum + (size?.(value[key]) ?? 0), 0),
   }
 }
 

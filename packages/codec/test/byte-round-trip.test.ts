@@ -123,7 +123,6 @@ describe('values are decoded as they were encoded', () => {
     const reader = new ByteReader(writer.finish())
     reader.u8()
     reader.u16()
-    expect(reader.offset).toBe(3)
     expect(reader.remaining).toBe(24)
   })
 })
@@ -171,13 +170,13 @@ describe('hostile bytes only cause a MalformedError', () => {
         (bytes, reads) => {
           const reader = new ByteReader(bytes)
           for (const kind of reads) {
-            const before = reader.offset
+            const before = reader.remaining
             try {
               reader[kind]()
             } catch (error) {
               if (!(error instanceof MalformedError)) throw error
             }
-            if (reader.offset < before || reader.offset > bytes.length) throw new Error(`the reader went astray: ${kind}`)
+            if (reader.remaining > before || reader.remaining < 0) throw new Error(`the reader went astray: ${kind}`)
           }
         },
       ),

@@ -1,0 +1,40 @@
+import type { Bytes } from './bytes.ts'
+import { MalformedError } from './malformed-error.ts'
+
+// `ignoreBOM` keeps a leading U+FEFF, which is part of the text here. Without it, the decoder would silently remove it.
+const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
+/** Names with more bytes are not cached. */
+const nameBytesMax = 64
+/** The cached names. The length is a power of two. */
+const names = Array.from({ length: 16_384 }, () => '')
+
+/** @throws MalformedError if the bytes are not UTF-8 */
+export function decodeText(bytes: Bytes): string {
+  try {
+    return decoder.decode(bytes)
+  } catch {
+    throw new MalformedError('text that is not UTF-8')
+  }
+}
+
+/**
+ * Decodes the bytes from `from` up to `end`, exclusive, and caches short ASCII texts. Returning the same string is faster
+ * than decoding the bytes again. The string is also faster to look up in a map, because its hash is already known. Each
+ * text has only one possible place in the cache, and replaces the text that was there. So the cache has a fixed size, and
+ * does not have to track when each text was last used. @throws MalformedError
+ */
+export function decodeName(bytes: Bytes, from: number, end: number): string {
+  if (from === end) return ''
+  // FNV-1a. If somebody deliberately sends texts that collide, the only effect is that they are decoded again.
+  let hash = 0x811c_9dc5 | 0
+  for (let at = from; at < end; at++) hash = Math.imul(hash ^ bytes[at]!, 0x0100_0193)
+  const place = (hash ^ (hash >>> 15)) & (names.length - 1)
+  const known = names[place]!
+  let isKnown = known.length === end - from
+  for (let at = from; isKnown && at < end; at++) isKnown = bytes[at] === known.charCodeAt(at - from)
+  if (isKnown) return known
+  const text = decodeText(bytes.subarray(from, end))
+  // Only ASCII has one byte of UTF-8 for each character.
+  if (text.length === end - from && text.length <= nameBytesMax) names[place] = text
+  return text
+}
