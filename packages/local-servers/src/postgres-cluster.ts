@@ -94,8 +94,8 @@ export async function ensureCluster(folder: string, programs: PostgresPrograms, 
 
 /**
  * The tests of this repository start about a hundred servers, and initdb takes ten times as long as copying a cluster.
- * So the tests keep a new database cluster in the folder that `SYNOD_POSTGRES_TEMPLATES` names, and copy it together
- * with its password.
+ * The tests therefore keep a new database cluster in the folder that `SYNOD_POSTGRES_TEMPLATES` names, and copy it
+ * together with its password.
  */
 function templateOf({ major }: PostgresPrograms): string | undefined {
   const folder = process.env['SYNOD_POSTGRES_TEMPLATES']

@@ -28,13 +28,13 @@ export interface ClusterGoal extends Bound {
   readonly measure: 'appendsPerSecond' | 'p50Milliseconds'
 }
 
-/** What TLS and tokens may cost. */
+/** These goals limit the cost of TLS and tokens. */
 export const lockGoals: readonly ClusterGoal[] = [
   { inFlight: 256, measure: 'appendsPerSecond', atLeast: 0.85 },
   { inFlight: 1, measure: 'p50Milliseconds', atMost: 1.15 },
 ]
 
-/** What a large store may cost, compared with an empty one. */
+/** A large store must be nearly as fast as an empty one. */
 export const growthGoal: ClusterGoal = { inFlight: 256, measure: 'appendsPerSecond', atLeast: 0.9 }
 
 /** A build gets a warning if it reaches less than this share of the appends per second of an earlier one. */

@@ -39,11 +39,14 @@ export function synodClientTarget(
       await client.append(streams[turn % streamsCount] ?? '', event)
     },
     async appendTo(stream, count) {
-      await client.append(stream, count === 1 ? event : Array.from({ length: count }, () => event))
+      await client.append(
+        stream,
+        Array.from({ length: count }, () => event),
+      )
     },
     conditional: conditionalDoor(client),
     replay: replayDoor(client),
-    live: liveDoor(client, subscriber),
+    live: liveDoor(client, subscriber, leaderUrl === undefined ? 'a node' : 'the leader'),
     protocol: synodProtocolDoor(protocol, cluster, client),
     nodes: () => nodesOf(cluster),
     async close() {
@@ -104,9 +107,9 @@ function replayDoor(client: Client<Measured>): ReplayDoor {
   }
 }
 
-function liveDoor(publisher: Client<Measured>, subscriber: Client<Measured>): LiveDoor {
+function liveDoor(publisher: Client<Measured>, subscriber: Client<Measured>, node: string): LiveDoor {
   return {
-    subscriber: 'subscription to all events at the leader, on a connection of its own',
+    subscriber: `subscription to all events at ${node}, on a connection of its own`,
     async subscribe(onEvent, signal) {
       const ending = new AbortController()
       const { position } = await publisher.append('live-begin', measured())

@@ -1,4 +1,4 @@
-/** What a failed command reports to its caller: the exit code and, with `--json`, the fields of the error. */
+/** A failed command reports an exit code to its caller. With `--json`, it also reports the fields of the error. */
 import { ClientError, ConditionFailedError, UnavailableError, WrongExpectedRevisionError } from '@synod/client'
 import { exitCodes } from '../exit-codes.ts'
 import { CommandError } from './command-errors.ts'

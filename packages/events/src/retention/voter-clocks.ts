@@ -9,7 +9,7 @@
  * because it would also age events that were only appended in the meantime.
  *
  * Each moment is stored with a position: the last one that every voter in the step had applied when it read its clock.
- * So no event is ever older by retention time than by a correct clock.
+ * Retention time therefore never makes an event older than a correct clock would.
  *
  * Time in which no majority was running is missed (missed-time.ts).
  */

@@ -1,5 +1,5 @@
 /** Parses bodies as JSON: they must be UTF-8, not nested too deeply, and have the shape that the route expects. */
-import type { Bytes } from '@synod/codec'
+import { decodeText, type Bytes } from '@synod/codec'
 import type { z } from 'zod'
 import { invalidArgument, tooLarge, type HttpError } from './http-error.ts'
 import { jsonExcess, membersOfObject, type JsonMember, type JsonParts } from './json-members.ts'
@@ -11,7 +11,6 @@ import { jsonExcess, membersOfObject, type JsonMember, type JsonParts } from './
 const entriesMax = 131_072
 /** Payloads of events may have lists of any length. */
 const payloadKeys: readonly string[] = ['data', 'metadata']
-const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 
 /** Like `parseJson`, for JSON that is compared with a shape. */
 export function parseRequest(bytes: Bytes, depthMax: number, refuse: (what: string) => HttpError): unknown {
@@ -41,7 +40,7 @@ export function parseJson(bytes: Bytes, depthMax: number, refuse: (what: string)
   if (excess !== undefined) throw refuse(excess)
   let text: string
   try {
-    text = utf8.decode(bytes)
+    text = decodeText(bytes)
   } catch {
     throw refuse('is not UTF-8')
   }
@@ -76,7 +75,7 @@ export function textsOf(
 ): ReadonlyMap<string, Bytes> {
   const texts = new Map<string, Bytes>()
   for (const { key, value } of members) {
-    const name = String(JSON.parse(utf8.decode(key)))
+    const name = String(JSON.parse(decodeText(key)))
     if (texts.has(name)) throw refuse(name, 'appears twice')
     texts.set(name, value)
   }
