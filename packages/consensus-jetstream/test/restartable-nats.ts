@@ -19,9 +19,7 @@ export class RestartableNats {
 
   static async start(size: number): Promise<RestartableNats> {
     const nats = new RestartableNats()
-    const ports = new Set<number>()
-    while (ports.size < size * 2) ports.add(await freePort())
-    const free = [...ports]
+    const free = await Promise.all(Array.from({ length: size * 2 }, freePort))
     nats.#places = Array.from({ length: size }, (_, at) => {
       const name = `nats-${at + 1}`
       return { name, port: free[at]!, routePort: free[size + at]!, dataDir: join(nats.#folder, name) }

@@ -1,28 +1,71 @@
+/**
+ * Chooses TCP ports on 127.0.0.1. A server often listens seconds after its port was chosen, or stops listening while it
+ * restarts. So a chosen port is also reserved: this process binds the UDP port with the same number, and no other
+ * process that uses this module chooses it. A reservation ends with its process at the latest.
+ */
 import { randomInt } from 'node:crypto'
+import { createSocket } from 'node:dgram'
 import { createServer } from 'node:net'
 
-/** Ports below the range for outgoing connections, which begins at 32768 on Linux and at 49152 elsewhere. */
-const [portMin, portMax] = [20_000, 32_767]
-const attemptsMax = 100
-
-/**
- * Returns a TCP port on 127.0.0.1 that is currently free. If another server takes the port before the caller does, try
- * again.
- */
-export async function freePort(): Promise<number> {
-  for (let attempt = 0; attempt < attemptsMax; attempt++) {
-    const port = randomInt(portMin, portMax + 1)
-    if (await isPortFree(port)) return port
-  }
-  throw new Error(`no free port from ${portMin} to ${portMax} was found on 127.0.0.1`)
+export interface PortReservation {
+  readonly port: number
+  /** May be called repeatedly. */
+  release(): void
 }
 
-export function isPortFree(port: number): Promise<boolean> {
-  return new Promise((settle) => {
-    const server = createServer()
-    server.once('error', () => settle(false))
-    server.listen({ port, host: '127.0.0.1', exclusive: true }, () => {
-      server.close(() => settle(true))
+/**
+ * Both ranges are below the one for outgoing connections, which begins at 32768 on Linux and at 49152 elsewhere. A
+ * block has room for all ports of `synod start`.
+ */
+const blocks = { first: 12_000, size: 125, count: 64 }
+const singlePorts = { first: 20_000, size: 1, count: 12_768 }
+const host = '127.0.0.1'
+const attemptsMax = 200
+
+/** Returns a free port, which stays reserved until this process ends. */
+export async function freePort(): Promise<number> {
+  return (await reserveIn(singlePorts)).port
+}
+
+/** Reserves 125 free ports in a row, for one cluster of `synod start`. `port` is the first of them. */
+export function reservePortBlock(): Promise<PortReservation> {
+  return reserveIn(blocks)
+}
+
+/** Keeps the other functions of this module from choosing the port. Returns undefined if it is already reserved. */
+export function reservePort(port: number): Promise<PortReservation | undefined> {
+  return new Promise((resolve) => {
+    const guard = createSocket('udp4').unref()
+    let isHeld = true
+    const release = (): void => {
+      if (isHeld) guard.close()
+      isHeld = false
+    }
+    guard.once('error', () => {
+      release()
+      resolve(undefined)
     })
+    guard.bind({ port, address: host, exclusive: true }, () => resolve({ port, release }))
   })
+}
+
+/** Returns undefined if a server can listen on the port, and otherwise the code of the error, such as `EADDRINUSE`. */
+export function tryListen(port: number, at = host): Promise<string | undefined> {
+  return new Promise((resolve) => {
+    const server = createServer((socket) => socket.destroy())
+    server.once('error', (error: NodeJS.ErrnoException) => resolve(error.code ?? error.message))
+    server.listen({ host: at, port, exclusive: true }, () => server.close(() => resolve(undefined)))
+  })
+}
+
+/** The reservation of the first port of a block stands for the whole block. */
+async function reserveIn({ first, size, count }: typeof blocks): Promise<PortReservation> {
+  for (let attempt = 0; attempt < attemptsMax; attempt++) {
+    const reservation = await reservePort(first + size * randomInt(count))
+    if (reservation === undefined) continue
+    const problems = await Promise.all(Array.from({ length: size }, (_, index) => tryListen(reservation.port + index)))
+    if (problems.every((problem) => problem === undefined)) return reservation
+    reservation.release()
+  }
+  throw new Error(`no free port from ${first} to ${first + size * count - 1} was found on ${host}`)
 }

@@ -36,9 +36,8 @@ const startMillisecondsMax = 30_000
  */
 export async function startEtcdCluster(): Promise<EtcdCluster> {
   const path = await findEtcd()
-  const ports = new Set<number>()
-  while (ports.size < size * 2) ports.add(await freePort())
-  const [clientPorts, peerPorts] = [[...ports].slice(0, size), [...ports].slice(size)]
+  const ports = await Promise.all(Array.from({ length: size * 2 }, freePort))
+  const [clientPorts, peerPorts] = [ports.slice(0, size), ports.slice(size)]
   const members = peerPorts.map((port, index) => `etcd-${index + 1}=http://127.0.0.1:${port}`).join(',')
   const servers = clientPorts.map((port, index) => startServer(path, `etcd-${index + 1}`, port, peerPorts[index]!, members))
   const urls = servers.map(({ url }) => url)

@@ -17,11 +17,10 @@ const size = 3
  * @throws ServerError `nats_not_found`, `server_did_not_start`
  */
 export async function startNatsCluster(): Promise<NatsCluster> {
-  const ports = new Set<number>()
-  while (ports.size < size) ports.add(await freePort())
-  const routes = [...ports].map((port) => `nats://127.0.0.1:${port}`)
+  const ports = await Promise.all(Array.from({ length: size }, freePort))
+  const routes = ports.map((port) => `nats://127.0.0.1:${port}`)
   const outcomes = await Promise.allSettled(
-    [...ports].map((port, index) => startNats({ name: `nats-${index + 1}`, jetstream: true, cluster: { name: 'synod', port, routes } })),
+    ports.map((port, index) => startNats({ name: `nats-${index + 1}`, jetstream: true, cluster: { name: 'synod', port, routes } })),
   )
   const servers = outcomes.flatMap((outcome) => (outcome.status === 'fulfilled' ? [outcome.value] : []))
   const stop = async (): Promise<void> => {

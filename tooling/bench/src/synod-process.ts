@@ -1,10 +1,10 @@
 import { spawn, type ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
-import { randomInt } from 'node:crypto'
 import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { getCACertificates, setDefaultCACertificates } from 'node:tls'
+import { reservePortBlock } from '@synod/local-servers'
 import { BenchError } from './bench-error.ts'
 
 export type SynodTransport = 'tcp' | 'nats'
@@ -31,39 +31,23 @@ export interface SynodProcess {
   stop(): Promise<void>
 }
 
-const attemptsMax = 5
+const readyMillisecondsMax = 120_000
 const stopMillisecondsMax = 45_000
 const messageCharactersMax = 4_000
 
 /**
  * Runs `start` as a new user would, on free ports and with data in a temporary folder. @throws BenchError with its
- * output
+ * output, if it ends or is not ready within two minutes
  */
 export async function startSynod(
   { root, transport, arguments: more, environment }: SynodStart,
   signal: AbortSignal,
 ): Promise<SynodProcess> {
-  for (let attempt = 1; ; attempt++) {
-    const folder = mkdtempSync(join(tmpdir(), 'synod-bench-'))
-    // Postgres runs as another user if this process is root, and has to be able to enter the folder.
-    chmodSync(folder, 0o711)
-    const options = ['--port', String(randomInt(12_000, 19_990)), '--transport', transport, ...more]
-    const started = await startIn(root, folder, options, environment, signal)
-    if (typeof started !== 'string') return started
-    signal.throwIfAborted()
-    const isPortTaken = /port \d+ .* in use/.test(started)
-    if (!isPortTaken || attempt === attemptsMax) throw new BenchError(`Synod over ${transport} did not start: ${started}`)
-  }
-}
-
-/** Returns the output of `start` if it ended instead of becoming ready. */
-async function startIn(
-  root: string,
-  folder: string,
-  options: readonly string[],
-  environment: NodeJS.ProcessEnv,
-  signal: AbortSignal,
-): Promise<SynodProcess | string> {
+  const ports = await reservePortBlock()
+  const folder = mkdtempSync(join(tmpdir(), 'synod-bench-'))
+  // Postgres runs as another user if this process is root, and has to be able to enter the folder.
+  chmodSync(folder, 0o711)
+  const options = ['--port', String(ports.port), '--transport', transport, ...more]
   const main = join(root, 'apps', 'event-store', 'src', 'main.ts')
   const child = spawn(process.execPath, [main, 'start', ...options], {
     env: { ...process.env, ...environment, SYNOD_DATA: folder },
@@ -73,15 +57,18 @@ async function startIn(
   child.stderr.setEncoding('utf8').on('data', (text: string) => (said = (said + text).slice(-messageCharactersMax)))
   const ended = once(child, 'close')
   let stopping: Promise<void> | undefined
-  const stop = (): Promise<void> => (stopping ??= stopChild(child, ended, folder))
+  const stop = (): Promise<void> => (stopping ??= stopChild(child, ended, folder).finally(() => ports.release()))
   const interrupt = (): void => void stop()
   signal.addEventListener('abort', interrupt, { once: true })
+  const late = setTimeout(interrupt, readyMillisecondsMax)
   const urls = await Promise.race([readyLine(child), ended.then(() => undefined)])
+  clearTimeout(late)
   signal.removeEventListener('abort', interrupt)
-  if (urls !== undefined && child.pid !== undefined && !signal.aborted)
+  if (urls !== undefined && child.pid !== undefined && stopping === undefined && !signal.aborted)
     return { pid: child.pid, data: folder, urls, token: enterLocked(folder), stop }
   await stop()
-  return said
+  signal.throwIfAborted()
+  throw new BenchError(`Synod over ${transport} did not become ready: ${said}`)
 }
 
 /**

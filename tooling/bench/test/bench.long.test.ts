@@ -1,5 +1,13 @@
 import { bench, benchCatchUp, benchGrowth, benchLocks, benchReport, catchUpReport, growthReport, locksReport } from '@synod/bench'
-import { expect, it } from 'vitest'
+import { beforeEach, expect, it } from 'vitest'
+
+/** The progress of the running test. It is printed if the test fails, because a time-out does not say what hung. */
+let said: string[] = []
+const report = (message: string): void => void said.push(message)
+beforeEach(({ onTestFailed }) => {
+  said = []
+  onTestFailed(() => console.error(said.join('\n')))
+})
 
 const plan = {
   rounds: 1,
@@ -13,15 +21,14 @@ const plan = {
   pauseMilliseconds: 500,
 }
 
-it('measures real clusters, even if only briefly, and its result describes itself', { timeout: 240_000 }, async () => {
-  const said: string[] = []
+it('measures real clusters, even if only briefly, and its result describes itself', { timeout: 240_000 }, async ({ signal }) => {
   const stores = ['synod', 'synod-http', 'jetstream', 'etcd', 'emmett'] as const
   const result = await bench({
     plan,
     stores,
     works: ['append', 'conditional', 'replay', 'live', 'memory'],
-    report: (message) => said.push(message),
-    signal: new AbortController().signal,
+    report,
+    signal,
   })
   expect(JSON.parse(JSON.stringify(result))).toEqual(result)
   expect(result.missing).toEqual([])
@@ -60,13 +67,13 @@ it('measures real clusters, even if only briefly, and its result describes itsel
 it(
   'measures each protocol on its own cluster: what is sent and written per append, and the pause after each kill',
   { timeout: 240_000 },
-  async () => {
+  async ({ signal }) => {
     const result = await bench({
       plan,
       stores: ['synod-jetstream'],
       works: ['protocols'],
-      report: () => {},
-      signal: new AbortController().signal,
+      report,
+      signal,
     })
     expect(result.append).toEqual([])
     expect(result.protocols.map(({ protocol, inFlight }) => [protocol, inFlight])).toEqual([
@@ -87,14 +94,13 @@ it(
   },
 )
 
-it('compares a cluster with TLS and tokens with an open one', { timeout: 240_000 }, async () => {
-  const signal = new AbortController().signal
+it('compares a cluster with TLS and tokens with an open one', { timeout: 240_000 }, async ({ signal }) => {
   const figures = await benchLocks({
     rounds: 2,
     roundMilliseconds: 300,
     warmUpMilliseconds: 100,
     loads: [1, 256],
-    report: () => {},
+    report,
     signal,
   })
   expect(figures.map(({ inFlight }) => inFlight)).toEqual([1, 256])
@@ -102,14 +108,13 @@ it('compares a cluster with TLS and tokens with an open one', { timeout: 240_000
     expect(round.failures).toBe(0)
     expect(round.appends).toBeGreaterThan(0)
   }
-  const report = locksReport(figures)
-  expect(report).toMatch(/^goal .*appends\/s with 256 in flight, locked ÷ open: × \d+\.\d\d \(≥ 0\.85/m)
-  expect(report).toMatch(/^goal .*p50 with 1 in flight, locked ÷ open: × \d+\.\d\d \(≤ 1\.15/m)
+  const text = locksReport(figures)
+  expect(text).toMatch(/^goal .*appends\/s with 256 in flight, locked ÷ open: × \d+\.\d\d \(≥ 0\.85/m)
+  expect(text).toMatch(/^goal .*p50 with 1 in flight, locked ÷ open: × \d+\.\d\d \(≤ 1\.15/m)
 })
 
-it('compares a large store with an empty one', { timeout: 240_000 }, async () => {
-  const signal = new AbortController().signal
-  const figures = await benchGrowth({ streams: 500, rounds: 1, roundMilliseconds: 300, warmUpMilliseconds: 100, report: () => {}, signal })
+it('compares a large store with an empty one', { timeout: 240_000 }, async ({ signal }) => {
+  const figures = await benchGrowth({ streams: 500, rounds: 1, roundMilliseconds: 300, warmUpMilliseconds: 100, report, signal })
   expect(figures).toMatchObject([{ inFlight: 256, base: [{ failures: 0 }], other: [{ failures: 0 }] }])
   expect(growthReport(500, figures)).toMatch(/^large +began with 5,000 events in 500 streams/m)
   // The goal is only for the full size.
@@ -117,14 +122,14 @@ it('compares a large store with an empty one', { timeout: 240_000 }, async () =>
   expect(growthReport(1_000_000, figures)).toMatch(/^goal .*appends\/s with 256 in flight, large ÷ empty: × \d+\.\d\d \(≥ 0\.90/m)
 })
 
-it('measures a node that catches up while appends go on', { timeout: 240_000 }, async () => {
-  const figures = await benchCatchUp({ missedEvents: 200, appendsPerSecond: 200, report: () => {}, signal: new AbortController().signal })
+it('measures a node that catches up while appends go on', { timeout: 240_000 }, async ({ signal }) => {
+  const figures = await benchCatchUp({ missedEvents: 200, appendsPerSecond: 200, report, signal })
   expect(figures.failedAppends).toBe(0)
   expect(figures.appliedEvents).toBeGreaterThan(200)
   expect(catchUpReport(figures)).toMatch(/^goal .*it applied [\d,]+ events in \d+\.\d s: [\d,]+ events\/s \(≥ 25,000/m)
 })
 
-it('names a store that is not available, and measures the others', { timeout: 240_000 }, async () => {
+it('names a store that is not available, and measures the others', { timeout: 240_000 }, async ({ signal }) => {
   const before = process.env.ETCD_SERVER
   process.env.ETCD_SERVER = '/does/not/exist'
   try {
@@ -132,8 +137,8 @@ it('names a store that is not available, and measures the others', { timeout: 24
       plan: { ...plan, loads: [1] },
       stores: ['etcd', 'emmett'],
       works: ['append'],
-      report: () => {},
-      signal: new AbortController().signal,
+      report,
+      signal,
     })
     expect(result.missing).toEqual([{ store: 'etcd, three servers', why: expect.stringContaining('install etcd') as unknown }])
     expect(result.append.map(({ store }) => store)).toEqual(['emmett'])

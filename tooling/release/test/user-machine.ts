@@ -3,11 +3,11 @@
  * oldest Node that the packages support.
  */
 import { execFile, spawn } from 'node:child_process'
-import { randomInt } from 'node:crypto'
 import { chmodSync, mkdirSync } from 'node:fs'
 import { arch, platform } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { promisify } from 'node:util'
+import { reservePortBlock } from '@synod/local-servers'
 import { signalGroup } from './signal-group.ts'
 
 const run = promisify(execFile)
@@ -15,7 +15,6 @@ const runMillisecondsMax = 120_000
 /** Ends an attempt that hangs. Tests that expect a shorter time measure it themselves. */
 const readyMillisecondsMax = 150_000
 const stopMillisecondsMax = 60_000
-const startsMax = 3
 
 /** The oldest Node that the server supports, and the other runtimes in which the client is tried. */
 export const runtimes = {
@@ -67,16 +66,8 @@ export class UserMachine {
 
   /** Runs `npx synod start`, and resolves when the cluster is ready. */
   async startCluster(): Promise<RunningCluster> {
-    for (let attempt = 1; ; attempt++) {
-      try {
-        return await this.#startAt(randomInt(12_000, 19_990))
-      } catch (error) {
-        if (attempt === startsMax || !(error as Error).message.includes('in use by another process')) throw error
-      }
-    }
-  }
-
-  async #startAt(port: number): Promise<RunningCluster> {
+    const ports = await reservePortBlock()
+    const { port } = ports
     const startedAt = performance.now()
     // At a terminal, npx asks whether it may install the package. --yes is the answer.
     const child = spawn('npx', ['--yes', 'synod', 'start', '--port', String(port)], {
@@ -93,6 +84,7 @@ export class UserMachine {
       signalGroup(child, 'SIGINT')
       await closed
       clearTimeout(timer)
+      ports.release()
     }
     const ready = new Promise<void>((resolve) => {
       let out = ''

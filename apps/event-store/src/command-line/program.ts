@@ -247,7 +247,7 @@ function addStart(program: Command): void {
     .command('start')
     .description('Runs a cluster on this machine: nodes and their Postgres servers, supervised')
     .option('--nodes <count>', 'number of nodes (default: 3, or the number in the existing cluster)', integer(1, 15))
-    .option('--port <port>', 'HTTP port of the first node; the others use the next ones', integer(1, 65_535), 2113)
+    .option('--port <port>', 'HTTP port of the first node; the cluster also uses ports up to 114 above it', integer(1, 65_535), 2113)
     .option(
       '--host <address>',
       'address to listen on; beyond loopback, clients need HTTPS and a token, which are made for you',

@@ -20,7 +20,7 @@ const clusterSchema = z.strictObject({
   allowed: z.array(z.string()).default([]),
   /** Whether the cluster was ever switched to JetStream, so that `start` has to run a server for it. */
   jetstream: z.boolean().optional(),
-  nodes: z.array(z.strictObject({ id: z.string(), incarnation: z.string(), transportPort: z.int() })).min(1),
+  nodes: z.array(z.strictObject({ id: z.string(), incarnation: z.string() })).min(1),
 })
 
 export type ClusterFile = z.infer<typeof clusterSchema>
@@ -29,11 +29,6 @@ export interface WantedCluster {
   /** If undefined, the existing cluster keeps its size, and a new one gets three nodes. */
   readonly nodes: number | undefined
   readonly consensus: WantedConsensus
-  /**
-   * The first node's port for the transport in a new cluster. The other nodes use the ports after it. By default, the
-   * ports are random.
-   */
-  readonly transportPort?: number
 }
 
 /** Undefined fields mean the existing cluster's values or, for a new cluster, Multi-Paxos. */
@@ -67,11 +62,7 @@ export function openClusterFile(data: string, wanted: WantedCluster): ClusterFil
   }
   const { package: protocol = paxosPackage, mode = 'multi', options } = wanted.consensus
   const protocolOptions = options ?? (protocol === paxosPackage ? { mode } : {})
-  const nodes = Array.from({ length: wanted.nodes ?? nodesDefault }, (_, index) => ({
-    id: `n${index + 1}`,
-    incarnation: drawId(),
-    transportPort: wanted.transportPort === undefined ? 0 : wanted.transportPort + index,
-  }))
+  const nodes = Array.from({ length: wanted.nodes ?? nodesDefault }, (_, index) => ({ id: `n${index + 1}`, incarnation: drawId() }))
   return { version: 1, state: 'founding', cluster: drawId(), protocol, protocolOptions, allowed: [], nodes }
 }
 

@@ -6,15 +6,11 @@
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ClusterFile } from './cluster-file.ts'
+import { sequencerPort } from './ports.ts'
 import { readNatsUrl, SupervisedNats } from './supervised-nats.ts'
 
 export const jetstreamPackage = '@synod/consensus-jetstream'
 
-/**
- * The offset of the server's port from the first node's port. There are at most 15 nodes, so the server's port is above
- * all their ports.
- */
-const portAbove = 20
 const replicasUsual = 3
 const leftoverMillisecondsMax = 5000
 
@@ -32,7 +28,7 @@ export function sequencerOptions({ NATS_URL }: NodeJS.ProcessEnv): { readonly re
  * needed. `port` is that of the first node.
  */
 export function sequencerUrl(port: number, { NATS_URL }: NodeJS.ProcessEnv): string {
-  return NATS_URL || `nats://127.0.0.1:${port + portAbove}`
+  return NATS_URL || `nats://127.0.0.1:${sequencerPort(port)}`
 }
 
 export interface StartSequencerOptions {
@@ -52,7 +48,7 @@ export interface StartSequencerOptions {
 export async function startSequencer(options: StartSequencerOptions): Promise<SupervisedNats | undefined> {
   const { file, data, restarts, report, environment } = options
   if (environment.NATS_URL || !(file.jetstream === true || file.protocol === jetstreamPackage)) return undefined
-  const port = options.port + portAbove
+  const port = sequencerPort(options.port)
   report(`starting NATS with JetStream at 127.0.0.1:${port}; if it orders the log, nothing can be appended while it is down`)
   const nats = new SupervisedNats({ folder: join(data, 'jetstream'), port, jetstream: true, restarts, report })
   // The server of a supervisor that was killed ends on its own, but holds the port until then.

@@ -7,7 +7,7 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { lockFolder, ServerError, type PostgresServer } from '@synod/local-servers'
+import { lockFolder, ServerError, type PortReservation, type PostgresServer } from '@synod/local-servers'
 import { askWith, describeCluster } from '../command-line/describe-cluster.ts'
 import { checkPackages, initStore } from '../node/found-store.ts'
 import { ownConsensus, type NodeConfig } from '../config/node-config.ts'
@@ -16,7 +16,7 @@ import { operatingPort } from '../config/operating-address.ts'
 import { readNodeConfig } from '../config/read-node-config.ts'
 import { openClusterFile, refuseOtherConsensus, writeClusterFile, type ClusterFile, type WantedCluster } from './cluster-file.ts'
 import { createOwnAccess, createOwnCertificates, reachableHosts, type OwnAccess, type OwnCertificates } from './own-locks.ts'
-import { operatingHost, requireFree, transportPorts } from './ports.ts'
+import { operatingHost, reserveNodePorts } from './ports.ts'
 import { jetstreamPackage, sequencerOptions, sequencerUrl, startSequencer } from './sequencer-nats.ts'
 import { StartError } from './start-error.ts'
 import type { SupervisedNats } from './supervised-nats.ts'
@@ -29,7 +29,7 @@ export interface SupervisorOptions extends WantedCluster {
   readonly data: string
   /** The host that the nodes listen on. Loopback by default. */
   readonly host: string
-  /** The port of the first node. The other nodes use the ports after it. */
+  /** The port of the first node. All other ports follow from it (ports.ts). */
   readonly port: number
   readonly transport: string
   /** Values for `http.origins` and `http.hosts` in the configuration of each node. */
@@ -50,6 +50,7 @@ export class Supervisor {
   readonly #environment: NodeJS.ProcessEnv = { ...process.env }
   readonly #stopping = new AbortController()
   #lock: { release(): void } | undefined
+  #ports: readonly PortReservation[] = []
   #nodes: readonly SupervisedNode[] = []
   #places: TransportPlaces | undefined
   #certificates: OwnCertificates | undefined
@@ -107,17 +108,10 @@ export class Supervisor {
     await checkPackages(file.state === 'founding' ? file : undefined, transport, allowed, join(data, 'cluster.json'))
     const ids = file.nodes.map(({ id }) => id)
     await this.#waitForLeftovers(ids)
-    await requireFree(host, port, ids)
-    const reserved = ids.flatMap((_, index) => [port + index, operatingPort(port + index)])
-    const ports = await transportPorts(
-      host,
-      file.nodes.map((node) => node.transportPort),
-      reserved,
-    )
-    file = { ...file, nodes: file.nodes.map((node, index) => ({ ...node, transportPort: ports[index] ?? 0 })) }
+    this.#ports = await reserveNodePorts(host, port, ids)
     report(`data in ${data}`)
     const environment = this.#environment
-    const places = await openTransportPlaces({ transport, file, data, host: inUrl(host), reserved, restarts, report, environment })
+    const places = await openTransportPlaces({ transport, file, data, host: inUrl(host), restarts, report, environment })
     this.#places = places
     await this.#createLocks(file, places)
     await this.#runSequencer(file)
@@ -212,7 +206,7 @@ export class Supervisor {
     const { host, port, transport, data, origins = [], hosts = [] } = this.#options
     const peers = file.nodes.map((node, at) => [
       node.id,
-      { address: places.addressOf(node), url: this.#urls[at] ?? '', incarnation: node.incarnation },
+      { address: places.addressOf(node.id, port + at), url: this.#urls[at] ?? '', incarnation: node.incarnation },
     ])
     const config: Omit<NodeConfig, 'limits' | 'scrub'> = {
       id,
@@ -294,6 +288,7 @@ export class Supervisor {
       ...this.#nodes.map((node) => tellIfSlow(`the Postgres of ${node.id}`, node.stopDatabase(databases), report)),
       tellIfSlow('NATS', Promise.all([this.#places?.stop(), this.#sequencer?.stop()]), report),
     ])
+    for (const port of this.#ports) port.release()
     this.#lock?.release()
   }
 }

@@ -1,10 +1,7 @@
-import { randomInt } from 'node:crypto'
 import { chmodSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { createServer, type Server } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { requireFree } from './ports.ts'
-import { StartError } from './start-error.ts'
+import { reservePortBlock, type PortReservation } from '@synod/local-servers'
 import { Supervisor } from './supervisor.ts'
 
 export interface TemporaryClusterOptions {
@@ -15,15 +12,14 @@ export interface TemporaryClusterOptions {
 }
 
 const host = '127.0.0.1'
-const attemptsMax = 200
 
 /** Supervised nodes on free ports. Their data is in a temporary folder, which is deleted with them. */
 export class TemporaryCluster {
   readonly folder: string
-  readonly #ports: PortBlock
+  readonly #ports: PortReservation
   readonly #supervisor: Supervisor
 
-  private constructor(folder: string, ports: PortBlock, supervisor: Supervisor) {
+  private constructor(folder: string, ports: PortReservation, supervisor: Supervisor) {
     this.folder = folder
     this.#ports = ports
     this.#supervisor = supervisor
@@ -31,13 +27,12 @@ export class TemporaryCluster {
 
   /** Creates the folder. Nothing runs yet. */
   static async create({ nodes = 3, report }: TemporaryClusterOptions): Promise<TemporaryCluster> {
-    const ports = await PortBlock.reserve(Array.from({ length: nodes }, (_, index) => `n${index + 1}`))
+    const ports = await reservePortBlock()
     const folder = mkdtempSync(join(tmpdir(), 'synod-'))
     // Postgres runs as another user if this process is root, and has to be able to enter the folder.
     chmodSync(folder, 0o711)
     const common = { nodes, consensus: {}, transport: '@synod/transport-tcp', restarts: true }
-    const { port, transportPort } = ports
-    return new TemporaryCluster(folder, ports, new Supervisor({ ...common, data: folder, host, port, transportPort, report }))
+    return new TemporaryCluster(folder, ports, new Supervisor({ ...common, data: folder, host, port: ports.port, report }))
   }
 
   /** The URLs of the nodes, in order. Empty until the cluster has started. */
@@ -71,57 +66,4 @@ export class TemporaryCluster {
       rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 })
     }
   }
-}
-
-/**
- * The ports for one temporary cluster, below the range from which `transportPorts` chooses. Each node has a port for
- * clients, one for the transport and one for operators, which is `portsApart` above the one for clients. The nodes open
- * their ports only later. This process listens on the last port of the block, so that no other temporary cluster
- * chooses the block in the meantime.
- */
-class PortBlock {
-  static readonly #size = 200
-  static readonly #first = 12_000
-  static readonly #count = 40
-  readonly port: number
-  readonly #guard: Server
-
-  private constructor(port: number, guard: Server) {
-    this.port = port
-    this.#guard = guard
-  }
-
-  /** The first port for the transport. */
-  get transportPort(): number {
-    return this.port + 50
-  }
-
-  static async reserve(nodes: readonly string[]): Promise<PortBlock> {
-    for (let attempt = 1; ; attempt++) {
-      const port = PortBlock.#first + PortBlock.#size * randomInt(PortBlock.#count)
-      const guard = await listen(port + PortBlock.#size - 1)
-      try {
-        await requireFree(host, port, nodes)
-        if (guard !== undefined) return new PortBlock(port, guard)
-      } catch (error) {
-        guard?.close()
-        if (!(error instanceof StartError)) throw error
-      }
-      if (attempt === attemptsMax)
-        throw new StartError(`no free ports at ${host} for ${nodes.length} nodes: ${attemptsMax} ranges were tried`)
-    }
-  }
-
-  release(): void {
-    this.#guard.close()
-  }
-}
-
-/** Returns undefined if the port is in use. */
-function listen(port: number): Promise<Server | undefined> {
-  return new Promise((resolve) => {
-    const server = createServer((socket) => socket.destroy()).unref()
-    server.once('error', () => resolve(undefined))
-    server.listen(port, host, () => resolve(server))
-  })
 }

@@ -4,9 +4,10 @@
  * cluster's id, so that clusters on one server never receive each other's messages.
  */
 import { join } from 'node:path'
+import { freePort } from '@synod/local-servers'
 import { isLoopback } from '../config/is-loopback.ts'
 import type { ClusterFile } from './cluster-file.ts'
-import { transportPorts } from './ports.ts'
+import { transportPort } from './ports.ts'
 import { readNatsUrl, requireNats, SupervisedNats } from './supervised-nats.ts'
 
 export interface TransportPlaces {
@@ -15,7 +16,7 @@ export interface TransportPlaces {
   readonly isReachable: boolean
   /** Whether the transport can use certificates. A third-party transport may be unable to. */
   readonly usesCertificates: boolean
-  addressOf(node: ClusterFile['nodes'][number]): string
+  addressOf(id: string, httpPort: number): string
   /** Stops the server that was started for the transport, if any. Call it after the nodes have ended. */
   stop(): Promise<void>
 }
@@ -26,7 +27,6 @@ export interface OpenPlacesOptions {
   readonly data: string
   /** The host on which the nodes listen, in the form used in URLs. */
   readonly host: string
-  readonly reserved: readonly number[]
   readonly restarts: boolean
   readonly report: (message: string) => void
   readonly environment: NodeJS.ProcessEnv
@@ -45,7 +45,7 @@ export async function openTransportPlaces(options: OpenPlacesOptions): Promise<T
       options: {},
       isReachable: !isLoopback(host),
       usesCertificates,
-      addressOf: (node) => `${host}:${node.transportPort}`,
+      addressOf: (_, httpPort) => `${host}:${transportPort(httpPort)}`,
       stop: () => Promise.resolve(),
     }
   }
@@ -58,7 +58,7 @@ export async function openTransportPlaces(options: OpenPlacesOptions): Promise<T
       options: given.credentials,
       isReachable: true,
       usesCertificates: true,
-      addressOf: ({ id }) => address(given.servers, id),
+      addressOf: (id) => address(given.servers, id),
       stop: () => Promise.resolve(),
     }
   }
@@ -67,15 +67,14 @@ export async function openTransportPlaces(options: OpenPlacesOptions): Promise<T
     options: {},
     isReachable: false,
     usesCertificates: true,
-    addressOf: ({ id }) => address([`127.0.0.1:${own.port}`], id),
+    addressOf: (id) => address([`127.0.0.1:${own.port}`], id),
     stop: () => own.nats.stop(),
   }
 }
 
-async function startOwn({ data, restarts, report, file, reserved }: OpenPlacesOptions): Promise<{ nats: SupervisedNats; port: number }> {
+async function startOwn({ data, restarts, report }: OpenPlacesOptions): Promise<{ nats: SupervisedNats; port: number }> {
   report('starting NATS')
-  const taken = [...reserved, ...file.nodes.map(({ transportPort }) => transportPort)]
-  const [port = 0] = await transportPorts('127.0.0.1', [0], taken)
+  const port = await freePort()
   const nats = new SupervisedNats({ folder: join(data, 'nats'), port, restarts, report })
   await nats.start()
   return { nats, port }

@@ -1,0 +1,36 @@
+import { execFile } from 'node:child_process'
+import { once } from 'node:events'
+import { createServer } from 'node:net'
+import { promisify } from 'node:util'
+import { freePort, reservePort, reservePortBlock, tryListen } from '@synod/local-servers'
+import { expect, test } from 'vitest'
+
+test('no port is chosen twice, although nobody listens on it yet', async () => {
+  // Without reservations, 400 random ports contain a pair in 998 of 1,000 runs.
+  const ports = await Promise.all(Array.from({ length: 400 }, freePort))
+  expect(new Set(ports).size).toBe(ports.length)
+})
+
+test('a server can listen on a reserved port, but another process cannot reserve it', async () => {
+  const port = await freePort()
+  const script = `import { reservePort } from '@synod/local-servers'; console.log(await reservePort(${port}))`
+  const { stdout } = await promisify(execFile)(process.execPath, ['--input-type=module', '--eval', script], { cwd: import.meta.dirname })
+  expect(stdout).toContain('undefined')
+  await using server = createServer().listen(port, '127.0.0.1')
+  await once(server, 'listening')
+  expect(await tryListen(port)).toBe('EADDRINUSE')
+})
+
+test('blocks do not overlap, and a port can be reserved again after its release', async () => {
+  const blocks = await Promise.all(Array.from({ length: 20 }, reservePortBlock))
+  const firsts = blocks.map(({ port }) => port).toSorted((one, other) => one - other)
+  for (const [index, port] of firsts.slice(1).entries()) expect(port - firsts[index]!).toBeGreaterThanOrEqual(125)
+  // No other test reserves a port in the middle of this block.
+  const inside = firsts[0]! + 1
+  const first = await reservePort(inside)
+  expect(await reservePort(inside)).toBeUndefined()
+  first?.release()
+  const second = await reservePort(inside)
+  expect(second?.port).toBe(inside)
+  for (const reservation of [...blocks, first, second]) reservation?.release()
+})
