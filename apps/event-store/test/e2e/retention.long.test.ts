@@ -51,10 +51,12 @@ test('hidden events stay hidden, pages have no gaps, and all nodes agree', { tim
   const rounds = await Promise.all(readers)
   for (const round of rounds) expect(round).toBeGreaterThan(readRoundsMin)
 
-  // Events continue to expire for a while, so wait until nothing changes any more.
+  // Events continue to expire for a while. Each stream has its own last append, so wait for all streams with an age.
+  const expiring = Array.from({ length: streams }, (_, stream) => stream).filter((stream) => stream % 6 === 1)
   const agreed = await cluster.until('all nodes to show the same', 60_000, async () => {
     const [first, ...others] = (await Promise.all(ids.map((id) => readAll(cluster.url(id))))).map((events) => JSON.stringify(events))
-    return others.every((other) => other === first) && !(first ?? '').includes('"log-1"') ? first : undefined
+    const haveExpired = expiring.every((stream) => first?.includes(`"${name(stream)}"`) === false)
+    return others.every((other) => other === first) && haveExpired ? first : undefined
   })
   const visible = JSON.parse(agreed) as { stream: string; revision: number; position: number }[]
   const of = (stream: number): number[] => visible.filter((event) => event.stream === name(stream)).map(({ revision }) => revision)
@@ -62,7 +64,7 @@ test('hidden events stay hidden, pages have no gaps, and all nodes agree', { tim
     const revisions = of(stream)
     for (const [at, revision] of revisions.entries()) if (at > 0) expect(revision).toBe((revisions[at - 1] ?? 0) + 1)
     if (stream % 6 === 0) expect(revisions.length).toBe(kept)
-    if (stream % 6 === 1 || stream % 6 === 4) expect(revisions).toEqual([])
+    if (stream % 6 === 1 || stream % 6 === 4) expect({ stream, revisions }).toEqual({ stream, revisions: [] })
   }
   await followed.upTo(BigInt(visible.at(-1)?.position ?? 0))
   const missing = visible.filter(({ position }) => !positions.has(position))
