@@ -11,12 +11,13 @@ const keptMs = 3 * day
 const some = fc.subarray(nodes, { minLength: 1 })
 const wrongMs = fc.oneof(fc.integer({ min: -100 * day, max: 100 * day }), fc.integer({ min: -2 * hour, max: 2 * hour }))
 const lasting = (max: number): fc.Arbitrary<number> => fc.integer({ min: minute, max })
+const outageMs = fc.oneof(lasting(10 * day), lasting(hour))
 const step = fc.oneof(
   fc.record({ kind: fc.constant('run' as const), ms: lasting(40 * hour) }),
   fc.record({ kind: fc.constant('jump' as const), who: some, wrongMs, ms: lasting(40 * hour) }),
   fc.record({ kind: fc.constant('restart' as const), who: fc.constantFrom(...nodes), ms: lasting(2 * hour) }),
   // After the outage, clocks may be wrong for some hours.
-  fc.record({ kind: fc.constant('outage' as const), who: some, ms: lasting(10 * day), wrongMs, wrongForMs: lasting(20 * hour) }),
+  fc.record({ kind: fc.constant('outage' as const), who: some, ms: outageMs, wrongMs, wrongForMs: lasting(20 * hour) }),
 )
 type Step = typeof step extends fc.Arbitrary<infer S> ? S : never
 
@@ -42,7 +43,7 @@ class Weeks {
       case 'jump':
         cluster.setWrong(one.wrongMs, ...one.who)
         await this.#run(one.ms)
-        return cluster.setWrong(0)
+        return this.#correctClocks()
       case 'restart':
         cluster.stop(one.who)
         await this.#run(one.ms)
@@ -56,8 +57,14 @@ class Weeks {
         cluster.start()
         this.#restarts++
         await this.#run(one.wrongForMs)
-        cluster.setWrong(0)
+        return this.#correctClocks()
     }
+  }
+
+  /** Lets every node tick afterwards. Correcting a clock while its node is down looks like an outage (docs/retention.md). */
+  async #correctClocks(): Promise<void> {
+    this.#cluster.setWrong(0)
+    await this.#run(2 * timerStepMs)
   }
 
   async #append(): Promise<void> {
@@ -96,6 +103,7 @@ test('no event is hidden too early or too late, whatever clocks and outages do',
       for (const one of steps) await weeks.go(one)
       cluster.stop()
     }),
-    { numRuns: 8 },
+    // Shrinking would take longer than the time limit, and the failing case would never be printed.
+    { numRuns: 8, endOnFailure: true },
   )
 }, 300_000)

@@ -119,6 +119,37 @@ test('an outage counts for its true length, even if most clocks are a week ahead
   expect(await cluster.shows('days', 0.2 * day)).toEqual([])
 })
 
+test('clocks that are ahead after a second outage can be corrected for a whole day, too', async () => {
+  const cluster = await open(0, 0, 0)
+  for (const [wrongMs, upMs] of [
+    [0, hour],
+    [0, 20 * hour],
+    [50 * day, 20 * hour],
+  ] as const) {
+    cluster.stop()
+    cluster.setWrong(wrongMs)
+    cluster.start()
+    await cluster.run(upMs)
+  }
+  cluster.setWrong(0)
+  expect(await cluster.shows('days', day)).toEqual([0])
+  expect(await cluster.shows('days', 0.4 * day)).toEqual([])
+})
+
+test('one node that keeps restarting does not keep an outage from counting', async () => {
+  const cluster = await open(0, 0, 0)
+  await cluster.run(hour)
+  cluster.stop()
+  await cluster.run(7 * day)
+  cluster.start()
+  for (let restart = 0; restart < 5; restart++) {
+    await cluster.run(5 * hour)
+    cluster.stop(2)
+    cluster.start(2)
+  }
+  expect(await cluster.shows('days', 0)).toEqual([])
+})
+
 test('clocks that were never set before a restart of all nodes do not count as an outage', async () => {
   const cluster = await open(-begin, -begin, -begin)
   await cluster.run(hour)

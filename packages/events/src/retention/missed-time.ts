@@ -9,8 +9,9 @@
  * - When a node is restarted, it claims the time by which its wall clock got ahead of retention time while it was down.
  *   Setting the clock forward while the process runs claims nothing, and setting it back withdraws the claim.
  * - If a node ran all the time and has measured no missed time, all claims are dropped.
- * - If a majority makes a claim, it is accepted after a day of retention time, so that operators can correct wrong
- *   clocks. A claim of more than a year is never accepted, because it comes from a clock that was not set at all.
+ * - If a majority makes a claim, it is accepted when their processes have run for a day, so that operators can correct
+ *   wrong clocks. A node that restarts begins this day again, because its clock may have changed.
+ * - A claim of more than a year is never accepted, because it comes from a clock that was not set at all.
  */
 import type { ByteReader, ByteWriter, NodeId } from '@synod/codec'
 import type { Tick } from './tick-command.ts'
@@ -45,6 +46,8 @@ export interface Missed {
 
 interface Witness {
   readonly nonce: number
+  /** The monotonic clock at the first tick of this process, and at its last one. */
+  readonly firstClock: number
   readonly clock: number
   /**
    * Retention time as measured by this process alone. If the measurement is ahead of the cluster's retention time by
@@ -86,8 +89,8 @@ export class MissedTime {
 
   write(writer: ByteWriter): void {
     writer.u8(this.#witnesses.size)
-    for (const [node, { nonce, clock, time, position, aheadMin, aheadMax, aheadBefore }] of this.#witnesses) {
-      writeMoment(writer.string(node).u53(nonce).u53(clock), { time, position })
+    for (const [node, { nonce, firstClock, clock, time, position, aheadMin, aheadMax, aheadBefore }] of this.#witnesses) {
+      writeMoment(writer.string(node).u53(nonce).u53(firstClock).u53(clock), { time, position })
         .u53(aheadMin)
         .u53(aheadMax)
         .bool(aheadBefore !== undefined)
@@ -99,9 +102,9 @@ export class MissedTime {
 
   read(reader: ByteReader): void {
     for (let left = reader.u8(); left > 0; left--) {
-      const [node, nonce, clock, moment] = [reader.string(), reader.u53(), reader.u53(), readMoment(reader)]
+      const [node, nonce, firstClock, clock, moment] = [reader.string(), reader.u53(), reader.u53(), reader.u53(), readMoment(reader)]
       const [aheadMin, aheadMax, aheadBefore] = [reader.u53(), reader.u53(), reader.bool() ? reader.u53() : undefined]
-      this.#witnesses.set(node, { ...moment, nonce, clock, aheadMin, aheadMax, aheadBefore })
+      this.#witnesses.set(node, { ...moment, nonce, firstClock, clock, aheadMin, aheadMax, aheadBefore })
     }
     this.#absence = reader.bool() ? readMoment(reader) : undefined
   }
@@ -109,10 +112,11 @@ export class MissedTime {
   #takeClaims(voters: readonly NodeId[], now: Moment): Missed | undefined {
     if (this.#absence === undefined) return undefined
     const end = this.#absence.time + trialMs
-    const times = voters.map((voter) => this.#witnesses.get(voter)?.time ?? 0)
-    if (agreed(times) < end) return undefined
     // A clock only counts if it was reported again after the end of the trial.
-    const missed = this.#missing(voters, now, (witness) => (witness.time < end ? 0 : claimOf(witness)))
+    const isTried = (witness: Witness | undefined): boolean =>
+      witness !== undefined && witness.time >= end && (witness.aheadBefore === undefined || witness.clock - witness.firstClock >= trialMs)
+    if (voters.filter((voter) => isTried(this.#witnesses.get(voter))).length <= voters.length / 2) return undefined
+    const missed = this.#missing(voters, now, (witness) => (isTried(witness) ? claimOf(witness) : 0))
     this.#endAbsence(missed?.ms ?? 0)
     return missed
   }
@@ -153,7 +157,7 @@ export class MissedTime {
 function merge({ nonce, clock, time, position, wall }: Tick, before: Witness | undefined, isAbsence: boolean, now: Moment): Witness {
   if (before?.nonce !== nonce) {
     const ahead = Math.max(0, wall - time)
-    const witness = { nonce, clock, time, position, aheadMin: ahead, aheadMax: ahead }
+    const witness = { nonce, firstClock: clock, clock, time, position, aheadMin: ahead, aheadMax: ahead }
     // A voter that ticks for the first time has nothing to claim, and does not contradict the claims of others.
     if (before === undefined) return { ...witness, aheadBefore: isAbsence ? ahead : undefined }
     return { ...witness, aheadBefore: before.aheadMax - claimOf(before) }
@@ -162,8 +166,7 @@ function merge({ nonce, clock, time, position, wall }: Tick, before: Witness | u
   const isAhead = measured - now.time >= missedMsMin
   const own = isAhead ? { time: measured, position: before.position } : { time: Math.min(measured, now.time), position }
   const ahead = Math.max(0, wall - own.time)
-  const { aheadMin, aheadMax, aheadBefore } = before
-  return { nonce, clock, ...own, aheadMin: Math.min(aheadMin, ahead), aheadMax: Math.max(aheadMax, ahead), aheadBefore }
+  return { ...before, clock, ...own, aheadMin: Math.min(before.aheadMin, ahead), aheadMax: Math.max(before.aheadMax, ahead) }
 }
 
 function claimOf({ aheadMin, aheadBefore }: Witness): number {
