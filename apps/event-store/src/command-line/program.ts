@@ -309,8 +309,6 @@ function addNode(program: Command): void {
     .addHelpText('after', examples('synod node --config n1.json', 'SYNOD_LOG=debug synod node --config n1.json --http-port 8080'))
     .action(async (options: NodeCommandOptions) => {
       const { runNode } = await import('../node/run-node.ts')
-      const { tuneGarbageCollector } = await import('../node/tune-garbage-collector.ts')
-      tuneGarbageCollector()
       const { config, ...rest } = options
       // Timers and sockets of a node that failed must not keep its process alive.
       process.exit(await runNode({ configFile: config, ...rest }))

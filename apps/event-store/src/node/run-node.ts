@@ -33,6 +33,7 @@ import { NodeLog, openLogger, SlowCommits } from './node-log.ts'
 import { ScheduledBackups } from './scheduled-backups.ts'
 import { StatusWatch } from './status-watch.ts'
 import type { Tracing } from './tracing/open-tracing.ts'
+import { tuneGarbageCollector } from './tune-garbage-collector.ts'
 import { version } from '../version.ts'
 
 export interface RunNodeOptions {
@@ -185,6 +186,7 @@ async function open(
     onFailure: (error) => ending.fail(error),
   })
   await stack.composition.open()
+  tuneGarbageCollector()
   watch.start()
   if (config.backup !== undefined) {
     const backups = new ScheduledBackups(config.backup, configFile, life, log)

@@ -3,6 +3,7 @@ import { setFlagsFromString } from 'node:v8'
 /**
  * Adapts V8's garbage collector to a node (docs/decisions/0079-less-work-for-the-garbage-collector.md). The flags are set
  * here because `NODE_OPTIONS` does not accept them. V8 reads both at every collection, so they work in a running process.
+ * Call this after the node has loaded its packages, because V8 rejects cached code that was compiled with other flags.
  */
 export function tuneGarbageCollector(): void {
   // An append waits for the disk, so its objects often survive one collection. V8 would conclude that such objects live
