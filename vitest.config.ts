@@ -1,14 +1,9 @@
-import { existsSync, readdirSync } from 'node:fs'
+import { globSync, readFileSync } from 'node:fs'
 import { homedir, tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { defineConfig } from 'vitest/config'
+import { join, sep } from 'node:path'
+import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { loadJoinedModules } from './vitest.processes.ts'
-
-// Each package is a project, so that reports name the package.
-const packages = ['packages', 'apps', 'tooling', 'examples'].flatMap((folder) =>
-  readdirSync(new URL(folder, import.meta.url)).map((name) => `${folder}/${name}`),
-)
 
 /**
  * Returns when a file begins. The seeds keep every core busy for minutes, with a low priority, and the installation
@@ -26,18 +21,41 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
-/** Whether the tests of a package start nodes or commands. Those of an installation load what was installed. */
-function startsProcesses(root: string): boolean {
-  return root === 'packages/testing' || !(root.startsWith('packages/') || root === 'tooling/release')
-}
+const postgresTemplates = { SYNOD_POSTGRES_TEMPLATES: join(homedir(), '.cache', 'synod', 'postgres-templates') }
+
+/**
+ * There is one project for each environment, not for each package, because every project transforms the sources again
+ * and starts its own workers. A test file belongs to the first environment that matches its path.
+ */
+const environments = [
+  // The tests of initdb itself use no template (see templateOf in packages/local-servers/src/postgres-cluster.ts).
+  { path: /^packages\/local-servers\//, name: 'servers' },
+  // The tests of an installation have to load what was installed.
+  { path: /^(packages\/(?!testing\/)|tooling\/release\/)/, name: 'libraries', env: postgresTemplates },
+  // All other tests may start nodes or commands.
+  { path: /^/, name: 'programs', env: { ...postgresTemplates, NODE_OPTIONS: loadJoinedModules }, globalSetup: ['./vitest.processes.ts'] },
+]
 
 /**
  * `--mode long` runs the files named `*.long.test.ts`: simulated seeds, planted faults, and clusters under faults for
  * minutes.
  */
-const long = 'test/**/*.long.test.ts'
-
-const postgresTemplates = join(homedir(), '.cache', 'synod', 'postgres-templates')
+function projectsOf(mode: string): TestProjectInlineConfiguration[] {
+  const isLong = mode === 'long'
+  const files = globSync('{apps,examples,packages,tooling}/*/test/**/*.test.ts', { cwd: import.meta.dirname })
+    .map((file) => file.replaceAll(sep, '/'))
+    .filter((file) => file.endsWith('.long.test.ts') === isLong)
+  // The files of a worker share their modules, because loading them again for each file took minutes in total. A file
+  // gets its own process if it is long, or if it measures memory, which the garbage of other files would disturb.
+  const isAlone = (file: string): boolean => isLong || readFileSync(join(import.meta.dirname, file), 'utf8').includes('process.memoryUsage')
+  const groups = Map.groupBy(files, (file) => environments.find(({ path }) => path.test(file))!)
+  return [...groups].flatMap(([{ path: _, name, ...environment }, ofEnvironment]) =>
+    [...Map.groupBy(ofEnvironment, isAlone)].map(([isolate, include]) => ({
+      extends: true,
+      test: { ...environment, name: isolate ? `${name}, isolated` : name, isolate, include },
+    })),
+  )
+}
 
 export default defineConfig(({ mode }) => ({
   test: {
@@ -51,28 +69,9 @@ export default defineConfig(({ mode }) => ({
     sequence: { sequencer: LongestFirst },
     // Tests start thousands of processes, so keep compiled code for the next ones.
     env: { NODE_COMPILE_CACHE: join(tmpdir(), 'node-compile-cache') },
-    projects: packages
-      .filter((root) => existsSync(new URL(`${root}/test`, import.meta.url)))
-      .map((root) => ({
-        extends: true as const,
-        root: `./${root}`,
-        test: {
-          name: root,
-          ...(startsProcesses(root) && { globalSetup: [join(import.meta.dirname, 'vitest.processes.ts')] }),
-          // See templateOf in packages/local-servers/src/postgres-cluster.ts. The tests of initdb itself use no
-          // template.
-          env: {
-            ...(root !== 'packages/local-servers' && { SYNOD_POSTGRES_TEMPLATES: postgresTemplates }),
-            ...(startsProcesses(root) && { NODE_OPTIONS: loadJoinedModules }),
-          },
-          ...(mode === 'long' ? { include: [long] } : { include: ['test/**/*.test.ts'], exclude: [long] }),
-          // Except for the long tests, the test files of a worker share their modules. Loading them again for each file took
-          // minutes in total. Long tests also share a database server then, and leave much in it.
-          isolate: mode === 'long',
-          // This may be more than the number of cores, because clusters spend most of their time waiting, and one
-          // worker runs the seeds.
-          maxWorkers: 3,
-        },
-      })),
+    // This may be more than the number of cores, because clusters spend most of their time waiting, and one worker runs
+    // the seeds.
+    maxWorkers: 3,
+    projects: projectsOf(mode),
   },
 }))

@@ -49,7 +49,8 @@ export class UserMachine {
     for (const each of [root, folder]) chmodSync(each, 0o755)
     const wanted = Object.values(runtimes).map((runtime) => `${runtime.package}@${runtime.version}`)
     const own = { npm_config_registry: `${registry}/`, HOME: home }
-    await run('npm', ['install', '--prefix', tools, '--ignore-scripts', ...wanted], { env: { ...process.env, ...own } })
+    // The runtimes are not under test, so they may come from the usual registry and its cache.
+    await run('npm', ['install', '--prefix', tools, '--ignore-scripts', '--no-audit', ...wanted])
     const programs = Object.values(runtimes).flatMap((runtime) => {
       const installed = join(tools, 'node_modules', runtime.package)
       return [join(installed, 'bin'), installed]

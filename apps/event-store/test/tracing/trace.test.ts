@@ -1,7 +1,7 @@
 /** Runs the program in docs/tracing.md with a real node, and looks at what a collector gets from both. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { clone } from '../docs/code-blocks.ts'
 import { PageProgram } from '../docs/page-program.ts'
 import { receiveOtlp, type OtlpReceiver, type ReceivedSpan } from './otlp-receiver.ts'
@@ -27,6 +27,7 @@ test('the code of docs/tracing.md has the right types', { timeout: 60_000 }, asy
 })
 
 test('one trace shows a request, its append, the decision at the leader, and all handlers', { timeout: 60_000 }, async () => {
+  onTestFinished(() => void vi.unstubAllEnvs())
   vi.stubEnv('OTEL_EXPORTER_OTLP_ENDPOINT', collector.url)
   vi.stubEnv('OTEL_EXPORTER_OTLP_PROTOCOL', 'http/json')
   expect(await program.run({ 'http://127.0.0.1:2113': node.url })).toEqual(['StudentEnrolled r-1 undefined', 'LetterSent r-1 36', ''])

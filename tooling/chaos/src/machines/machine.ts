@@ -6,6 +6,7 @@ import { spawn, type ChildProcess } from 'node:child_process'
 import { appendFileSync, chmodSync, closeSync, existsSync, mkdirSync, openSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { pathToFileURL } from 'node:url'
 import { runStatement, startPostgres, type PostgresServer } from '@synod/local-servers'
 import type { Disk } from './disk.ts'
 import { damageVariable, type Damage } from './planted-damage.ts'
@@ -200,12 +201,14 @@ export class Machine {
     const log = openSync(this.logFile, 'a')
     const { damage } = this.#options
     const damaging = damage === undefined ? [] : ['--import', damageModule]
-    const own = [...damaging, '--import', clockModule, this.program, 'node', '--config', this.configFile]
+    const own = [...damaging, this.program, 'node', '--config', this.configFile]
     const [command = '', ...given] = [...this.#options.on, process.execPath, ...own]
     const env = {
       ...process.env,
       // The network is in a namespace of its own, so nobody else reaches the node.
       SYNOD_INSECURE: 'true',
+      // With `--import` among its arguments, a node of a test would start slowly (vitest.processes.ts).
+      NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} --import=${pathToFileURL(clockModule).href}`,
       [clockVariable]: this.#clock,
       ...(damage !== undefined && { [damageVariable]: damage }),
     }
