@@ -29,11 +29,15 @@ const postgresTemplates = { SYNOD_POSTGRES_TEMPLATES: join(homedir(), '.cache', 
  */
 const environments = [
   // The tests of initdb itself use no template (see templateOf in packages/local-servers/src/postgres-cluster.ts).
-  { path: /^packages\/local-servers\//, name: 'servers' },
+  { path: /^packages\/local-servers\//, name: 'servers', options: {} },
   // The tests of an installation have to load what was installed.
-  { path: /^(packages\/(?!testing\/)|tooling\/release\/)/, name: 'libraries', env: postgresTemplates },
+  { path: /^(packages\/(?!testing\/)|tooling\/release\/)/, name: 'libraries', options: { env: postgresTemplates } },
   // All other tests may start nodes or commands.
-  { path: /^/, name: 'programs', env: { ...postgresTemplates, NODE_OPTIONS: loadJoinedModules }, globalSetup: ['./vitest.processes.ts'] },
+  {
+    path: /^/,
+    name: 'programs',
+    options: { env: { ...postgresTemplates, NODE_OPTIONS: loadJoinedModules }, globalSetup: ['./vitest.processes.ts'] },
+  },
 ]
 
 /**
@@ -49,10 +53,10 @@ function projectsOf(mode: string): TestProjectInlineConfiguration[] {
   // gets its own process if it is long, or if it measures memory, which the garbage of other files would disturb.
   const isAlone = (file: string): boolean => isLong || readFileSync(join(import.meta.dirname, file), 'utf8').includes('process.memoryUsage')
   const groups = Map.groupBy(files, (file) => environments.find(({ path }) => path.test(file))!)
-  return [...groups].flatMap(([{ path: _, name, ...environment }, ofEnvironment]) =>
+  return [...groups].flatMap(([{ name, options }, ofEnvironment]) =>
     [...Map.groupBy(ofEnvironment, isAlone)].map(([isolate, include]) => ({
       extends: true,
-      test: { ...environment, name: isolate ? `${name}, isolated` : name, isolate, include },
+      test: { ...options, name: isolate ? `${name}, isolated` : name, isolate, include },
     })),
   )
 }
