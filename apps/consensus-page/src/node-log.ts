@@ -1,4 +1,6 @@
-/** The log of a node as the page shows it: for each slot, what the node has on its disk and whether it knows the decision. */
+/**
+ * The log of a node as the page shows it: for each slot, what the node has on disk and whether it knows the decision.
+ */
 import type { Bytes } from '@synod/codec'
 import type { LabNode } from '@synod/consensus/lab'
 import type { Index } from '@synod/log'

@@ -181,7 +181,7 @@ export class Player {
     return changed
   }
 
-  /** Returns a string that changes whenever something happens that a visitor looks for, in messages, roles or logs. */
+  /** Returns a string that changes whenever the messages, roles or logs change in a way that matters to a visitor. */
   #look(world: AnyWorld): string {
     const nodes = world.members.map((id) => {
       const node = world.node(id)
@@ -191,7 +191,7 @@ export class Player {
   }
 }
 
-/** Returns the letters on the wire, without those that only show that a node is alive. */
+/** Returns the messages in flight, except those that only show that a node is alive. */
 function remarkable(world: AnyWorld, protocol: ShownProtocol<unknown>): AnyWorld['flights'] {
   return world.flights.filter(({ letter }) => sayingOf(letter, protocol).isRoutine !== true)
 }

@@ -22,8 +22,8 @@ export function App(): JSX.Element {
   const place = usePlace()
   const { answer, isSignInNeeded } = useCluster()
   const [view = 'events', name] = place.path
-  // Each answer about the cluster renders the frame again. The view must stay the same, or it would undo what somebody is
-  // typing into its fields.
+  // The frame is rendered again whenever a new cluster status arrives. The view inside it must not be, because that
+  // would undo what the user is typing into the view's fields.
   const shown = useMemo(() => <View place={place} view={view} name={name} />, [place, view, name])
   useEffect(() => {
     document.title = `${name ?? view} · Synod`

@@ -1,4 +1,4 @@
-/** Asks for a token, in place of all views. */
+/** Asks for a token. This form is shown instead of any other view. */
 import type { JSX } from 'preact'
 import { formText } from './parts/form-text.ts'
 import { signIn, token } from './session.ts'

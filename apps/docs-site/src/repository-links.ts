@@ -17,7 +17,10 @@ export function pageOf(path: string): string {
   return path.replace(/(^|\/)README\.md$/, '$1index.md')
 }
 
-/** The path of the copy. Browsers show text files, but would download TypeScript. */
+/**
+ * Returns the path of a source file's copy on the site. The path ends in `.txt`, because browsers show text files but
+ * would download TypeScript files.
+ */
 export function copyOf(path: string): string {
   return `source/${path}.txt`
 }

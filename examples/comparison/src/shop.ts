@@ -8,7 +8,7 @@ export interface Shop {
    * Makes a decision about a product, even if others do so at the same time. Resolves when `pieces` shows the result.
    */
   decide(product: string, decide: Decide): Promise<void>
-  /** Reads how many pieces are left, without reading the events. */
+  /** Reads how many pieces of the product are in stock, without reading the events. */
   pieces(product: string): Promise<number | undefined>
   close(): Promise<void>
 }

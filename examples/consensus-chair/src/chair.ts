@@ -46,8 +46,8 @@ function recover({ self, recovered: { decidedThrough, window } }: ProtocolOption
     /** Writes in progress. When one is durable, this node has every index up to `through` on disk. */
     writes: [] as { readonly token: Token; readonly through: Index }[],
     /**
-     * Only the chair uses these: the last index on each member's disk, and the last index that was sent before the
-     * previous beat.
+     * Only the chair uses the next two fields. `stored` has the last index on each member's disk. `sentBefore` is the
+     * last index that was sent before the previous heartbeat.
      */
     stored: new Map([[self, last]]),
     sentBefore: last,

@@ -6,13 +6,13 @@
 import type { Client, NewEvent, StreamWrite } from '@synod/client'
 
 export interface OldEvent {
-  /** The event's place in the old store, as a string. */
+  /** The event's position in the old store, as a string. */
   readonly place: string
   readonly stream: string
   readonly event: NewEvent
 }
 
-/** Returns the events after a place, or all of them, up to the current end of the old store. */
+/** Returns the events after the position `after`, or from the beginning, up to the current end of the old store. */
 export type OldStore = (after: string | undefined) => AsyncIterable<OldEvent>
 
 /** The stream that records the progress. Delete it when the migration is done. */

@@ -10,8 +10,8 @@ export interface Cluster {
 }
 
 /**
- * Founds a database. Only this function creates stores with a vote. A node that lost its files has to be given a new
- * vote.
+ * Founds a database. Only this function creates stores whose nodes can vote from the start. A node that has lost its
+ * files has to be made a voter again.
  */
 export async function foundNodes(folder: string, nodes: Cluster['nodes']): Promise<void> {
   const records = foundCluster(Object.keys(nodes), '@synod/consensus-paxos')

@@ -33,7 +33,7 @@ export function replaceFunctions(database: DatabaseSync, command: () => Command)
   }
   // The results have 53 bits, and not 64 as usual, so that JavaScript can read them.
   database.function('random', () => draw(8).readBigInt64BE() >> 11n)
-  // SQLite refuses longer values, so there is no need to draw them, which would keep the node busy.
+  // SQLite refuses values longer than `valueBytesMax`, so do not keep the node busy generating random bytes for them.
   database.function('randomblob', (bytes) =>
     Number(bytes) > valueBytesMax ? new Uint8Array(valueBytesMax + 1) : draw(Math.max(1, Number(bytes))),
   )

@@ -8,7 +8,7 @@ export const suite = { ciphers: 'ECDHE-PSK-CHACHA20-POLY1305', minVersion: 'TLSv
 export const beatMs = 1_000
 const silenceMs = 3 * beatMs
 const redialMs = 100
-/** The limit of the queue to one peer. */
+/** The maximum number of bytes queued for one peer. */
 const queueBytesMax = 32 * 2 ** 20
 
 /**

@@ -110,7 +110,7 @@ class TlsTransport implements Transport {
   }
 
   #receive(socket: TLSSocket, from: NodeId): void {
-    // The transport was closed, or the peer disconnected, after the handshake.
+    // Since the handshake, the transport has been closed, or `disconnect` has been called for this peer.
     if (this.#closed !== undefined || !this.#links.has(from)) return void socket.destroy()
     this.#incoming.set(socket, from)
     const reader = new FrameReader(frameBytesMax)

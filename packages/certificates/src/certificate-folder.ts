@@ -90,7 +90,7 @@ const loadIssuer = () => import('./issue-certificate.ts')
  */
 function write(path: string, text: string, mode: number): void {
   const next = `${path}.new`
-  // A file that was left behind with this name could have permissions that are too wide.
+  // A leftover file with this name could have overly broad permissions.
   rmSync(next, { force: true })
   writeFileSync(next, text, { mode, flag: 'wx' })
   const former = statSync(path, { throwIfNoEntry: false })

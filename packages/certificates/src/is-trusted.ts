@@ -1,8 +1,8 @@
 import type { X509Certificate } from 'node:crypto'
 
 /**
- * Whether one of the authorities has issued the first certificate of a chain, directly or through the rest of the
- * chain, and all certificates involved are valid now. Each certificate comes before its issuer.
+ * Whether the first certificate of a chain is trusted. One of the authorities must have issued it, directly or through
+ * the rest of the chain, and all certificates involved must be valid now. Each certificate comes before its issuer.
  *
  * The chain may be from a stranger, who can choose keys that make verification slow. So this function begins at the end
  * of the chain, and only uses keys that are already trusted.

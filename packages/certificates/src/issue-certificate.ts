@@ -23,7 +23,7 @@ export interface CertificateRequest {
   readonly authority: Issued
   /** The common name, which people read. Up to 64 characters. */
   readonly title: string
-  /** The URI that the certificate proves. */
+  /** The URI that identifies the holder of the certificate. */
   readonly name: string
   /** Host names and IP addresses at which clients reach the node. */
   readonly hosts: readonly string[]
@@ -40,7 +40,7 @@ interface Contents extends Pick<CertificateRequest, 'title' | 'name' | 'hosts'> 
 
 const algorithm = { name: 'ECDSA', namedCurve: 'P-256' }
 const dayMilliseconds = 86_400_000
-/** A certificate is valid from an hour ago, because the clocks of the nodes may differ. */
+/** Certificates are backdated by an hour, because the clocks of the nodes may differ. */
 const earlierMilliseconds = 3_600_000
 /** How X.509 identifies a common name, two extensions, and three kinds of alternative names. */
 const commonName = '2.5.4.3'

@@ -11,8 +11,8 @@ export type Body<M, K> = Omit<Extract<M, { readonly kind: K }>, 'kind' | 'reques
 export interface MessageFormat<M> {
   readonly write: (writer: ByteWriter, message: M) => void
   /**
-   * Reads all messages of a frame. If one of them cannot be decoded, none is returned. Bytes are views into the frame,
-   * not copies. @throws MalformedError
+   * Reads all messages of a frame. If one of them cannot be decoded, none is returned. The byte arrays in the messages
+   * are views into the frame, not copies. @throws MalformedError
    */
   readonly read: (frame: Bytes) => M[]
 }
@@ -21,13 +21,13 @@ export interface MessageFormat<M> {
 const connectionKinds: readonly string[] = ['topology', 'ping', 'pong']
 
 interface Limits {
-  /** Every message of a frame must begin before this byte. */
+  /** Every message of a frame must begin before this byte offset. */
   readonly startMax?: number
   /** The maximum number of entries in a message, summed over all its lists. */
   readonly entriesMax?: number
 }
 
-/** `sender` names the messages in errors. */
+/** Error messages use `sender` to say which side sent the protocol message. */
 export function messageFormat<M extends Message>(
   sender: 'client' | 'node',
   kinds: { readonly [K in M['kind']]: readonly [number: number, body: Shape<Body<M, K>>] },
@@ -51,7 +51,8 @@ export function messageFormat(
     if (format === undefined) throw new MalformedError(`unknown kind of ${sender} message: ${number}`)
     const { kind, body, isOfConnection } = format
     if (isOfConnection !== (request === 0)) throw new MalformedError(`${kind} has request number ${request}; 0 stands for the connection`)
-    // The other fields are added to the body itself, because copying the body would take longer than reading it.
+    // `kind` and `request` are added to the body object itself, because copying the body would take longer than reading
+    // it.
     const message = body.read(rest) as { kind: string; request?: number }
     message.kind = kind
     if (!isOfConnection) message.request = request

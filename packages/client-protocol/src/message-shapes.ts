@@ -15,7 +15,7 @@ import { checked, list, MalformedError, optional, record, string, u53, type Shap
 import { expectedWords, type AppendCondition, type EventFilter, type Expected, type QueryItem } from '@synod/event-record'
 import type { Start, StoredRecord } from './messages.ts'
 
-/** The kind of an expected revision that is a number. The kinds below it stand for the words of `expectedWords`. */
+/** The kind byte for a numeric expected revision. Lower values are indexes into `expectedWords`. */
 const revisionKind = expectedWords.length
 
 export const expected: Shape<Expected> = {
@@ -74,7 +74,7 @@ export const condition = record<AppendCondition>({
 /** The size of an event's stream, revision, position and length fields in a message. */
 export const storedRecordHeadBytes = 24
 
-/** Events of a store. Each stream name is written once, because many events share one. */
+/** A list of stored events. Each stream name is written once, because many events belong to the same stream. */
 export function storedEvents(): Shape<readonly StoredRecord[]>
 /** `more` describes the fields that follow each record. They take `moreBytes` bytes. */
 export function storedEvents<M extends object>(more: Shape<M>, moreBytes: number): Shape<readonly (StoredRecord & M)[]>

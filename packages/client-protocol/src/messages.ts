@@ -152,7 +152,7 @@ export type ClientMessage =
    */
   | { readonly kind: 'ping' }
 
-/** An event with its place in the store. */
+/** An event with its stream, revision and position. */
 export interface StoredRecord extends EventPlace {
   readonly record: Bytes
 }
@@ -191,13 +191,13 @@ export type NodeMessage =
   | { readonly kind: 'appended'; readonly request: RequestNumber; readonly position: number; readonly revisions: readonly number[] }
   /** Ends a request that failed. `code`, `message` and `details` (as JSON) are those of the HTTP API. */
   | { readonly kind: 'refused'; readonly request: RequestNumber; readonly code: string; readonly message: string; readonly details: string }
-  /** The answer to a read. It is empty at the end. */
+  /** The answer to a read. An empty page means that there are no more events. */
   | { readonly kind: 'page'; readonly request: RequestNumber; readonly events: readonly StoredRecord[] }
   /** The next events of a subscription. */
   | { readonly kind: 'events'; readonly request: RequestNumber; readonly events: readonly StoredRecord[] }
   | ({ readonly request: RequestNumber } & (SubscriptionNotice | GroupNotice))
   | { readonly kind: 'pong' }
-  /** The answer to a query. It may be empty before the end; continue after `considered`. */
+  /** The answer to a query. A page may be empty although more events follow; continue after `considered`. */
   | {
       readonly kind: 'queryPage'
       readonly request: RequestNumber

@@ -49,8 +49,8 @@ export class AddressBook {
   }
 
   /**
-   * Whether to dial this address now. There is no need to if the client is connected to the same node at another
-   * address.
+   * Whether to dial this address now. Dialling is unnecessary if the client is already connected to the same node at
+   * another address.
    */
   isFree(address: Address, now: number): boolean {
     if (address.connection !== undefined || address.restsUntil > now) return false

@@ -1,6 +1,7 @@
 /**
- * Checks the caller's arguments, because some callers write JavaScript. Each function throws an InvalidArgumentError
- * that says what is allowed. Queries and filters that no message can hold are refused with a TooLargeError.
+ * Checks the caller's arguments at run time, because some callers use plain JavaScript. Each function throws an
+ * InvalidArgumentError that says what is allowed. Queries and filters that no message can hold are refused with a
+ * TooLargeError.
  */
 import { entriesMax, parseCheckpoint, type Start } from '@synod/client-protocol'
 import {
@@ -39,7 +40,8 @@ export function toPlace(from: unknown, name: string): number | undefined {
 }
 
 /**
- * Where a subscription starts, and how many parts of the first event the reader already has (event-subscription.ts).
+ * Where a subscription starts. If the first stored event is upcast to several events, `partsTaken` says how many of
+ * them the reader already has (event-subscription.ts).
  */
 export interface SubscriptionStart {
   readonly start: Start

@@ -102,8 +102,8 @@ export class ClientAppends {
 
   /**
    * A node compares a condition with the types under which events are stored. It may therefore refuse an append because
-   * of an event that no longer matches once it is upcast. If the query finds no other event, the append is sent again
-   * with a condition that begins after the events already checked.
+   * of an event that no longer matches once it is upcast. The client then runs the query itself. If no event matches
+   * after upcasting, the append is sent again with a condition that begins after the events already checked.
    */
   async #submitUpcast(message: AppendMessage, signal: AbortSignal | undefined): Promise<Appended> {
     const { condition, ...rest } = message

@@ -158,8 +158,8 @@ export class UnauthenticatedError extends ClientError {
 }
 
 /**
- * The name that the client's token authenticates lacks a required right. Nothing was written. The message says which
- * right, and docs/security.md explains how to grant it.
+ * The client's token is valid, but the name it belongs to lacks a required right. Nothing was written. The message says
+ * which right, and docs/security.md explains how to grant it.
  */
 export class ForbiddenError extends ClientError {
   readonly code = 'forbidden'
@@ -203,8 +203,8 @@ export class SchemaError extends ClientError {
   declare readonly type: string
   declare readonly issues: readonly StandardSchemaV1.Issue[]
   /**
-   * The place of the event, if it was read. You can resume reading after it. Undefined if the event was being appended,
-   * in which case nothing was written.
+   * The stream, revision and position of the event, if it was being read. You can resume reading after that event.
+   * Undefined if the event was being appended, in which case nothing was written.
    */
   declare readonly at: EventPlace | undefined
   constructor(message: string, type: string, issues: readonly StandardSchemaV1.Issue[], at?: SchemaError['at'], options?: ErrorOptions) {

@@ -1,4 +1,4 @@
-/** Counts since `connect`. */
+/** Counters that start at 0 when `connect` is called. */
 export interface ClientCounters {
   /**
    * Appends that were acknowledged, and appends that failed. An append that the client refuses because of its arguments
@@ -13,7 +13,7 @@ export interface ClientCounters {
   eventsReceived: number
   /** How often a subscription had to start again, usually at another node. */
   resumptions: number
-  /** Connections that were opened, which means that the node sent its first message. */
+  /** Connections that were opened. A connection counts as open once the node has sent its first message. */
   connectionsOpened: number
   /**
    * Connections that were opened, and later lost because of the node, the network or a long silence. Connections that

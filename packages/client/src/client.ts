@@ -125,8 +125,8 @@ export type SubscriptionMessage<E extends EventType = EventType> = {
   /** Save this together with what you build from the events. Pass it as `after` to resume after this message. */
   readonly checkpoint: string
   /**
-   * All events up to this position have been delivered. If more events that were upcast from the same stored event are
-   * still to come, this is less than the event's own position.
+   * All events up to this position have been delivered. A stored event may be upcast to several events. For all but the
+   * last of them, this is less than the event's own position.
    */
   readonly position: bigint
 } & ({ readonly kind: 'event'; readonly event: RecordedEvent<E> } | SubscriptionNotice<bigint>)
@@ -185,9 +185,9 @@ export interface Client<In extends EventType = EventType, Out extends EventType 
    */
   streamInfo(stream: string, options?: StreamInfoOptions): Promise<StreamInfo<Out>>
   /**
-   * Returns a page of the list of streams that have visible events: those that changed last, or those whose names begin
-   * with a prefix. To get the next page, pass the page's `cursor` with the same prefix and order. With the order
-   * `lastChange`, all pages describe the streams as they were when the first page was read.
+   * Returns a page of the list of streams that have visible events: the most recently changed streams, or those whose
+   * names begin with a prefix. To get the next page, pass the page's `cursor` with the same prefix and order. With the
+   * order `lastChange`, all pages describe the streams as they were when the first page was read.
    */
   listStreams(options?: ListStreamsOptions): Promise<StreamPage>
   /**

@@ -65,7 +65,8 @@ export class ClusterConnections implements ConnectionOwner {
   /** For how many ticks requests have been waiting without any connection. */
   #unreachableTicks = 0
   /**
-   * The tick at which nodes began to refuse the token. Undefined if they have not, or if a node has accepted it since.
+   * The tick at which nodes began to refuse the token. Undefined if no node has refused it, or if a node has accepted
+   * it since.
    */
   #deniedSince: number | undefined
 
@@ -88,7 +89,7 @@ export class ClusterConnections implements ConnectionOwner {
     return this.#lastProblem
   }
 
-  /** The last problem, worded to end the error message of a request that has waited too long. */
+  /** Describes the last problem. The text is added to the end of the error message when a request times out. */
   get why(): string {
     return this.#lastProblem === undefined ? '' : ` (last problem: ${this.#lastProblem})`
   }

@@ -74,8 +74,8 @@ export interface HandleOptions extends ConsumeOptions {
    */
   readonly concurrencyMax?: number
   /**
-   * Returns how many milliseconds an event waits in this process before its next attempt. The later events of its key
-   * wait with it, and others continue. Defaults to no delay.
+   * Returns how many milliseconds an event waits in this process before its next attempt. Later events with the same
+   * key wait too, while events with other keys continue. Defaults to no delay.
    */
   readonly retryDelay?: (failedAttempts: number) => number
 }
@@ -86,9 +86,10 @@ export interface HandleOptions extends ConsumeOptions {
  */
 export interface ConsumerGroups<E extends EventType = EventType> {
   /**
-   * Creates a group, or replaces the settings that may change: `ackDeadlineMs`, `attemptsMax` and `parkedMax`. Call it
-   * in every process that consumes: if a stored event is upcast to several events, a process must have called `put` to
-   * leave out the events that the filter does not name. @throws GroupExistsError if any other setting differs
+   * Creates a group, or replaces the settings that may change: `ackDeadlineMs`, `attemptsMax` and `parkedMax`. Call
+   * `put` in every process that consumes, so that the process knows the group's filter. When a stored event is upcast
+   * to several events, the process needs the filter to leave out those that the filter does not name.
+   * @throws GroupExistsError if any other setting differs
    */
   put(group: string, definition?: GroupDefinition, options?: { readonly signal?: AbortSignal }): Promise<GroupStatus>
   /** @throws GroupNotFoundError, like all methods below that name a group */

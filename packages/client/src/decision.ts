@@ -52,8 +52,8 @@ export interface QueryDecider<S, In extends EventType = EventType, Out extends E
 export interface DecideOptions {
   /**
    * A UUID that identifies the decision, for example from the request that led to it. If the decision was already made,
-   * its events are returned and `decide` is not called. If you decide on a query, at least one of the events has to
-   * match the query, and only the matching events are returned again.
+   * its events are returned and `decide` is not called. If the decision is based on a query, at least one of its events
+   * has to match the query, and a repeated call returns only the matching events.
    */
   readonly id?: string
   /**
@@ -66,7 +66,8 @@ export interface DecideOptions {
 
 export interface Decided<S, E extends EventType = EventType> {
   /**
-   * The state after the events of the decision. If you decided on a query, only the events that match it are included.
+   * The state after the events of the decision. If the decision was based on a query, only the events that match the
+   * query are included.
    */
   readonly state: S
   /** The events of the decision as a read returns them, except that `recordedAt` is from this client's clock. */
@@ -84,7 +85,7 @@ export interface AppendedEvents {
 
 /** The parts of a client that a decision uses. */
 export interface DecisionStore {
-  /** No attempt begins after this time. */
+  /** No new attempt begins once a decision has been running for this long. */
   readonly timeoutMilliseconds: number
   append(request: AppendRequest, signal: AbortSignal | undefined): Promise<AppendedEvents>
   /**

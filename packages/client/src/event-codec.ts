@@ -1,8 +1,9 @@
 /**
  * Converts between a caller's events and stored records. An event is encoded once, when it is appended, and decoded
  * once, when the reader takes it. It is then upcast, so it may become several events, or none. With schemas, events are
- * checked both times. The store keeps the data that the caller gave, not the schema's output, so a schema that transforms
- * data does so at every read. A Standard Schema may be asynchronous; only then do these methods return promises.
+ * checked both when they are appended and when they are read. The store keeps the data that the caller gave, not the
+ * schema's output, so a schema that transforms data does so at every read. A Standard Schema may be asynchronous; only
+ * then do these methods return promises.
  */
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import type { StoredRecord } from '@synod/client-protocol'
@@ -15,7 +16,7 @@ import { toJson } from './json.ts'
 import type { EventFilter } from './vocabulary.ts'
 import { mergeMetadata, type AddedMetadata } from './with-metadata.ts'
 
-/** An event from a caller, who may have written it in JavaScript: nothing is checked yet. */
+/** An event that has not been checked yet. The caller may use plain JavaScript, so the fields can hold anything. */
 interface GivenEvent {
   readonly id?: unknown
   readonly type?: unknown
@@ -27,7 +28,7 @@ interface GivenEvent {
   readonly subject?: unknown
 }
 
-/** An event in the JSON form of the HTTP API, with every digit of its numbers (see `parseExactly`). */
+/** An event in the JSON form of the HTTP API, parsed without rounding its numbers (see `parseExactly`). */
 export interface EventJson {
   readonly stream: string
   readonly revision: number

@@ -34,7 +34,7 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
   #page: readonly StoredRecord[] = []
   #at = 0
   #last: StoredRecord | undefined
-  /** The last place that the received pages cover. Undefined before the first page. */
+  /** The last revision or position that the received pages cover. Undefined before the first page. */
   #reached: number | undefined
   #considered: number | undefined
   /** Whether the node said that there are no more events. */

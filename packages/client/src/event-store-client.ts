@@ -1,8 +1,8 @@
 /**
- * The client behind `connect`. It sends requests on three lanes (request-lane.ts): one for appends, one for
- * linearizable reads and one for local reads. Calls (call-request.ts) share the two lanes for reads. It also keeps the
- * long requests (subscriptions and group memberships), the connections that all requests share, and a ticker that runs
- * while anything is open or connected.
+ * The client behind `connect`. It sends requests through three queues, called lanes (request-lane.ts): one for appends,
+ * one for linearizable reads and one for local reads. Calls (call-request.ts) share the two lanes for reads. The client
+ * also keeps the long-lived requests (subscriptions and group memberships), the connections that all requests share,
+ * and a ticker that runs while anything is open or connected.
  */
 import { toStart, toStream, toFilter } from './arguments.ts'
 import { CallRequest, type Call } from './call-request.ts'

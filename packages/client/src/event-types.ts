@@ -116,7 +116,7 @@ type Json<T> = unknown extends T
         ? never
         : { readonly [K in keyof T]: Json<T[K]> }
 
-/** An event that was read, with its place in the store. */
+/** An event that was read, with its stream, revision and position. */
 export type RecordedEvent<E extends EventType = EventType> = E extends EventType
   ? {
       readonly stream: string

@@ -102,7 +102,8 @@ function upcast(stored: RecordedEvent, type: string, toData: ToData): unknown {
 }
 
 /**
- * Returns the event's own id for its first part. Every other part gets a deterministic version 8 UUID.
+ * Returns the id for one of the events (parts) that a stored event is upcast to. The first part keeps the stored
+ * event's id. Every other part gets a deterministic version 8 UUID.
  */
 function partId(id: string, part: number): string {
   if (part === 0) return id

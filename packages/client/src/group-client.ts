@@ -47,8 +47,8 @@ export class GroupClient implements ConsumerGroups {
   readonly #ask: AskCall
   readonly #join: Join
   /**
-   * The filters of the groups that this client has put. A node only knows stored types. If it delivers an event that is
-   * upcast to several events, the filter says which of them the consumer wants.
+   * The filters of the groups for which this client has called `put`. A node only knows stored types. If it delivers an
+   * event that is upcast to several events, the filter says which of them the consumer wants.
    */
   readonly #filters = new Map<string, EventFilter | undefined>()
 

@@ -8,10 +8,11 @@
  *
  * - Because its deadline has passed. The new delivery is then the next attempt. It begins if the running handler fails,
  *   and is dropped otherwise.
- * - In a new generation, or through another node. The result of the running handler then answers the new delivery.
+ * - In a new generation, or through another node. The result of the running handler is then used to acknowledge or
+ *   reject the new delivery.
  *
- * A handler may also finish, but acknowledge too late for the previous generation. Its result then answers the new
- * delivery, too.
+ * A handler may also succeed, but its acknowledgement may arrive after the generation has ended. In that case too, the
+ * handler's result is used for the new delivery.
  */
 import type { GroupDelivery, HandleOptions, Rejection } from './consumer-groups.ts'
 import type { RecordedEvent } from './event-types.ts'
@@ -176,7 +177,7 @@ export class GroupHandling {
 
   /**
    * Handles the first event of the queue. By the time the handler is done, a newer delivery of the same event may have
-   * taken its place in the queue. In that case, the newer one is answered.
+   * taken its place in the queue. In that case, the newer delivery is acknowledged or rejected.
    */
   async #judge(queue: readonly WaitingDelivery[]): Promise<Rejection | void> {
     const { parts, problem } = queue[0]!

@@ -25,7 +25,7 @@ export interface MembershipOptions extends CallerOptions {
   readonly filter: EventFilter | undefined
 }
 
-/** One generation on one connection. Deliveries count only while their term is the newest. */
+/** One generation on one connection. A delivery is valid only until the next term begins. */
 interface Term {
   readonly generation: number
 }
@@ -65,13 +65,13 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
   /** Events received but not yet taken by the reader, by position. */
   readonly #items = new Map<number, Delivered>()
   #bytes = 0
-  /** The begun and the acknowledged positions that have not been reported to the node yet. */
+  /** The positions of events that have begun or were acknowledged, but have not been reported to the node yet. */
   #begun: number[] = []
   #acknowledged: number[] = []
   #beginning: Promise<void> | undefined
   /**
-   * Positions answered in the newest term whose outcome the node has not confirmed. If such an event is sent again
-   * because its deadline passed, it is dropped.
+   * The positions of events that were acknowledged, parked or skipped in the newest term, but whose outcome the node
+   * has not confirmed. If such an event is sent again because its deadline passed, it is dropped.
    */
   readonly #answered = new Set<number>()
   /**

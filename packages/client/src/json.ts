@@ -28,8 +28,8 @@ export function parseExactly(text: string): unknown {
 }
 
 /**
- * `key` is the place of the value: an index of a list, a key of an object, or undefined at the top. `isConverted` is
- * true if `toJSON` returned the value: JSON.stringify does not call `toJSON` on such a value again.
+ * `key` is the value's index in a list or its key in an object. It is undefined for the top-level value. `isConverted`
+ * is true if `toJSON` returned the value: JSON.stringify does not call `toJSON` on such a value again.
  */
 function requireNothingLost(value: unknown, key?: string | number, isConverted = false): void {
   if (typeof value === 'function' || typeof value === 'symbol') throw notJson(typeof value, key)

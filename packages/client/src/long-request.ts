@@ -43,8 +43,8 @@ export interface LongRequestOptions extends CallerOptions {
 }
 
 /**
- * If the node of a request has not served for this long, the request moves to another node. A node without a quorum
- * delivers nothing new, but while the cluster elects a leader, no other node is better.
+ * If a request's node has not been serving for this long, the request moves to another node, because a node without a
+ * quorum delivers nothing new. The request does not move at once, because no other node is better during an election.
  */
 const notServingTicksMax = 3000 / tickMilliseconds
 /**
@@ -142,7 +142,7 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
     this.place()
   }
 
-  /** Sends the request to a node, if there is one and the buffer has room. */
+  /** Sends the request to a node, if a node is available and the buffer has room. */
   place(): void {
     const { bytesMax } = this.#options
     if (!this.#hasStarted || this.#isOver || this.#connection !== undefined || this.context.ticker.now < this.#restsUntil) return
@@ -208,7 +208,7 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
   }
 
   /**
-   * Notes that the reader has taken events of this size or does not want them. Gives the node new credit when enough
+   * Records that the reader has taken or discarded this many bytes of events. Gives the node new credit when enough
    * has accumulated.
    */
   protected giveCredit(bytes: number): void {

@@ -41,7 +41,7 @@ const silenceTicksMax = 3000 / tickMilliseconds
 /** How long a function may take to return a token. */
 const tokenTicksMax = 10_000 / tickMilliseconds
 /**
- * On a slow line, a ping queues behind the data being sent. So the node gets one extra tick to answer for each block of
+ * On a slow link, a ping queues behind the data being sent. So the node gets one extra tick to answer for each block of
  * this many unsent bytes.
  */
 const slowLineBytesPerTick = 256 * 1024
@@ -73,7 +73,7 @@ export class NodeConnection {
    */
   suspectUntil = 0
   /**
-   * The number of the newest topology message that arrived here. The messages of all connections are counted together.
+   * The sequence number of the newest topology message on this connection. All connections share one counter.
    */
   topologyNumber = 0
   /** The number of ticks since a request was last open here. */

@@ -5,8 +5,8 @@ export type Token = string | (() => string | Promise<string>)
 
 export interface ConnectOptions {
   /**
-   * The HTTP addresses of nodes, for instance `http://127.0.0.1:2113`. One is enough, because a node reports the
-   * others; at most 64.
+   * The HTTP addresses of nodes, for instance `http://127.0.0.1:2113`. One address is enough, because each node reports
+   * the other nodes. At most 64 are allowed.
    */
   readonly nodes: readonly string[]
   /**
@@ -27,8 +27,8 @@ export interface ConnectOptions {
   /** The same limit in bytes of events. Defaults to 64 MiB. */
   readonly appendBytesWaitingMax?: number
   /**
-   * The maximum number of bytes of events that a subscription buffers for its reader. It may exceed this by one frame.
-   * Defaults to 2 MiB. Small events take about four times as much memory.
+   * The maximum number of bytes of events that a subscription buffers for its reader. The buffer may exceed this limit
+   * by one frame. Defaults to 2 MiB. In memory, small events take about four times their encoded size.
    */
   readonly subscriptionBytesMax?: number
   /**
@@ -95,7 +95,7 @@ export function toTokenSource(token: unknown): (() => Promise<string>) | undefin
   return () => Promise.resolve(checked)
 }
 
-/** The message must not contain the token. */
+/** Error messages must not contain the token. */
 function checkToken(token: unknown): string {
   if (typeof token !== 'string') throw new InvalidArgumentError('token must be text, or a function that returns text')
   // These characters are allowed in the name of a subprotocol.

@@ -71,7 +71,7 @@ export class PageRequest extends PendingRequest<Page> {
   }
 
   protected onDoubt(): void {
-    // On a slow line, a large page may take so long that the node seems to be silent, so the next request asks for a
+    // On a slow link, a large page may take so long that the node seems to be silent, so the next request asks for a
     // smaller page.
     this.#limit = Math.max(1, Math.floor(this.#limit / 2))
   }

@@ -144,7 +144,7 @@ export class RequestLane {
   }
 
   /**
-   * Does not call `pump`: the connection's owner does so once all requests of the lost connection have been notified.
+   * Does not call `pump`. The connection's owner calls it once all requests of the lost connection have been notified.
    */
   onLost(request: PendingRequest<unknown>): void {
     if (request.connection !== undefined) this.#leave(request, request.connection)

@@ -1,6 +1,6 @@
 /**
  * The client's only clock. Timeouts are counted in ticks. A process that was busy or suspended sees a single tick where
- * many were due, so it reads the messages that have arrived before it gives up on a node.
+ * many were due. So it first reads the messages that have arrived in the meantime, and only then gives up on a node.
  */
 export const tickMilliseconds = 250
 

@@ -6,7 +6,7 @@ import { addedMetadata, type AddedMetadata } from './with-metadata.ts'
 
 interface TracedWrite {
   readonly stream: string
-  /** Nothing is checked yet: the caller may have written the events in JavaScript. */
+  /** The events have not been checked yet, and the caller may use plain JavaScript. */
   readonly events: readonly ({ readonly type?: unknown } | null | undefined)[]
 }
 

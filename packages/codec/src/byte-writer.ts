@@ -16,7 +16,10 @@ let sharedAt = 0
 
 export class ByteWriter {
   #buffer: Uint8Array
-  /** Offsets in the buffer: where this writer's bytes begin, where the next byte goes, and where its room ends. */
+  /**
+   * Offsets in the buffer: where this writer's bytes begin, where the next byte goes, and where its reserved space
+   * ends.
+   */
   #start = 0
   #at = 0
   #end: number
@@ -43,8 +46,8 @@ export class ByteWriter {
   }
 
   /**
-   * Creates a writer for a result that will soon be discarded. Its result is not copied out of the shared buffer, whose
-   * 16 KiB stay in memory as long as any such result is in use.
+   * Creates a writer for a result that will soon be discarded. The result is not copied out of the shared buffer, so
+   * all 16 KiB of that buffer stay in memory as long as any such result is in use.
    */
   static brief(bytes: number): ByteWriter {
     return new ByteWriter(bytes, true)
@@ -139,7 +142,7 @@ export class ByteWriter {
   /** Returns everything that has been written. Do not use the writer after that. */
   finish(): Bytes {
     const isCopied = this.#isShared && !this.#isBrief
-    // The next writer that shares this buffer gets the room that the result does not need.
+    // Release the reserved space that the result does not need, so that the next writer can use it.
     if (this.#buffer === shared && this.#end === sharedAt) sharedAt = isCopied ? this.#start : this.#at
     return isCopied ? this.#buffer.slice(this.#start, this.#at) : this.#buffer.subarray(this.#start, this.#at)
   }

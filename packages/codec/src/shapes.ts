@@ -126,8 +126,8 @@ export interface Codec<M> {
 }
 
 /**
- * Encodes a message as one byte for its kind, which is the kind's place in `kinds`, followed by its fields. New kinds
- * must therefore be added at the end. `what` names the messages in errors.
+ * Encodes a message as one byte for its kind, which is the kind's index in `kinds`, followed by its fields. New kinds
+ * must therefore be added at the end. `what` is the name that error messages use for this family of messages.
  */
 export function messages<M extends { readonly kind: string }>(
   what: string,

@@ -224,8 +224,8 @@ export class FastPaxos implements Protocol<FastPaxosMessage> {
     if (sequence !== undefined) this.#sendStatus(sequence)
     const confirmed = this.#reads.confirmed((nodes) => quorums.phase1(nodes))
     if (confirmed === undefined) return
-    // Every acknowledged entry was accepted by a fast or a classic quorum, and this quorum has a member in common with
-    // the quorum that has answered. So no acknowledged entry is above `confirmed.high`.
+    // Every acknowledged entry was accepted by a fast or a classic quorum, and that quorum overlaps the quorum that has
+    // answered. So no acknowledged entry is above `confirmed.high`.
     this.#state.wantTo = Math.max(this.#state.wantTo, confirmed.high)
     for (const { id } of confirmed.origins) outbox.settleRead(id, confirmed.high)
   }
@@ -245,8 +245,8 @@ export class FastPaxos implements Protocol<FastPaxosMessage> {
     if (learner.knownThrough >= from && !learner.isFruitless) return
     const to = Math.min(Math.max(wantTo, window.acceptedHigh), from + settings.windowMax)
     for (let index = from; index <= to; index++) {
-      // A round for the first slot is always allowed: every node has room for that slot, and later slots may have to
-      // wait for it.
+      // A round for the first undecided slot is always allowed: every node has room for that slot, and later slots may
+      // have to wait for it.
       if (index > from && this.#rounds.size >= settings.repairsMax) return
       if (window.isDecided(index) || this.#rounds.has(index)) continue
       const due =

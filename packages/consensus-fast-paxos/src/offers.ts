@@ -2,7 +2,7 @@
  * Assigns a slot to every offer. Normally, the node that receives an offer takes the next slot that it believes to be
  * free. If two nodes take the same slot, their proposals collide. After a collision, one member assigns the slots for
  * all nodes: the first member in the configuration that answers quickly. A node goes back to choosing its own slots
- * when the other nodes have not proposed anything for a while. An assigned slot costs two more message delays, but
+ * when the other nodes have not proposed anything for a while. Asking for a slot costs two more message delays, but
  * avoids collisions. Safety does not depend on how slots are assigned, because a classic round resolves every
  * collision.
  */
@@ -84,7 +84,7 @@ export class Offers {
   onTick(): void {
     const { clock, learner, settings, window } = this.#core
     const state = this.#state
-    // Nodes may never use some of the slots that were assigned to them. Reuse these slots instead of waiting for them.
+    // A node may leave some of its assigned slots unused. Reuse these slots instead of waiting for them.
     if (state.named >= this.#lastWithRoom) state.named = Math.max(learner.knownThrough, window.acceptedHigh)
     const late = state.queue.filter(({ until }) => until <= clock.now)
     state.queue = state.queue.filter(({ until }) => until > clock.now)

@@ -128,8 +128,8 @@ export class SlotRounds {
       learner.learn(index, round.entry, { mustHold: true, chosenAt: ballot })
       outbox.send(outbox.others, { kind: 'chosen', ballot, index })
     } else if (round.phase === 'Fast') {
-      // Give the remaining nodes several times as long as the first ones took, so that no node is left out just because
-      // the whole cluster is slow.
+      // Wait for the remaining nodes several times as long as the first ones took to answer, so that no node is left
+      // out just because the whole cluster is slow.
       if (quorums.phase2(yes))
         round.waitMs = Math.min(Math.max(settings.fastTimeoutMs, (clock.now - round.sentAt) * 4), waitMsMax(settings, round.entry))
       this.#recoverCollision(index, round)
@@ -144,8 +144,8 @@ export class SlotRounds {
     if (round.phase === 'Fast') return this.#recoverCollision(index, round)
     const { clock, quorums, random, settings } = this.#core
     if (round.no.size === 1) round.lost++
-    // If the nodes that have not refused form a quorum, they get a little longer to answer. But they may be down, so
-    // there will be another attempt in any case.
+    // If the nodes that have not refused form a quorum, they get a little longer to answer. But they may be down, so a
+    // retry is scheduled in any case.
     const left = this.#withoutRefusals(round)
     const mayWin = round.phase === 'Preparing' ? quorums.phase1(left) : quorums.phase2(left)
     round.retryAt = clock.now + duelMs(random, round.lost) + (mayWin ? settings.heartbeatMs : 0)

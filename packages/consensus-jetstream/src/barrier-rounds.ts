@@ -36,7 +36,7 @@ export class BarrierRounds {
   readonly #options: BarrierRoundsOptions
   readonly #rounds = new Map<number, Round>()
   #asked: number
-  /** The result of the barriers that were requested in this turn of the event loop. */
+  /** The promise that is shared by all barriers requested in this turn of the event loop. */
   #joined: Promise<Index> | undefined
 
   constructor(options: BarrierRoundsOptions) {

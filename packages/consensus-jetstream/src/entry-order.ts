@@ -42,7 +42,10 @@ export class EntryOrder {
   #last: LastMessage | undefined
   #next = 1
 
-  /** Continues after the last entry in the store. If its header is unknown, all messages are read and counted again. */
+  /**
+   * Continues after the last entry in the store. If that entry's header is unknown, all messages are read and counted
+   * again.
+   */
   constructor(voters: readonly NodeId[], storedThrough: Index, header: Bytes | undefined) {
     this.#voters = new Set(voters)
     this.#storedThrough = storedThrough
@@ -54,7 +57,7 @@ export class EntryOrder {
     this.#last = last
   }
 
-  /** The sequence number of the last message that was taken. The stream must still have this message. */
+  /** The sequence number of the last message that `take` has processed. The stream must still have this message. */
   get sequence(): number {
     return this.#last?.sequence ?? 0
   }
@@ -80,7 +83,7 @@ export class EntryOrder {
   }
 
   /**
-   * Returns undefined for messages that were not published by a voter, and for those that have already been taken.
+   * Returns undefined for messages that were not published by a voter, and for those that have already been processed.
    * Throws a BrokenEpochError, or another Error if a newer version published the message.
    */
   take({ sequence, data }: SequencedMessage): Taken | undefined {

@@ -13,7 +13,10 @@ export interface EntryWriterOptions {
 }
 
 const saveMs = 1000
-/** If more bytes than this are being written, reading from the stream pauses until only half as many are left. */
+/**
+ * If more bytes than this are being written, reading from the stream pauses until the backlog has fallen to half of
+ * this limit.
+ */
 const writingBytesMax = 32 * 1024 * 1024
 
 /** Writes the entries of the stream into this node's store. */

@@ -14,7 +14,7 @@ import type { JetstreamOptions } from './options.ts'
 import { SequencerError, type SequencedMessage, type Sequencer, type SequencerFactory, type SequencerOptions } from './sequencer.ts'
 
 const prepareAgainMs = 250
-/** The default limit of a NATS server. Larger messages would not be faster. */
+/** The default message size limit of a NATS server. Larger messages would not be faster. */
 const messageBytesMax = 1024 * 1024
 const unansweredMax = 4096
 const prepareMsMax = 5000

@@ -44,7 +44,7 @@ const keepsEverything = {
   deny_purge: true,
 } as const satisfies Partial<StreamConfig>
 
-/** The settings of a consumer that exists only as long as its server and its reader. */
+/** The settings of an ephemeral consumer, which disappears when its server or its reader does. */
 const readOnly = {
   deliver_policy: DeliverPolicy.StartSequence,
   ack_policy: AckPolicy.None,

@@ -44,7 +44,7 @@ export class Publications {
   readonly #markers = new Map<number, Marker>()
   #bytes = 0
   #number = 0
-  /** The result of the markers that were requested in this turn of the event loop. */
+  /** The promise that is shared by all markers requested in this turn of the event loop. */
   #joined: Promise<Index> | undefined
 
   constructor(options: PublicationsOptions) {
@@ -101,7 +101,7 @@ export class Publications {
     for (const [number, { index }] of this.#offers) if (index !== undefined && index <= through) this.#settle(number, 'offered')
   }
 
-  /** Ends everything that is waiting, because the stream is no longer being read. */
+  /** Abandons all open offers and rejects all waiting markers, because the stream is no longer being read. */
   fail(error: LogError): void {
     for (const number of this.#offers.keys()) this.#settle(number, 'abandoned')
     for (const number of this.#markers.keys()) this.#takeMarker(number)?.reject(error)

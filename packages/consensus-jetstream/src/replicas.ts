@@ -42,8 +42,8 @@ const reportMs = 500
 const askMs = 100
 const aheadMax = 64
 /**
- * If there is no progress for this long, the other nodes seem unable to read the stream. This is longer than the offer
- * timeout.
+ * If there is no progress for this long, this node assumes that the other nodes cannot read the stream. This is longer
+ * than the offer timeout.
  */
 const standstillMsMax = 5000
 

@@ -258,8 +258,8 @@ export class SequencedLoglet implements Loglet {
   }
 
   #onDisagreement(peer: NodeId, index: Index): void {
-    // As long as this node may still belong to a majority with the same entries, the epoch is broken at the peer, not
-    // here.
+    // As long as this node may still belong to a majority with the same entries, the epoch counts as broken only at the
+    // peer.
     if (this.#isQuorum && !this.#replicas.isOddOneOut) return
     this.#break(`${peer} and this node have read different entries, at or before index ${index}`)
   }

@@ -5,8 +5,8 @@
  *
  *   message = mark u8 · version u8 · from string · boot u53 · nonce u53 · number u53 · part u32 · parts u32 · bytes
  *
- * A marker is a message without parts, and gets no index. It shows how far the stream had got when the marker was
- * published.
+ * A marker is a message that carries no entry (`parts` is 0), and gets no index. It shows how far the stream had got
+ * when the marker was published.
  */
 import { ByteReader, type Bytes, ByteWriter, type NodeId, nodeIdBytesMax, unlessMalformed } from '@synod/codec'
 

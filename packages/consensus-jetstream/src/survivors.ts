@@ -10,8 +10,8 @@ const chainOf = ({ header }: StoredHeader): string => bytesToHex(decodeHeader(he
 /**
  * All nodes read the same stream, so their entries differ only if the stream has lost messages and received others in
  * their place. An acknowledged entry is in the stores of a majority. So the result begins with the entries that most of
- * the survivors have. The remaining survivors may have other entries. These are added at the end if their holders and
- * the lost nodes together may have formed a majority.
+ * the survivors have. The remaining survivors may have other entries. Such an entry is added at the end if the nodes
+ * that have it may have formed a majority together with the lost nodes.
  */
 export const survivors: SurvivorRules = {
   vote: (header) => bytesToHex(decodeHeader(header).chain),

@@ -175,8 +175,8 @@ export class BasicPaxos implements Mode {
     if (sequence !== undefined) this.#sendStatus(sequence)
     const confirmed = reads.confirmed((nodes) => options.quorums.phase1(nodes))
     if (confirmed === undefined) return
-    // Every acknowledged entry was accepted by a phase-2 quorum, and this quorum has a member in common with the
-    // phase-1 quorum that has answered. So no acknowledged entry is above `confirmed.high`.
+    // Every acknowledged entry was accepted by a phase-2 quorum, and that quorum overlaps the phase-1 quorum that has
+    // answered. So no acknowledged entry is above `confirmed.high`.
     this.#want(confirmed.high)
     for (const { id } of confirmed.origins) outbox.settleRead(id, confirmed.high)
   }
@@ -279,8 +279,8 @@ export class BasicPaxos implements Mode {
     const left = new Set(options.members.filter((node) => !round.no.has(node)))
     const mayWin = round.phase === 'Preparing' ? options.quorums.phase1(left) : options.quorums.phase2(left)
     if (!mayWin) round.phase = 'BackingOff'
-    // If the nodes that have not refused form a quorum, they get a little longer to answer. But they may be down, so
-    // there will be another attempt in any case.
+    // If the nodes that have not refused form a quorum, they get a little longer to answer. But they may be down, so a
+    // retry is scheduled in any case.
     round.retryAt = clock.now + backOff + (mayWin ? settings.heartbeatMs : 0)
   }
 
@@ -303,8 +303,8 @@ export class BasicPaxos implements Mode {
     if (now - round.sentAt < round.waitMs) return
     round.sentAt = now
     round.waitMs = Math.min(round.waitMs * 2, settings.retransmitMs * 8)
-    // This node does not ask itself again if its own answer is only waiting for the disk. If its window had no room, no
-    // answer is waiting.
+    // This node does not resend the request to itself if its own answer is only waiting for the disk. It does resend
+    // the request if it ignored the first one because its window was full.
     const own = round.phase === 'Preparing' ? window.promisedAt(index) : window.get(index)?.accepted
     const isUnderWay = own !== undefined && sameBallot(own, round.ballot)
     const silent = options.members.filter((node) => !round.yes.has(node) && (node !== options.self || !isUnderWay))

@@ -58,7 +58,7 @@ export class Election {
     this.#state.highestRound = Math.max(this.#state.highestRound, ballot.round)
   }
 
-  /** Ends the candidacy, and waits for another timeout, multiplied by `factor`. */
+  /** Ends the candidacy, and restarts the election timer with a random timeout that is scaled by `factor`. */
   rest(factor = 1): void {
     const state = this.#state
     state.phase = 'None'

@@ -235,7 +235,7 @@ export class Leader {
 
   #onChosen(leading: LeaderState, index: Index, { entry, later, votes }: Proposal): void {
     const { learner, outbox } = this.#core
-    // If all nodes had been sent the entry, the ones that have not voted yet are the slowest.
+    // If the entry went to all nodes, those that have not voted yet are the slowest. They will get new entries later.
     if (later.length === 0) leading.later = outbox.others.filter((node) => !votes.has(node))
     learner.learn(index, entry, { mustHold: true, chosenAt: leading.ballot })
   }
@@ -301,8 +301,8 @@ export class Leader {
       let bytes = 0
       for (const [index, proposal] of due) {
         if (proposal.votes.has(node)) continue
-        // This node does not ask itself again if its own vote is only waiting for the disk. If its window had no room,
-        // no vote is waiting.
+        // This node does not resend the proposal to itself if its own vote is only waiting for the disk. It does resend
+        // the proposal if it ignored the first one because its window was full.
         const held = window.get(index)
         if (node === options.self && held !== undefined && sameBallot(held.accepted, leading.ballot)) continue
         if (slots.length > 0 && bytes + proposal.entry.length > settings.messageBytesMax) break

@@ -218,7 +218,7 @@ export class MultiPaxos implements Mode {
 
   /**
    * Handles the ballot of a leader's message. If this node knows a higher ballot, tells the sender and returns false.
-   * If `news` shows that the message is not an old one, the leader is alive.
+   * The message counts as a sign that the leader is alive only if `news` shows that it is not a delayed old message.
    */
   #follow(from: NodeId, ballot: Ballot, news: { readonly sequence?: number; readonly index?: Index } = {}): boolean {
     if (from !== ballot.node) return false

@@ -46,7 +46,7 @@ export class Election {
     return this.#state.phase !== 'None'
   }
 
-  /** Ends the candidacy, and waits for another timeout, multiplied by `factor`. */
+  /** Ends the candidacy, and restarts the election timer with a random timeout that is scaled by `factor`. */
   rest(factor = 1): void {
     const state = this.#state
     state.phase = 'None'
@@ -70,7 +70,7 @@ export class Election {
       this.#on.preVote()
       this.#start('PreVoting')
     } else if (this.isCandidate && clock.now - state.askedAt >= settings.heartbeatMs / 2) {
-      // Ask again, because a node that has not answered may have opened this epoch only now.
+      // Ask again, because a node that has not answered may have only just opened this epoch.
       this.#ask()
     }
   }

@@ -10,7 +10,9 @@ import type { LogEntry, RaftMessage } from './messages.ts'
 import type { Settings } from './settings.ts'
 
 interface HeldEntry extends LogEntry {
-  /** The size of all entries up to this one. Only differences between these numbers are meaningful. */
+  /**
+   * The total size of all entries up to and including this one. Only differences between these numbers are meaningful.
+   */
   readonly bytesThrough: number
 }
 

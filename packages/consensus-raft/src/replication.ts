@@ -14,7 +14,7 @@ interface Progress {
   /** The next entry to send. The entries after `sentFrom` and before `next` were sent, but are not acknowledged. */
   next: Index
   sentFrom: Index
-  /** Conflicts about messages up to this sequence number have already been handled. */
+  /** `conflict` replies to messages up to this sequence number have already been handled. */
   sequence: number
   /** Whether the member does not answer, or first has to fetch entries that the leader no longer has in memory. */
   isAway: boolean
@@ -53,7 +53,7 @@ export class Replication {
     const { clock, log, reads } = this.#core
     const progress = members.get(from)
     if (progress === undefined || sequence <= progress.sequence || previous > log.last) return
-    // Conflicts may arrive late, and must not undo later acknowledgements.
+    // A `conflict` reply may arrive late, and must not undo later acknowledgements.
     const missing = Math.max(hint, progress.match + 1)
     const lowest = Math.max(missing, log.first)
     let next = Math.min(Math.max(previous, lowest), log.last + 1)

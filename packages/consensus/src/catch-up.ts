@@ -1,5 +1,5 @@
 /**
- * Fetches from the peers the decided entries that this node has missed. It requests one chunk at a time, and requests
+ * Asks the peers for the decided entries that this node has missed. It requests one chunk at a time, and requests
  * the next one while its store is still writing the previous one. So a node that is far behind catches up at the speed
  * of its disk, and needs little memory. A peer returns only entries that are decided and durable in its own store,
  * never entries that it has merely accepted.
@@ -97,8 +97,8 @@ export class CatchUp {
   }
 
   /**
-   * Fetches the entries from `from` to `to`. If the running fetch has already reached this range, it continues up to
-   * `to` or further. Any other running fetch is replaced.
+   * Fetches the entries from `from` to `to`. If the running fetch needs its next entry from this range, it continues,
+   * and is extended to `to` if necessary. Any other running fetch is replaced.
    */
   fetch(from: Index, to: Index, peer: NodeId | undefined): void {
     const asked = peer !== undefined && this.#options.peers.includes(peer) ? peer : this.#lastHeard([])

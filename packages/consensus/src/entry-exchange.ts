@@ -73,7 +73,10 @@ const askedBytesMax = 512 * 1024
 const replyMs = 1000
 /** If no part arrives for this long, this node gives up on the entry. */
 const giveUpMs = 10_000
-/** How long to wait for peers that request nothing. When a majority has the entry, `idleMsOfFew` applies instead. */
+/**
+ * How long `spread` keeps waiting while no peer requests a part. Once a majority has the entry, `idleMsOfFew` applies
+ * instead.
+ */
 const idleMs = 1000
 const idleMsOfFew = 200
 /** The maximum total size of the entries kept for peers. The same limit applies to the entries being received. */

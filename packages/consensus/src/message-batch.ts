@@ -10,7 +10,7 @@ export interface Letter {
 
 const noNames = Uint8Array.of(0)
 
-/** Returns pieces that the network joins, so that large messages are not copied here. */
+/** Returns a list of buffers for the network layer to concatenate, so that large messages are not copied here. */
 export function encodeBatch(letters: readonly Letter[]): readonly Bytes[] {
   const pieces: Bytes[] = []
   for (const { message, names } of letters)

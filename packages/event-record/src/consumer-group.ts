@@ -10,8 +10,8 @@ export interface GroupDefinition<N extends number | bigint = number> {
    */
   readonly from?: N | 'end'
   /**
-   * The key within which events stay in order: `stream` (the default), or the event's first tag that begins with
-   * `tagPrefix`. An event without such a tag uses its stream.
+   * Events with the same key stay in order. The key is `stream` (the default), or the event's first tag that begins
+   * with `tagPrefix`. An event without such a tag uses its stream.
    */
   readonly partitionBy?: 'stream' | { readonly tagPrefix: string }
   /**
@@ -100,5 +100,8 @@ export type GroupNotice =
   | { readonly kind: 'assigned'; readonly generation: number; readonly partitions: readonly number[] }
   /** These acknowledgements are replicated: the events will not be delivered again. */
   | { readonly kind: 'settled'; readonly generation: number; readonly positions: readonly number[] }
-  /** These answers had no effect: they belong to an earlier generation, or to events that are not this consumer's. */
+  /**
+   * These acknowledgements or rejections had no effect: they belong to an earlier generation, or to events that are not
+   * this consumer's.
+   */
   | { readonly kind: 'stale'; readonly generation: number; readonly positions: readonly number[] }

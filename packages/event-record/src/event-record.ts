@@ -8,14 +8,14 @@
  *            · [[content type string, if flag 4] · metadata bytes, if flag 2] · [principal string, if flag 8]
  *            · tags count u32 · tag string…
  *
- * The next two flags are a number: 0 if the event has no subject. Otherwise its first tag is the subject, and the data
- * is open (1), sealed (2) or forgotten (3). Sealed data is only found in the log, and forgotten data is empty
- * (sealed-data.ts).
+ * The next two flag bits (16 and 32) form a number, which is 0 if the event has no subject. Otherwise the event's first
+ * tag is the subject, and the number says whether the data is open (1, not encrypted), sealed (2, encrypted) or
+ * forgotten (3). Sealed data is only found in the log, and forgotten data is empty (sealed-data.ts).
  *
  * Data and metadata are JSON in UTF-8 unless they have a content type. The id, the time and the type are at fixed
- * offsets: the machine reads id and type, and the proposing node writes the time, without decoding the rest. A new
- * version of the record or another flag needs a new version of the command, because all nodes must agree on what is
- * malformed.
+ * offsets: the state machine reads the id and the type, and the proposing node writes the time, without decoding the
+ * rest. A new version of the record or another flag needs a new version of the command, because all nodes must agree on
+ * what is malformed.
  */
 import { ByteReader, ByteWriter, MalformedError, u32At, type Bytes } from '@synod/codec'
 import { formatUuid } from './uuid.ts'
@@ -30,7 +30,7 @@ export const dataHasType = 1
 const hasMetadata = 2
 const metadataHasType = 4
 const hasPrincipal = 8
-/** The flags about the subject begin at this bit. They contain one of `subjectForms`. */
+/** The two flag bits for the subject begin at this bit. Their value is one of `subjectForms`. */
 export const subjectShift = 4
 export const subjectForms = { none: 0, open: 1, sealed: 2, forgotten: 3 } as const
 const fixedBytes = 26
@@ -178,7 +178,8 @@ export function decodeRecord(bytes: Bytes): EventContent {
   readVersion(reader)
   const recordedAt = reader.u53()
   reader.skip(16)
-  // The other fields are added to the body itself, because copying the body would take longer than reading it.
+  // The id and the time are added to the body object itself, because copying the body would take longer than reading
+  // it.
   const content = readBody(reader) as { -readonly [K in keyof EventContent]: EventContent[K] }
   content.id = formatUuid(bytes, recordIdOffset)
   content.recordedAt = recordedAt
@@ -230,7 +231,10 @@ function readBody(reader: ByteReader): RecordBody {
   return form === subjectForms.forgotten ? { ...body, contentType: undefined, subject, forgotten: true } : { ...body, subject }
 }
 
-/** Returns NaN beyond the end. Any offset computed from NaN is NaN too, so it never equals the length of the record. */
+/**
+ * Returns NaN if the number would extend past the end of `bytes`. Any offset computed from NaN is NaN too, so it never
+ * equals the length of the record.
+ */
 function u32(bytes: Bytes, at: number): number {
   return at + 4 <= bytes.length ? u32At(bytes, at) : Number.NaN
 }

@@ -25,7 +25,10 @@ export function subjectFormOf(record: Bytes): keyof typeof subjectForms {
   return form === subjectForms.none ? 'none' : form === subjectForms.open ? 'open' : form === subjectForms.sealed ? 'sealed' : 'forgotten'
 }
 
-/** The first tag. `tagsAt` is what `recordTagsAt` returned for the record. Throws a MalformedError. */
+/**
+ * Returns the subject, which is the record's first tag. `tagsAt` is what `recordTagsAt` returned for the record. Throws
+ * a MalformedError.
+ */
 export function subjectOf(record: Bytes, tagsAt: number): string {
   return new ByteReader(record.subarray(tagsAt + 4)).string()
 }
@@ -36,7 +39,7 @@ export function sealData(record: Bytes, generation: number, encrypt: (data: Byte
   return withData(record, subjectForms.sealed, new ByteWriter(generationBytes + encrypted.length).u32(generation).raw(encrypted).finish())
 }
 
-/** Returns the record with its decrypted data or, if `data` is undefined, as forgotten. */
+/** Returns the record with its decrypted data. If `data` is undefined, returns the record marked as forgotten. */
 export function openData(record: Bytes, data: Bytes | undefined): Bytes {
   return withData(record, data === undefined ? subjectForms.forgotten : subjectForms.open, data ?? nothing)
 }

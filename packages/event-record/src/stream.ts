@@ -48,7 +48,7 @@ export interface StreamMetadata<N extends number | bigint = number> {
 export interface StreamMetadataState<N extends number | bigint = number> {
   readonly stream: string
   readonly metadata: StreamMetadata<N>
-  /** How often the metadata was changed or the stream was deleted. 0 if neither has ever happened. */
+  /** How many times the metadata was changed or the stream was deleted. 0 if neither has ever happened. */
   readonly version: number
   /**
    * `deleted` means that the name can be used again and revisions continue; `tombstoned` means that it can never be

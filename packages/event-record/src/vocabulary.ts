@@ -49,8 +49,8 @@ export interface EventFilter {
 export interface AppendCondition<N extends number | bigint = number> {
   readonly failIfEventsMatch: EventQuery
   /**
-   * Events up to this position are ignored. This is usually the position up to which an earlier query considered
-   * events. By default all events count.
+   * Events up to this position are ignored. This is usually the last position that an earlier query covered. By default
+   * all events count.
    */
   readonly after?: N
 }
@@ -82,7 +82,7 @@ export interface Appended<N extends number | bigint = number> {
 export type AppendViolation<N extends number | bigint = number> =
   /** A stream was not at the expected revision. `actual` is its last revision, or `noStream`. */
   | { readonly kind: 'revision'; readonly stream: string; readonly expected: Expected<N>; readonly actual: N | 'noStream' }
-  /** The event at this position matches the append's condition. It is the newest one that was found. */
+  /** The event at this position matches the append's condition. It is the newest matching event that was found. */
   | { readonly kind: 'condition'; readonly position: N }
 
 /** The messages of a subscription that carry no events. */

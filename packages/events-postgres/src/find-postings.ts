@@ -1,7 +1,8 @@
 /**
- * Answers a batch of questions about postings. It is not known in advance how many rows an answer needs, so the rows
- * are fetched in steps. Each step is one statement for all open questions, and asks for about as many rows as are still
- * missing. So a reader that wants ten positions of a common term does not read all rows of that term.
+ * Answers a batch of questions, each of which asks for the positions of one term within a range. It is not known in
+ * advance how many rows an answer needs, so the rows are fetched in steps. Each step is one statement for all
+ * unanswered questions, and asks for about as many rows as are still missing. So a reader that wants ten positions of a
+ * common term does not read all rows of that term.
  */
 import type { PostingsQuestion } from '@synod/events'
 import { doesNotDecode, positionsOf, type PostingRow } from './posting-rows.ts'
@@ -93,8 +94,8 @@ class Search {
   }
 
   /**
-   * Takes the next row in the direction of reading. It must overlap the range from `low` to `high`. Ignores rows when
-   * enough positions have been found.
+   * Takes the next row in the direction of reading. The row must overlap the range from `low` to `high`. Ignores rows
+   * once enough positions have been found.
    */
   take(row: PostingRow): void {
     const { term, backward, low, high, found } = this

@@ -1,10 +1,10 @@
 /**
  * The only connection that writes. Its commits do not wait for the disk (`synchronous_commit` is off). A crash may lose
- * the last flushes, but they can be repeated from the log. Each transaction also updates the mark, which shows the slot
- * after which flushes have to be repeated.
+ * the last flushes, but they can be repeated from the log. Each transaction also updates the mark, which records the
+ * last flushed slot. After a crash, flushing resumes from there.
  *
- * If the connection is lost during COMMIT, it is unknown whether the commit happened. So the next connection first
- * locks the row of the mark, which waits for the end of the earlier transaction, and then reads the mark.
+ * If the connection is lost during COMMIT, it is unknown whether the commit happened. So the next connection locks the
+ * mark's row before reading it. Taking the lock waits until the earlier transaction has ended.
  */
 import { connectionOptions } from '@synod/postgres-schema'
 import { finished } from 'node:stream/promises'

@@ -3,8 +3,8 @@ import type { ClientBase } from 'pg'
 import { damaged } from './row.ts'
 
 /**
- * The mark shows up to which slot the read side was flushed. Its row also contains the boot that owns the read side.
- * Only this row and the cells are ever updated.
+ * The mark shows up to which slot the read side was flushed. Its row also contains a boot number, which identifies the
+ * process that owns the read side. Only this row and the cells are ever updated.
  */
 export interface OwnedMark {
   readonly boot: number

@@ -40,8 +40,8 @@ export function* postingRows(postings: readonly Postings[]): Iterable<CopyBuffer
 }
 
 /**
- * Splits the postings by the first byte of their term if there are many. Terms are hashes, so each share
- * is small and quickly sorted.
+ * If there are many postings, splits them into buckets by the first byte of their term. Terms are hashes, so each
+ * bucket is small and quick to sort.
  */
 function shares(postings: readonly Postings[]): Postings[][] {
   if (postings.length <= copyTermsMax) return [postings.slice()]

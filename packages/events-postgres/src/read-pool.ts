@@ -54,7 +54,7 @@ export class ReadPool {
     })
   }
 
-  /** Runs a statement without parameters with COPY, which is faster for many bytes. Rejects with a ReadSideError. */
+  /** Runs a parameterless statement through COPY, which is faster for large results. Rejects with a ReadSideError. */
   copy(statement: string): Promise<readonly CopiedRow[]> {
     return this.#retried(() => readRows(this.pool, statement))
   }

@@ -1,6 +1,6 @@
 /**
- * Fills a read side from the pages of another one (copy-pages.ts). Each page is added in a transaction that also counts
- * it, so the count is right even after a crash. The mark (mark.ts) is set after the last page.
+ * Fills a read side from the pages of another one (copy-pages.ts). Each page is added in a transaction that also
+ * increments the page count, so the count is right even after a crash. The mark (mark.ts) is set after the last page.
  */
 import { connectionOptions } from '@synod/postgres-schema'
 import { finished } from 'node:stream/promises'
@@ -100,7 +100,8 @@ export class Restoration implements MachineRestoration {
   }
 
   /**
-   * Continues restoring the snapshot with this name. If another one was restored before, everything is deleted first.
+   * Continues restoring the snapshot with this name. If no restoration of this snapshot has begun, everything is
+   * deleted first.
    */
   async #begin(): Promise<void> {
     const schema = this.#schema

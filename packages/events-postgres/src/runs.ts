@@ -78,8 +78,8 @@ interface Columns {
 }
 
 /**
- * Returns the events of a flush in columns. For each event, `next` contains the next event of the same stream, or -1 if
- * there is none.
+ * Returns the events of a flush in columns. For each event, `next` contains the index of the next event of the same
+ * stream, or -1 if there is none.
  */
 function byStream({ slots, from, to }: Flush): { events: Columns; next: Int32Array; firstOf: ReadonlyMap<number, number> } {
   const count = to.position - from.position

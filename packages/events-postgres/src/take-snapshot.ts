@@ -25,7 +25,7 @@ export async function takeSnapshot(
 ): Promise<MachineSnapshot> {
   const { schema } = options
   const { query_timeout: _, ...connection } = connectionOptions(options, 'synod-events-snapshot')
-  // A table may take as long as it needs, so there is no timeout for queries.
+  // Queries have no timeout, so that copying a table can take as long as it needs.
   const client = new pg.Client(connection)
   client.on('error', () => {}) // the query that is running, or the next one, fails too
   try {

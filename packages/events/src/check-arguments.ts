@@ -1,6 +1,6 @@
 /**
- * Checks that many requests share. They do not trust the declared types, because the values in HTTP requests can have
- * other types. Each throws an EventStoreError `invalid_argument` or `too_large`.
+ * Argument checks that are shared by many requests. They do not trust the declared types, because the values in HTTP
+ * requests can have other types. Each throws an EventStoreError `invalid_argument` or `too_large`.
  */
 import { principalBytesMax } from '@synod/log'
 import { tooLarge, type EventLimits } from './limits/event-limits.ts'
@@ -102,6 +102,6 @@ export function refuseSystemName(what: string, name: string): void {
 /** Refuses the names of streams that callers cannot write. */
 export function refuseStreamName(stream: string): void {
   refuseSystemName('stream', stream)
-  // Every URL library resolves these parts of a path, even if they are percent-encoded.
+  // Every URL library resolves `.` and `..` in a path, even if they are percent-encoded.
   if (stream === '.' || stream === '..') throw invalid(`a stream cannot be named ${JSON.stringify(stream)}, because no URL could name it`)
 }

@@ -51,7 +51,10 @@ export interface StreamWrite {
    * before that.
    */
   readonly records: readonly Bytes[]
-  /** Refers to the stream before the append, even if an earlier write has the same stream. Defaults to `any`. */
+  /**
+   * Refers to the stream's state before the append, even if an earlier write in the same append goes to this stream.
+   * Defaults to `any`.
+   */
   readonly expected?: Expected
 }
 
@@ -61,8 +64,8 @@ export interface StreamWrite {
  */
 export interface AppendRequest {
   /**
-   * At least one. The events get their positions in the order of the writes. Several writes may have the same stream,
-   * so the events of several streams can be in any order.
+   * At least one. The events get their positions in the order of the writes. Several writes may go to the same stream,
+   * so the events of different streams can be interleaved in any order.
    */
   readonly writes: readonly StreamWrite[]
   readonly checks?: readonly StreamCheck[]
@@ -152,8 +155,8 @@ export interface SubscribeOptions {
   readonly afterPosition?: number
   /**
    * Returns how many bytes of records the reader accepts in the next message. The store calls this function before each
-   * message and waits for its answer. The message ends with the event that brings it up to this size, or earlier if no
-   * more events are available. Defaults to one event per message.
+   * message and waits for its answer. Events are added to the message until it reaches this size, or until no more are
+   * available. Defaults to one event per message.
    */
   readonly room?: () => number | Promise<number>
   readonly signal?: AbortSignal

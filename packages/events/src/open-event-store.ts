@@ -1,4 +1,4 @@
-/** The EventStore on a log and its machine. */
+/** Implements the EventStore on top of a log and its state machine. */
 import type { Bytes } from '@synod/codec'
 import { drawUuid, formatUuid } from '@synod/event-record'
 import type { OrderedLog } from '@synod/log'

@@ -14,7 +14,7 @@ export interface FoundProgram {
 }
 
 interface Program {
-  /** The environment variable that can name a path. */
+  /** The environment variable that can be set to the program's path. */
   readonly variable: string
   /** The program's names on the PATH, in the order in which they are tried. */
   readonly names: readonly string[]

@@ -14,8 +14,8 @@ export interface PortReservation {
 }
 
 /**
- * Both ranges are below the one for outgoing connections, which begins at 32768 on Linux and at 49152 elsewhere. A
- * block has room for all ports of `synod start`.
+ * Both port ranges are below the ephemeral range for outgoing connections, which begins at 32768 on Linux and at 49152
+ * elsewhere. A block has room for all ports of `synod start`.
  */
 const blocks = { first: 12_000, size: 125, count: 64 }
 const singlePorts = { first: 20_000, size: 1, count: 12_768 }
@@ -58,7 +58,7 @@ export function tryListen(port: number, at = host): Promise<string | undefined> 
   })
 }
 
-/** The reservation of the first port of a block stands for the whole block. */
+/** Reserving the first port of a block counts as reserving the whole block. */
 async function reserveIn({ first, size, count }: typeof blocks): Promise<PortReservation> {
   for (let attempt = 0; attempt < attemptsMax; attempt++) {
     const reservation = await reservePort(first + size * randomInt(count))

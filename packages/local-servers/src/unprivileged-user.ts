@@ -24,8 +24,8 @@ export function unprivilegedUser(dataFolder?: string): UserIds | undefined {
 }
 
 /**
- * Returns the first folder on the way to `path` that `user` may not enter, or undefined if there is none. `path` itself
- * is also checked. Folders that do not exist yet are assumed to be created with the right owner.
+ * Returns the first folder along `path` that `user` may not enter, or undefined if there is none. `path` itself is also
+ * checked. Folders that do not exist yet are assumed to be created with the right owner.
  */
 export function blockedFolder(path: string, user: UserIds | undefined): string | undefined {
   if (user === undefined) return undefined

@@ -1,12 +1,12 @@
 import { spawn } from 'node:child_process'
 
 /**
- * Ends a temporary server and deletes its folder when this process has ended, even if it was killed. A shell waits for
- * the end of its standard input, which the kernel closes however this process exits. A line of input tells the shell
- * that everything has already been cleaned up.
+ * Ends a temporary server and deletes its folder when this process has ended, even if it was killed. A helper shell
+ * waits until its standard input is closed. The kernel closes that input no matter how this process exits. A line of
+ * input tells the shell that everything has already been cleaned up.
  *
  * On SIGQUIT, a Postgres server ends together with its children. The signal is sent only if the first line of `pidFile`
- * still holds the server's id, so that an unrelated process that has reused the id is not killed.
+ * still holds the server's process id, so that an unrelated process that has reused the id is not killed.
  */
 export function watchdog(options: {
   readonly pid: number

@@ -1,8 +1,8 @@
 /**
- * The folder of a node's journal. It contains the segments, spare files for new segments, and the mark of the process
- * that owns the folder. If two processes used the same folder, each would acknowledge writes that the other never sees.
- * So a process acknowledges a write only if its mark is still there afterwards. A new owner writes its own mark before
- * it reads the segments, so it finds every write that was ever acknowledged.
+ * The folder of a node's journal. It contains the segments, spare files for new segments, and a mark that identifies
+ * the process that owns the folder. If two processes used the same folder, each would acknowledge writes that the other
+ * never sees. So a process acknowledges a write only if its mark is still there afterwards. A new owner writes its own
+ * mark before it reads the segments, so it finds every write that was ever acknowledged.
  */
 import { randomBytes } from 'node:crypto'
 import {
@@ -33,13 +33,13 @@ export interface OpenSegment {
   readonly bytes: number
 }
 
-/** When a new segment is needed: `now` if a write is waiting for it, and `never` if the journal is closing. */
+/** How urgently a new segment is needed: `now` if a write is waiting for it, and `never` if the journal is closing. */
 export type Demand = 'later' | 'now' | 'never'
 
 const ownerBytes = 16
 /**
- * The longest pause between two writes of zeros. A write that needs the segment may have to wait until the pause is
- * over.
+ * The longest pause between two writes while a new file is being filled with zeros. A write that needs the segment may
+ * have to wait until the pause is over.
  */
 const fillPauseMsMax = 50
 const zerosAtOnce = new Uint8Array(1024 * 1024)
@@ -77,7 +77,7 @@ export class JournalFolder {
     for (const unready of this.#files('.new')) rmSync(unready, { force: true })
   }
 
-  /** Whether no other process has taken over the folder. */
+  /** True as long as no other process has taken over the folder. */
   get isOurs(): boolean {
     readSync(this.#owner, this.#found, 0, ownerBytes, 0)
     return this.#found.equals(this.#mark)

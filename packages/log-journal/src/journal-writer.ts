@@ -25,7 +25,7 @@ export class JournalWriter {
   #number = 1
   #at = headerBytes
   #sequence: number
-  /** When the next segment is needed. */
+  /** How urgently the next segment is needed. */
   #demand: Demand = 'later'
 
   private constructor(options: JournalWriterOptions, segment: OpenSegment) {
@@ -45,7 +45,7 @@ export class JournalWriter {
   }
 
   /**
-   * Resolves with the size of the record when it is durable. Rejects only with a StoreError, after which the journal
+   * Resolves with the record's size once the record is durable. Rejects only with a StoreError, after which the journal
    * must not be used any more.
    */
   async append(operations: readonly JournalOperation[]): Promise<number> {

@@ -243,7 +243,8 @@ class JournaledLogStore implements LogStore {
       await this.#commits.idle()
       if (this.#opened !== undefined && this.#commits.failure === undefined) await this.#copyAll()
     } catch {
-      // The callers of `write` know about the failure, and the journal has everything that was acknowledged.
+      // The error can be ignored: the callers of `write` know about the failure, and the journal has everything that
+      // was acknowledged.
     }
     clearTimeout(this.#copyTimer)
     await this.#inner.close()
@@ -275,7 +276,7 @@ class JournaledLogStore implements LogStore {
 
   /** Resolves when the inner store has everything that was acknowledged before the call. */
   async #copyAll(): Promise<void> {
-    // The running copy may have begun before the latest write, so another one follows.
+    // A copy that is already running may have begun before the latest write. So wait for it, and then copy again.
     await this.#copying
     this.#copying ??= this.#copy().finally(() => (this.#copying = undefined))
     await this.#copying

@@ -31,7 +31,7 @@ export function hasRecords(segment: FoundSegment): boolean {
 /**
  * Yields the valid records of one journal in ascending order. Leaves out records that a previous owner wrote after
  * another process had taken over. Also leaves out damaged records, so the caller must look for gaps. Skips files that
- * contain only records up to `known`. After a long period under load, that applies to nearly all files.
+ * contain only records up to `known`. After a long period under load, nearly all files are skipped.
  */
 export function* journalRecords(
   segments: readonly FoundSegment[],
@@ -56,9 +56,9 @@ export function* journalRecords(
 
 /**
  * Whether files after the last record are missing or too short. The writer prepares each segment in advance, so a lost
- * segment usually leaves a gap in the numbers. If the segment after the lost one was not ready yet, there is no gap. In
- * that case, the end mark of the segment before the lost one reveals the loss. `last` is the segment that contains the
- * last record.
+ * segment usually leaves a gap in the segment numbers. If the segment after the lost one was not ready yet, there is no
+ * gap. In that case, the end mark of the segment before the lost one reveals the loss. `last` is the segment that
+ * contains the last record.
  */
 export function isEndLost(segments: readonly FoundSegment[], last: SegmentHeader | undefined): boolean {
   const boot = ordered(segments).at(-1)?.header.boot

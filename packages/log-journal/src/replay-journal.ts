@@ -11,7 +11,7 @@ import type { SegmentHeader } from './segment-file.ts'
 
 export interface Replayed {
   readonly recovered: Recovered
-  /** The journal that the node continues, or undefined if the node must begin a new one. */
+  /** The journal that the node continues to write to, or undefined if the node must begin a new one. */
   readonly link: JournalLink | undefined
 }
 
@@ -71,8 +71,8 @@ class Replay {
   }
 
   /**
-   * Resolves with a description if records are missing. Even in that case, the records before the gap are written to
-   * the store, because the store must contain what `open` returns.
+   * If records are missing, resolves with a description of the loss. Even in that case, the records before the gap are
+   * written to the store, because the store must contain what `open` returns.
    */
   async run(segments: readonly FoundSegment[]): Promise<string | undefined> {
     const why = await this.#replay(segments)
@@ -81,8 +81,8 @@ class Replay {
   }
 
   async #replay(segments: readonly FoundSegment[]): Promise<string | undefined> {
-    // Each boot continues after the last record of the previous one. The header of a segment names that record, even if
-    // the segment has no records yet.
+    // Each boot continues after the last record of the previous boot. The header of a segment names that record, even
+    // if the segment has no records yet.
     let last = ordered(segments).at(-1)!.header.startsAfter
     let lastSegment: SegmentHeader | undefined
     for (const { sequence, operations, segment } of journalRecords(segments, this.#reached)) {

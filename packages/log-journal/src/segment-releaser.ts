@@ -10,7 +10,10 @@ interface FilledSegment {
   readonly path: string
   /** The number of the last record of the segment. */
   readonly last: number
-  /** Where the inner store's own journal ended when the store had received the last record. Absent until then. */
+  /**
+   * The end position of the inner store's own journal (its WAL), noted once the store has this segment's last record.
+   * Absent until then.
+   */
   writtenTo?: number
 }
 

@@ -1,7 +1,7 @@
 /**
  * The operations that are in the journal, but not yet in the inner store. Only their combined effect is kept. So if a
- * slot is overwritten or truncated before the next copy, it is never copied. Each effect has the number of the record
- * that caused it.
+ * slot is overwritten or truncated before the next copy, it is never copied. Each effect is tagged with the number of
+ * the record that caused it.
  */
 import type { Bytes } from '@synod/codec'
 import type { Epoch, Index, StoredSlot, StoreOperation } from '@synod/log'
@@ -52,8 +52,8 @@ export class UnsavedOperations {
   }
 
   /**
-   * Returns everything as one batch for the inner store. The batch must not be split, because the log was never in a
-   * state in which only a part of the batch had taken effect.
+   * Returns everything as one batch for the inner store. The batch must not be split, because applying only a part of
+   * it would produce a state that the log was never in.
    */
   copy(): Copy {
     const operations: StoreOperation[] = []
@@ -110,7 +110,7 @@ export class UnsavedOperations {
     switch (operation.op) {
       case 'slot': {
         const { index, header, entry } = operation
-        // A slot that is written again moves to the end, because the map is in the order of the records.
+        // A slot that is written again moves to the end, because the map is ordered by record number.
         unsaved.slots.delete(index)
         unsaved.slots.set(index, { value: { index, header, entry }, sequence })
         break

@@ -1,6 +1,6 @@
 /**
- * The only writer of a store. Writes that arrive while a transaction is running share the next one, in the order of the
- * calls (group commit). The fence row contains the boot that owns the store, and the number of the last write
+ * The only writer of a store. Writes that arrive while a transaction is running share the next transaction, in call
+ * order (group commit). The fence row contains the boot that owns the store, and the number of the last write
  * (`write_sequence`). Every write updates this row. So the writer runs only one transaction at a time: a second one
  * would have to wait for the row anyway.
  *
@@ -15,7 +15,7 @@
  *   any other `write_sequence`            the database has lost acknowledged writes     fail as `damaged`
  *
  * If the first attempt of a write reaches Postgres after the second one, it has no effect, because each write requires
- * the `write_sequence` of the previous one.
+ * the row to contain the `write_sequence` of the previous write.
  *
  * A write that can be read is also durable: Postgres makes a commit visible only after it has flushed the WAL. After a
  * crash, it flushes what it has recovered before it accepts connections.

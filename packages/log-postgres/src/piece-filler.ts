@@ -31,8 +31,8 @@ export class PieceFiller {
   }
 
   /**
-   * Returns the pieces that must be added before these slots are written. If the slots fill more than one piece, there
-   * are several.
+   * Returns the pieces that must be added before these slots are written. Returns several if the slots fill more than
+   * one piece.
    */
   missing(slots: readonly SlotRow[]): readonly { readonly epoch: Epoch; readonly from: Index }[] {
     const missing: { readonly epoch: Epoch; readonly from: Index }[] = []

@@ -5,9 +5,9 @@
  * needs. Finally, the old table is dropped.
  *
  * If the previous piece was reclaimed too, and its table is still small, the parts are added to that table. So a log
- * with few visible events has few tables. An interrupted copy leaves rows in that table after the end of the previous
- * piece. They are never read, and are deleted before the next copy. Tables that do not belong to any piece are dropped
- * the next time the store is opened.
+ * with few visible events has few tables. An interrupted copy leaves rows in that table whose indexes lie past the end
+ * of the previous piece. These rows are never read, and are deleted before the next copy. Tables that do not belong to
+ * any piece are dropped the next time the store is opened.
  */
 import { checkKept, reclaimedError, StoreError, type Epoch, type KeptSlot, type Piece } from '@synod/log'
 import type { Bytes } from '@synod/codec'
@@ -26,7 +26,7 @@ import {
 import type { CheckedOptions } from './postgres-log-store-options.ts'
 import { withConnection } from './write-connection.ts'
 
-/** The limits of one transaction of the copy. */
+/** The limits on how much one transaction copies. */
 const copyPartsMax = 2048
 const copyBytesMax = 1024 * 1024
 
@@ -68,7 +68,7 @@ export class PieceReclaimer {
     return this.#counters
   }
 
-  /** Stops a running copy at its next batch, and resolves after that. */
+  /** Stops a running copy at its next batch, and resolves once the copy has stopped. */
   async close(): Promise<void> {
     this.#closed = true
     await this.#running
@@ -202,7 +202,7 @@ export class PieceReclaimer {
     try {
       await client.query(`drop table if exists "${this.#settings.schema}".${table}`)
     } catch {
-      // The next opening tries again.
+      // The table is dropped the next time the store is opened.
     }
   }
 

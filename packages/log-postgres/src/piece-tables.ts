@@ -86,7 +86,7 @@ export async function replacePieces(
   }
 }
 
-/** Inserts parts of entries that came from a peer into a table of kept parts. */
+/** Takes entry parts that came from a peer, and inserts them into a table of kept parts. */
 export async function insertParts(
   client: ClientBase,
   table: string,

@@ -40,7 +40,7 @@ import { SlotReader } from './slot-reader.ts'
 import { foundStore, readFounding, readMeta, takeOver } from './store-records.ts'
 import { connectForWriting } from './write-connection.ts'
 
-/** A measurement of the storage is repeated when it is this old. */
+/** The storage size is measured again once the last measurement is this old. */
 const storageBytesAgeMs = 10_000
 
 interface Opened {
@@ -302,7 +302,8 @@ class PostgresLogStore implements LogStore {
       )
       this.#storage.bytes = Number(rows[0]?.bytes)
     } catch {
-      // The size is only shown to operators. The old value remains until the next attempt.
+      // The error can be ignored, because the size is only shown to operators. The old value remains until the next
+      // attempt.
     }
   }
 

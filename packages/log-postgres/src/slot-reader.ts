@@ -30,7 +30,7 @@ const namedPieces = 32
 /** Connections are renewed after this time, which removes the prepared statements of old pieces. */
 const connectionSecondsMax = 3600
 
-/** A requested part, and its place among the requests. */
+/** A requested part, and its index in the list of requests. */
 interface Place {
   readonly slice: Slice
   readonly place: number
@@ -167,7 +167,7 @@ export class SlotReader {
   async #copyParts(piece: KnownPiece, group: readonly Place[]): Promise<(Bytes | undefined)[]> {
     const columns = columnsOf(group).map((column) => `'${column}'`)
     const rows = await this.#retried(() => readRows(this.pool, this.#partsQuery(piece, columns)))
-    // A row is a view that would keep all parts in memory, so each part gets a buffer of its own.
+    // Each part is copied, because a row is a view of the whole result and would keep all parts in memory.
     return rows.map(([part]) => part && new Uint8Array(part))
   }
 
@@ -178,7 +178,7 @@ export class SlotReader {
     return rows.map(({ part }) => (part === null ? undefined : new Uint8Array(part)))
   }
 
-  /** The arguments are SQL for the arrays of the requested indexes, offsets and lengths. */
+  /** `indexes`, `offsets` and `lengths` are SQL expressions for the three arrays that describe the requested parts. */
   #partsQuery({ slots, kept, epoch }: KnownPiece, [indexes, offsets, lengths]: readonly string[]): string {
     const { schema } = this.#settings
     const asked = `unnest(${indexes}::bigint[], ${offsets}::integer[], ${lengths}::integer[]) with ordinality as t (index, start, length, place)`
@@ -280,7 +280,7 @@ function columnsOf(group: readonly Place[]): string[] {
   return (['index', 'offset', 'length'] as const).map((name) => `{${group.map(({ slice }) => slice[name]).join(',')}}`)
 }
 
-/** Groups kept parts by slot. The rows must be in the order of index and start. */
+/** Groups kept parts by slot. The rows must be sorted by `index` and then by `start`. */
 function entriesOf(rows: readonly KeptColumns[]): KeptEntry[] {
   const entries: { index: Index; parts: { offset: number; bytes: Buffer }[] }[] = []
   for (const { index: digits, start: offset, bytes } of rows) {

@@ -16,8 +16,8 @@ import type { PieceDirectory } from './piece-directory.ts'
 
 export interface WriteStatement {
   /**
-   * The name of the prepared statement, which depends on the parts of the statement. Absent if the statement is not
-   * prepared.
+   * The name of the prepared statement. The name depends on which parts the statement has. Absent if the statement is
+   * not prepared.
    */
   readonly name?: string
   readonly text: string
@@ -193,7 +193,7 @@ function list(numbers: readonly number[]): string {
   return `{${numbers.join(',')}}`
 }
 
-/** Joins the pieces. Also returns where each piece begins, counted from 1 as in `substring`. */
+/** Concatenates the byte arrays. Also returns where each of them begins, counted from 1 as in `substring`. */
 function pack(pieces: readonly Bytes[]): { readonly bytes: Buffer; readonly starts: number[] } {
   let at = 1
   const starts = pieces.map((piece) => {

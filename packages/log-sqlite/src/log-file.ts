@@ -160,7 +160,7 @@ export class LogFile {
     return found
   }
 
-  /** Returns the kept parts of reclaimed slots, limited like `slots`. Throws a StoreError `damaged`. */
+  /** Returns the kept parts of reclaimed slots, with the same limit as `slots`. Throws a StoreError `damaged`. */
   kept(epoch: Epoch, from: Index, to: Index, bytesMax: number): KeptEntry[] {
     const found: { index: Index; parts: { offset: number; bytes: Bytes }[] }[] = []
     let size = 0
@@ -201,7 +201,7 @@ export class LogFile {
   #recover(epoch: Epoch, decidedThrough: Index): RecoveredEpoch {
     const window: StoredSlot[] = []
     for (const row of this.#rows(epoch, decidedThrough + 1, Number.MAX_SAFE_INTEGER)) {
-      // The slot contained a vote of this node, which is now lost.
+      // If the row is damaged, this node has lost the vote that the slot contained.
       if (isSound(row)) window.push({ index: row.slot, header: row.header, entry: row.entry })
       else this.#lost.push({ epoch, index: row.slot })
     }

@@ -7,7 +7,7 @@ import type { Epoch, Index, Piece } from '@synod/log'
 
 interface OpenPiece {
   readonly first: Index
-  /** The highest slot that was written, or the last one before this piece if it is empty. */
+  /** The highest slot that was written. If this piece is empty, the last slot before the piece. */
   highest: Index
   bytes: number
 }
@@ -56,11 +56,11 @@ export class Pieces {
     open.highest = Math.max(open.highest, index)
   }
 
-  /** Returns false if there is no such piece. */
+  /** Marks the piece as reclaimed. Returns false if there is no such piece. */
   reclaim(epoch: Epoch, { from, to }: Piece, kept: number): boolean {
     const { changes } = this.#sql('UPDATE piece SET kept = ? WHERE epoch = ? AND first = ? AND last = ?').run(kept, epoch, from, to)
     if (changes === 0) return false
-    // Adjacent pieces that have nothing left are merged, so that a long log does not become a long list.
+    // Adjacent pieces with no kept parts are merged, so that the list of pieces stays short even in a long log.
     const isMerged =
       kept === 0 && this.#sql('UPDATE piece SET last = ? WHERE epoch = ? AND last = ? AND kept = 0').run(to, epoch, from - 1).changes > 0
     if (isMerged) this.#sql('DELETE FROM piece WHERE epoch = ? AND first = ?').run(epoch, from)

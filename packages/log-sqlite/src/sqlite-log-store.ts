@@ -1,7 +1,8 @@
 /**
- * A LogStore in one SQLite file, for nodes that have no database server. Writes of the same turn share a transaction.
- * SQLite works synchronously, so each transaction blocks the process until it is on disk. If that takes too long, put
- * `journaledLogStore` in front of this store. Writes then wait only for the journal, which does not block the process.
+ * A LogStore in one SQLite file, for nodes that have no database server. Writes in the same turn of the event loop
+ * share a transaction. SQLite works synchronously, so each transaction blocks the process until it is on disk. If that
+ * takes too long, put `journaledLogStore` in front of this store. Writes then wait only for the journal, which does not
+ * block the process.
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import {

@@ -26,9 +26,9 @@ interface ApplierOptions<O> {
   readonly state: LogState
   readonly hashes: RecentHashes
   /**
-   * Called after an entry with commands has been applied, except for slots that the machine had flushed before this
-   * start. `outputs` contains the machine's answer to each command. It is undefined if the entry had been executed
-   * before.
+   * Called after an entry with commands has been applied. Not called for slots that the machine had already flushed
+   * before the node started. `outputs` contains the machine's answer to each command. It is undefined if the entry had
+   * been executed before.
    */
   readonly onApplied: (id: EntryId, slot: Slot, outputs: readonly O[] | undefined) => void
   /** Called when everything up to this slot has been applied. */

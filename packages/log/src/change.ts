@@ -35,7 +35,7 @@ export type Change =
    * Ends the current epoch by force, because it cannot continue: a majority is lost, or an external sequencer has lost
    * applied entries. Every entry that may have been acknowledged is kept if a remaining voter has it, and the next
    * epoch begins after these entries. Every voter must answer, and none of them may still be able to continue the
-   * epoch. The voters in `without` are exceptions: they are given up. `to` is the protocol of the next epoch, by
-   * default the current one.
+   * epoch. The exceptions are the voters in `without`, which are treated as lost. `to` is the protocol of the next
+   * epoch, by default the current one.
    */
   | { readonly kind: 'force'; readonly without?: readonly NodeId[]; readonly to?: WantedProtocol }

@@ -10,7 +10,7 @@ import type { Epoch } from './slot.ts'
  */
 export interface Voter {
   readonly node: NodeId
-  /** 32 hexadecimal digits, drawn when this incarnation began. */
+  /** 32 hexadecimal digits, generated when this incarnation began. */
   readonly incarnation: string
   /**
    * The node's address, in the form that its transport uses. Absent for founding members, whose addresses are in every
@@ -41,7 +41,7 @@ export interface Configuration {
   readonly formats?: Formats
 }
 
-/** The founding record of a store. A store without one never votes. */
+/** The record that is written when a store is founded. A store without one never votes. */
 export interface Genesis {
   readonly node: NodeId
   readonly incarnation: string

@@ -1,6 +1,6 @@
 import { statfs } from 'node:fs/promises'
 
-/** A measurement is repeated when it is this old. */
+/** The space is measured again once the last measurement is this old. */
 const ageMs = 10_000
 
 /** Measures how much space is left on the disk of a store. */
@@ -23,7 +23,7 @@ export class DiskSpace {
     return this.#space
   }
 
-  /** Never rejects. The space is only shown to operators, who see nothing if the folder cannot be found. */
+  /** Never rejects, because the space is only shown to operators. If the folder cannot be found, no value is shown. */
   async measure(): Promise<void> {
     this.#measuredAt = performance.now()
     try {

@@ -9,7 +9,10 @@ import type { DecidedEntry } from './loglet.ts'
 import type { Epoch, Index } from './slot.ts'
 
 const recentBytesMax = 16 * 1024 * 1024
-/** For a small entry, the object overhead takes more memory than the entry's bytes. */
+/**
+ * The number of entries in memory is limited too, because a small entry's object overhead takes more memory than its
+ * bytes.
+ */
 const recentSlotsMax = 16_384
 const batchSlotsMax = 64
 const batchBytesMax = 4 * 1024 * 1024

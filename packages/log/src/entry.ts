@@ -26,7 +26,7 @@ export interface Proposer {
   /** The number of times that the node's storage has been opened, including by this process. */
   readonly boot: number
   /**
-   * A random number, drawn each time the node's process starts. If an older copy of the store was restored, two
+   * A random number, generated each time the node's process starts. If an older copy of the store was restored, two
    * processes may have the same boot number, but they still have different nonces.
    */
   readonly nonce: number
@@ -34,7 +34,7 @@ export interface Proposer {
 
 /** The identity of a batch of commands. It stays the same however often the batch is offered and decided. */
 export interface EntryId extends Proposer {
-  /** Counts the batches that the process has proposed, from 1. */
+  /** The batch's sequence number within the proposing process, counted from 1. */
   readonly number: number
 }
 

@@ -22,7 +22,8 @@ export interface EpochRecord {
    */
   readonly branch: Bytes
   /**
-   * The votes that the forced end of the previous epoch has taken into account. Absent if that epoch ended normally.
+   * The votes that were taken into account when the previous epoch was ended by force. Absent if that epoch ended
+   * normally.
    */
   readonly taken?: TakenVotes
 }
@@ -105,7 +106,7 @@ export class EpochChain {
     return new EpochChain(this.#records.filter(({ base }, at) => at === 0 || base <= slot))
   }
 
-  /** Returns the chain of a new cluster that begins with the slots of this one. */
+  /** Returns the chain for a new cluster whose log begins with this cluster's slots. */
   foundedAs(founding: Configuration): EpochChain {
     const { cluster } = founding
     return new EpochChain(
@@ -121,8 +122,8 @@ export class EpochChain {
   }
 
   /**
-   * Whether a seal with this next configuration ends the current epoch. A seal of an earlier epoch does not, even if it
-   * is decided late.
+   * Whether a seal with this next configuration ends the current epoch. A seal that was meant for an earlier epoch does
+   * not end it, even if that seal is decided late.
    */
   leadsTo({ cluster, epoch }: Configuration): boolean {
     const { configuration } = this.current

@@ -1,7 +1,7 @@
 /**
  * Runs the epochs of the log, one after another. It opens the loglet of the current epoch, delivers the decided entries
- * of all epochs as slots in one order, and opens the next epoch when it reaches a seal. Entries that an epoch decided
- * after its seal are void, and are never delivered.
+ * of all epochs as a single sequence of slots, and opens the next epoch when it reaches a seal. Entries that an epoch
+ * decided after its seal are void, and are never delivered.
  *
  * Before a node applies a seal, it saves the chain that shows the epoch as sealed. So a node that takes part in an
  * epoch has every slot of the earlier epochs, and a restarted node never reopens an epoch that it knows to be over.
@@ -147,7 +147,7 @@ export class Epochs {
       )
     const factory = await this.#load(record.configuration)
     const { store, recovered } = this.#options
-    // A node that only follows its peers does not need the saved state of the protocol. `recoverEpoch` could also fail,
+    // A node that only learns from its peers does not need the protocol's saved state. `recoverEpoch` could also fail,
     // because it reads the slot that was the last decided one when the store was opened. That slot may have been
     // reclaimed since.
     const own = typeof factory === 'string' ? undefined : await recoverEpoch(store, recovered, epoch, Math.max(0, flushed - record.base))
@@ -285,7 +285,7 @@ export class Epochs {
     await this.#seal(base + index, seal, [...written, { op: 'slot', epoch, index, header: new Uint8Array(0), entry }])
   }
 
-  /** Whether the forced end of the epoch has taken all votes of this node into account (taken-votes.ts). */
+  /** Whether all of this node's votes were taken into account when the epoch was ended by force (taken-votes.ts). */
   async #isTakenOver({ record, survivors }: RunningEpoch, { from, digests }: TakenVotes): Promise<boolean> {
     const { self, store } = this.#options
     const { epoch, voters } = record.configuration
@@ -311,7 +311,8 @@ export class Epochs {
   }
 
   /**
-   * Returns the loglet's factory, or the reason why this node only follows its peers. Specified: Epochs.tla, TakesPart.
+   * Returns the loglet's factory, or the reason why this node only learns from its peers. Specified: Epochs.tla,
+   * TakesPart.
    */
   async #load({ epoch, protocol, protocolOptions, voters }: Configuration): Promise<LogletFactory | string> {
     const { self, incarnation, setBack, halted, loadLoglet } = this.#options
@@ -326,7 +327,7 @@ export class Epochs {
     try {
       return await loadLoglet(protocol, protocolOptions)
     } catch (error) {
-      // If the other nodes can load the package, this node can follow them.
+      // If the other nodes can load the package, this node can still learn the decided entries from them.
       return `the consensus package of epoch ${epoch} cannot be loaded: ${(error as Error).message}`
     }
   }
@@ -360,8 +361,8 @@ export class Epochs {
     const { epoch, voters } = record.configuration
     const first = this.#shownEnd?.peer
     const hasVote = voters.some((voter) => voter.node === self && voter.incarnation === incarnation)
-    // This node has stopped voting because a peer has shown the end of the epoch. If that peer is gone, the epoch may
-    // need the vote of this node to end. To vote again, the node must restart, because its promises are loaded only
+    // This node has stopped voting because a peer has proved that the epoch is over. If that peer is gone, this node's
+    // vote may be needed to end the epoch. To vote again, the node must restart, because its promises are loaded only
     // when the store is opened.
     const onSilent = (): void =>
       onFailure(
@@ -385,7 +386,7 @@ export class Epochs {
       onGivenUp,
       store,
       exchange,
-      // The peer that has shown the end of the epoch is asked first.
+      // The peer that proved that the epoch is over is asked first.
       peers: () => (halted !== undefined ? [] : first === undefined ? peers() : [first, ...peers().filter((peer) => peer !== first)]),
       scheduler,
       why,

@@ -34,8 +34,8 @@ export class ExecutedEntries {
 
   /**
    * Returns whether the entry has to be executed, and adds it to the table. Once an entry from a later boot has been
-   * executed, earlier boots of the same node no longer count: their processes have ended, and the callers know that the
-   * outcome is unknown. Specified: LogRepair.tla, IsNew.
+   * executed, entries from earlier boots of the same node are no longer executed: the processes that proposed them have
+   * ended, and their callers know that the outcome is unknown. Specified: LogRepair.tla, IsNew.
    */
   add({ node, boot, number }: EntryId): boolean {
     let row = this.#rows.get(node)

@@ -12,7 +12,7 @@ import type { CompleteOptions } from './virtual-log-options.ts'
 const pageMs = 5_000
 /**
  * If a node can also learn from the log, it stops asking for a snapshot after this many failures, because its peers may
- * be unable to take one.
+ * be unable to take a snapshot.
  */
 const optionalFailuresMax = 5
 

@@ -22,7 +22,7 @@ interface FollowedLogletOptions extends AskedEpoch {
   /** Called if the epoch turns out to have ended before a slot that this node has applied. */
   readonly onGivenUp: () => void
   /**
-   * Present if this node has stopped voting because `peer` has shown that the epoch is over. `onSilent` is called if
+   * Present if this node has stopped voting because `peer` has proved that the epoch is over. `onSilent` is called if
    * the peer stops answering.
    */
   readonly source?: { readonly peer: NodeId; readonly onSilent: () => void }

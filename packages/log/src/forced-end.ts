@@ -2,8 +2,8 @@
  * Ends an epoch by force if it cannot continue, because a majority of its voters is lost, or an external sequencer has
  * lost applied entries. Every entry that may have been acknowledged is kept if a remaining voter has it, and the next
  * epoch begins after these entries. To find these entries, one node asks all voters. So every voter must answer, and
- * none of them may still be able to continue the epoch. An operator can give up voters, together with the entries that
- * only they have.
+ * none of them may still be able to continue the epoch. An operator can declare voters lost, which also gives up the
+ * entries that only those voters have.
  */
 import { type Bytes, type NodeId, unlessMalformed, decode, encode } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
@@ -116,7 +116,7 @@ export class ForcedEnd {
     await until(scheduler, () => epochs.running.record.configuration.epoch >= next.epoch || hasEnded(), Infinity)
   }
 
-  /** Returns the state of this node, including its stored slots, starting at the index `from`. */
+  /** Returns the state of this node, including its stored slots from the index `from` onwards. */
   async #state(from: number): Promise<VoterState> {
     const { incarnation, store, epochs, applied, hash } = this.#options
     const { epoch } = epochs.chain.current.configuration

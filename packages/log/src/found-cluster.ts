@@ -3,8 +3,8 @@ import type { NodeId } from '@synod/codec'
 import type { Configuration, Genesis } from './configuration.ts'
 
 /**
- * Draws the ids of a new cluster, and returns the founding record of each member. Write each record into the empty
- * store of its node, with `LogStore.writeGenesis`, before the node is opened. `protocol` names the consensus package.
+ * Generates the ids for a new cluster, and returns each member's genesis record. Write each record into the empty store
+ * of its node, with `LogStore.writeGenesis`, before the node is opened. `protocol` names the consensus package.
  */
 export function foundCluster(members: readonly NodeId[], protocol: string, protocolOptions: object = {}): ReadonlyMap<NodeId, Genesis> {
   const drawId = (): string => randomBytes(16).toString('hex')

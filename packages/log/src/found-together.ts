@@ -29,7 +29,7 @@ export interface FoundTogetherOptions {
 
 const pauseMs = 250
 
-/** The new cluster as the config of a member describes it. This is the question `found`. */
+/** The new cluster as a member's config describes it. This is the body of a `found` question. */
 export interface Plan extends Founding {
   readonly cluster: string
   readonly members: readonly NodeId[]
@@ -37,7 +37,7 @@ export interface Plan extends Founding {
 
 export const planShape = record<Plan>({ cluster: hex(16), protocol: text, protocolOptions: text, members: list(text, 1) })
 
-/** The answer: the incarnation of the empty store. */
+/** The answer to a `found` question: the incarnation of the empty store. */
 export const founderShape = record<Pick<Voter, 'incarnation'>>({ incarnation: hex(16) })
 
 /** Throws a LogError if the configs of two members describe different clusters. */
@@ -54,7 +54,10 @@ const names = {
   protocolOptions: 'set of consensus options',
 }
 
-/** Resolves when the others have joined the new cluster. Rejects with a LogError `closed` if the exchange was closed. */
+/**
+ * Resolves when the other members have joined the new cluster. Rejects with a LogError `closed` if the exchange was
+ * closed.
+ */
 export async function foundTogether(options: FoundTogetherOptions): Promise<Configuration> {
   const { plan, self } = options
   const { cluster, protocol, protocolOptions } = plan

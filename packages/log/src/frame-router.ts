@@ -1,7 +1,7 @@
 /**
  * Shares one transport between the current epoch's protocol and epoch 0. In epoch 0, nodes exchange messages about the
- * log as a whole. If a frame comes from another epoch, its sender or this node has missed a seal. Frames for an epoch
- * that this node has not opened yet are kept, up to a limit, so that the sender does not have to repeat them.
+ * log as a whole. If a frame comes from another epoch, either its sender or this node has missed a seal. Frames for an
+ * epoch that this node has not opened yet are kept, up to a limit, so that the sender does not have to repeat them.
  */
 import { type Bytes, hasAt, type NodeId, u32At } from '@synod/codec'
 import { type Transport, TransportError } from '@synod/transport'

@@ -30,8 +30,9 @@ export class Health {
   readonly #outside: LogStatus['state']
   readonly #openedAt: number
   /**
-   * When the epoch lost its quorum, as far as this node can tell, or Infinity while it has one. A node that has just
-   * started reports at once that it is unavailable, without waiting for an election, because it has no callers yet.
+   * The time at which the epoch lost its quorum, as far as this node can tell. Infinity while the epoch has a quorum. A
+   * node that has just started reports at once that it is unavailable, without waiting for an election, because it has
+   * no callers yet.
    */
   #unavailableSince = -Infinity
 

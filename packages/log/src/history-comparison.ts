@@ -9,9 +9,9 @@
  * hash of that slot, it compares the last entries up to that slot instead. If neither member can compare yet, they try
  * again later. The right history is the one that a majority of the voters shares.
  *
- * In its answer, a member also names the latest opening of this node's storage that it has seen. If that opening is
- * later than the current one, the whole disk, including the journal, is an older copy. In that case, the node begins a
- * new incarnation (incarnation.ts).
+ * Each start of a node is a new opening of its storage. In its answer, a member also reports the latest opening that it
+ * has seen from this node. If that opening is later than the current one, this node's whole disk, including the
+ * journal, is an older copy. In that case, the node begins a new incarnation (incarnation.ts).
  */
 import { bool, bytesEqual, bytesToHex, optional, record, u53, unlessMalformed, type Bytes, type NodeId, decode, encode } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
@@ -30,7 +30,7 @@ import { beginIncarnation, drawIncarnation } from './incarnation.ts'
 
 interface HistoryComparisonOptions {
   readonly self: NodeId
-  /** The current opening of this node's storage. */
+  /** The current opening of this node's storage: its incarnation, boot and nonce. */
   readonly opening: Opening
   readonly peers: LogPeers
   readonly store: LogStore
@@ -61,7 +61,7 @@ interface Question extends Claim {
   readonly tail: Bytes
 }
 
-/** What this node has learned about a member since the latest opening of the member's storage. */
+/** What this node has learned about a member since that member last opened its storage. */
 interface Member {
   readonly opening: Opening | undefined
   /** Whether the member has answered and no difference in its history was found. */
@@ -71,7 +71,7 @@ interface Member {
   askedAt: number
   /** Whether the histories were equal when they were last compared. Undefined if they have not been compared. */
   isSame: boolean | undefined
-  /** A claim by the member about a slot that has not been applied here yet. */
+  /** The slot and hash that the member has reported, if this node has not applied that slot yet. */
   claim: Claim | undefined
 }
 
@@ -83,7 +83,7 @@ interface Answer extends Claim {
 }
 
 const pauseMs = 60_000
-/** The pause between two rounds while a comparison has no result. */
+/** The pause between two rounds of comparisons while a result is still pending. */
 const shortPauseMs = 1000
 /** The pause between two questions to a member that has not answered since its last start. */
 const meetingPauseMs = 100
@@ -163,7 +163,10 @@ export class HistoryComparison {
     this.#later(isMeeting ? meetingPauseMs : isOpen ? shortPauseMs : pauseMs)
   }
 
-  /** Returns what is known about a peer since the latest opening of its storage. Older knowledge is discarded. */
+  /**
+   * Returns what this node has learned about a peer since the peer last opened its storage. Anything older is
+   * discarded.
+   */
   #member(peer: NodeId): Member {
     const opening = this.#options.peers.network.latestOpening(peer)
     const known = this.#members.get(peer)
@@ -208,7 +211,7 @@ export class HistoryComparison {
     const own = this.#isComparable(claim) ? this.#options.hashes.at(claim.slot) : undefined
     if (own !== undefined) this.#onCompared(member, bytesEqual(own, claim.hash))
     // If this node no longer has the hash of the claimed slot, the member is far behind. The member will make the
-    // comparison itself once it has applied the slot that this node claims.
+    // comparison itself once it has applied the slot that this node has reported.
     member.claim = claim.slot > this.#options.state.slot ? claim : undefined
   }
 

@@ -23,8 +23,8 @@ const savedShape = record<{ readonly incarnation: string; readonly why: string }
 
 /**
  * Resolves with the current incarnation once it is durable. A store that was set back begins the new incarnation that
- * `draw` returns. The exception is `isTrusted`, which means that an operator vouches for the store. The store then
- * continues in its first incarnation.
+ * `draw` returns. But if `isTrusted` is true, an operator vouches for the store, and the store continues in its first
+ * incarnation.
  */
 export async function presentIncarnation(
   self: NodeId,

@@ -86,14 +86,15 @@ export interface LogStore {
    */
   genesis(): Promise<Genesis | undefined>
   /**
-   * Takes over the store. This increases `boot`, so that the next write of any other process fails. Throws a
+   * Takes over the store. This increases `boot`, so that the next write by any other process fails. Throws a
    * StoreError: `wrong_node` or `wrong_cluster` (in which case nothing was changed), `unsafe_settings`, `newer_schema`,
    * `damaged`, or `unavailable`.
    */
   open(self: NodeId, cluster?: string): Promise<Recovered>
   /**
    * Writes the genesis record into an empty store. Does nothing if the store has the same record already; otherwise
-   * throws a StoreError `already_founded`. A process that has the store open sees the record at its next opening.
+   * throws a StoreError `already_founded`. A process that has the store open sees the record the next time it opens the
+   * store.
    */
   writeGenesis(genesis: Genesis): Promise<void>
   /**
@@ -125,12 +126,12 @@ export interface LogStore {
    * Frees the space of a piece, except for the parts in `keep`. Afterwards, only these parts can be read, with `slices`
    * and at their old offsets. The slots remain decided, but can never be read as a whole again. `keep` must be in
    * ascending order, and may leave out slots from which nothing is kept. The store reads `keep` while it copies the
-   * parts. Afterwards, it may merge the piece with its neighbours. A piece can be reclaimed again to keep less.
+   * parts. Afterwards, the store may merge the piece with its neighbours. A piece can be reclaimed again to keep less.
    *
    * Atomic: if the promise rejects, the piece is either unchanged or reclaimed. Rejects with a StoreError: `reclaimed`
    * if a part to be kept was already reclaimed, `unavailable` if the caller may try again. Rejects with a RangeError if
-   * there is no such piece. Also rejects with a RangeError if nothing after the piece is decided, because every start
-   * reads the last decided slot as a whole.
+   * there is no such piece. Also rejects with a RangeError if nothing after the piece is decided, because a node reads
+   * the whole of the last decided slot every time it starts.
    */
   reclaim(epoch: Epoch, piece: Piece, keep: AsyncIterable<readonly KeptSlot[]>): Promise<void>
   /** Returns the values that `meta` operations have saved in an epoch, by key. */
@@ -143,9 +144,10 @@ export interface LogStore {
   /**
    * Adds the slots from `from` to `to`, both inclusive, that a peer has applied and then reclaimed. `entries` contains
    * the parts that the peer has kept. The result is the same as if this store had reclaimed these slots itself, and
-   * every slot up to `to` counts as decided. Existing slots in the range are replaced, and those after it remain.
-   * Atomic and durable. The caller must not write anything else at the same time. Throws a RangeError unless `from` is
-   * above `decidedThrough` and the entries are in the range. Throws a StoreError in the same cases as `write`.
+   * every slot up to `to` counts as decided. Existing slots in the range are replaced, and slots after the range
+   * remain. Atomic and durable. The caller must not write anything else at the same time. Throws a RangeError unless
+   * `from` is above `decidedThrough` and the entries are in the range. Throws a StoreError in the same cases as
+   * `write`.
    */
   writeKept(epoch: Epoch, range: Pick<Piece, 'from' | 'to'>, entries: readonly KeptEntry[]): Promise<void>
   /**

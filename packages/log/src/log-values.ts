@@ -23,7 +23,7 @@ export function writeLogValue(store: Pick<LogStore, 'write'>, key: string, value
   return store.write([{ op: 'meta', epoch: 0, key, value }])
 }
 
-/** Makes the next start of the node install a snapshot, or continue to install one. */
+/** Makes the node install a snapshot, or continue an installation, the next time it starts. */
 export function installAtNextStart(store: Pick<LogStore, 'write'>): Promise<void> {
   return writeLogValue(store, installingKey, Uint8Array.of(1))
 }

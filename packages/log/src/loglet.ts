@@ -14,8 +14,8 @@ import type { SurvivorRules } from './survivors.ts'
 export interface Capabilities {
   readonly leader: boolean
   /**
-   * Present if the leader cannot be replaced: while it is down, nothing is decided, but nothing is lost either.
-   * Otherwise, the epoch continues if any minority of the nodes fails.
+   * Present if the leader cannot be replaced: while it is down, nothing is decided, but nothing is lost either. If
+   * absent, the epoch survives the failure of any minority of the nodes.
    */
   readonly fixedLeader?: true
   readonly durability: 'quorumDisk' | 'external'

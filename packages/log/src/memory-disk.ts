@@ -80,8 +80,8 @@ export class MemoryDisk {
   }
 
   /**
-   * Replaces the contents with an older copy, as if an operator had restored a backup. If `why` is given, every opening
-   * returns it as `setBack` until something is written. Without `why`, the store does not notice the change.
+   * Replaces the contents with an older copy, as if an operator had restored a backup. If `why` is given, every call of
+   * `open` returns it as `setBack` until something is written. Without `why`, the store does not notice the change.
    */
   setBack({ boot, bytes, genesis, epochs }: MemoryDiskCopy, why?: string): void {
     this.crash()
@@ -340,8 +340,8 @@ function cloned(epochs: ReadonlyMap<Epoch, EpochRecords>): Map<Epoch, EpochRecor
 }
 
 /**
- * Returns the place of the first number that is not below `wanted`. Usually, all numbers are below `wanted`, and the
- * result is the array's length.
+ * Returns the array index of the first number that is not below `wanted`. Usually, all numbers are below `wanted`, and
+ * the result is the array's length.
  */
 function firstAtLeast(ascending: readonly number[], wanted: number): number {
   if ((ascending.at(-1) ?? 0) < wanted) return ascending.length

@@ -23,8 +23,8 @@ import { StoreOperationChecker } from './store-operation-checker.ts'
 
 interface MemoryLogStoreOptions {
   /**
-   * Must call `run` later, which makes the waiting writes durable. By default, `run` is called in the next turn of the
-   * event loop.
+   * Must call `run` at some later time. `run` makes the waiting writes durable. By default, `run` is called in the next
+   * turn of the event loop.
    */
   readonly defer?: (run: () => void) => void
   /** The maximum number of bytes in one batch of `read`, unless a single slot is larger. Default 1 MiB. */

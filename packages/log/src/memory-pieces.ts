@@ -56,7 +56,7 @@ export class MemoryPieces {
     return undefined
   }
 
-  /** Returns the place of the piece that contains a slot. The first piece begins with slot 1. */
+  /** Returns the array index of the piece that contains a slot. The first piece begins with slot 1. */
   #placeOf(index: Index): number {
     return Math.max(0, firstWhere(0, this.#pieces.length, (at) => this.#pieces[at]!.from > index) - 1)
   }
@@ -100,13 +100,13 @@ export class MemoryPieces {
     return found.toSorted(([one], [other]) => one - other)
   }
 
-  /** Returns false if there is no such piece. */
+  /** Marks the piece as reclaimed. Returns false if there is no such piece. */
   reclaim({ from, to }: Piece, kept: Map<Index, KeptParts>): boolean {
     const at = this.#pieces.findIndex((piece) => piece.from === from)
     const [piece, next] = [this.#pieces[at], this.#pieces[at + 1]]
     if (piece === undefined || next?.from !== to + 1) return false
     piece.kept = kept
-    // Adjacent pieces that have nothing left are merged, so that a long log does not become a long list.
+    // Adjacent pieces with no kept parts are merged, so that the list of pieces stays short even in a long log.
     const before = this.#pieces[at - 1]
     if (kept.size === 0 && before?.kept?.size === 0) this.#pieces.splice(at, 1)
     return true

@@ -95,8 +95,8 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
 
 /**
  * Rethrows the error. If the machine has restored only a part of a snapshot, this function first records that the
- * installation has to continue. A store that was set back during the installation has lost that record. Without the
- * record, no start would ever succeed.
+ * installation has to continue. This is needed because a store that was set back during the installation has lost the
+ * original record. Without that record, the node could never start again.
  */
 async function continueAtNextStart(store: LogStore, error: unknown): Promise<never> {
   if ((error as { readonly code?: unknown }).code === 'incomplete') await installAtNextStart(store)

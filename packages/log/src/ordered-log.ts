@@ -35,9 +35,9 @@ export interface LogStatus {
   /** The hash of the chain up to `applied`, in hexadecimal digits. It is the same on every node at the same slot. */
   readonly hash: string
   /**
-   * `recovering` means that the store was set back, and that the node learns until it gets its vote back. `diverged`
-   * means that the node's entries differ from those of the majority, and that the node takes no part in the cluster
-   * until an operator has decided which history is right.
+   * `recovering` means that the store was set back, and that the node only learns decided entries until it gets its
+   * vote back. `diverged` means that the node's entries differ from those of the majority, and that the node takes no
+   * part in the cluster until an operator has decided which history is right.
    */
   readonly state: 'serving' | 'catchingUp' | 'unavailable' | 'recovering' | 'diverged' | 'wiped' | 'foreign' | 'stopped'
   /** Tells an operator why the state is not `serving`. */
@@ -75,7 +75,7 @@ export interface LogSpace {
    * state of the log and of the machine is durable.
    */
   reclaimableThrough(): Slot
-  /** Like `LogStore.pieces`, but with slots. */
+  /** Like `LogStore.pieces`, but in slots instead of indexes. */
   pieces(through: Slot): readonly Piece[]
   /** Like `LogStore.reclaim`. Also rejects with a RangeError if the piece ends after `reclaimableThrough`. */
   reclaim(piece: Piece, keep: AsyncIterable<readonly KeptSlot[]>): Promise<void>

@@ -1,12 +1,12 @@
 /**
  * Handles messages from other epochs. Usually, such a message means that this node or its sender has missed a seal. But
- * the log may also have two branches: an operator has ended an epoch by force, but the epoch continues, because a
- * quorum still serves it or a voter has voted since then. The branches never mix, and both sides report them. An
- * operator has to choose one of them, because only people can know which events should be kept.
+ * the log may also have two branches: an operator has ended an epoch by force, but the epoch continues elsewhere,
+ * because a quorum still serves it or a voter has voted in it since the forced end. The branches never mix, and both
+ * sides report them. An operator has to choose one of them, because only people can know which events should be kept.
  *
  * Anybody can send a frame of a later epoch in the name of a member. So this node does not trust the frame, but asks
  * that member, at its known address, for the seal of the current epoch. Until it gets the seal, it continues to take
- * part in the epoch. If all nodes that know the seal are dead, the epoch may need the vote of this node to end.
+ * part in the epoch. If all nodes that know the seal are dead, this node's vote may be needed to end the epoch.
  */
 import { bool, bytesEqual, optional, record, u53, unlessMalformed, type Bytes, type NodeId, decode, encode } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
@@ -26,9 +26,9 @@ interface OtherEpochsOptions {
   readonly chain: () => EpochChain
   /** Whether this node has a vote in the running epoch, and whether a quorum of the epoch answers. */
   readonly part: () => { readonly hasVote: boolean; readonly isAvailable: boolean }
-  /** Whether a forced end has taken all votes of this node into account (taken-votes.ts). */
+  /** Whether all of this node's votes were taken into account when the epoch was ended by force (taken-votes.ts). */
   readonly isTakenOver: (taken: TakenVotes) => Promise<boolean>
-  /** Called when a member in a later epoch has shown that the running epoch is over. */
+  /** Called when a member in a later epoch has proved that the running epoch is over. */
   readonly onOver: (peer: NodeId, seal: ShownSeal) => void
   readonly onSplit: () => void
 }
@@ -37,15 +37,15 @@ interface OtherEpochsOptions {
 export interface Split {
   readonly members: readonly NodeId[]
   /**
-   * True if these members can still accept commands, and this side ended their epoch by force. In that case, this side
-   * accepts no more commands.
+   * True if these members can still accept commands, and this node's side of the split ended their epoch by force. In
+   * that case, this node's side accepts no more commands.
    */
   readonly isOurs: boolean
 }
 
 /** Proves to another member that an epoch has ended. */
 export interface ShownSeal {
-  /** The current epoch of the member that shows the seal. */
+  /** The current epoch of the member that sends the seal. */
   readonly current: Epoch
   readonly next: EpochRecord
 }
@@ -55,7 +55,7 @@ interface Answer {
   /** True if the member is in a different branch than the asker. */
   readonly isApart: boolean
   readonly isAvailable: boolean
-  /** The last epoch of the member that began after a forced end, or 0. */
+  /** The member's most recent epoch that began after a forced end, or 0 if there is none. */
   readonly forced: Epoch
   /** Absent if the member does not know that the epoch has ended. */
   readonly seal?: ShownSeal
@@ -167,13 +167,16 @@ export class OtherEpochs {
     if (epoch > current) this.#onOtherEpoch(from, epoch)
     // This node and the asker are in the same epoch of the same branch, whatever was true before.
     if (epoch === current && !isOther && this.#apart.delete(from)) this.#options.onSplit()
-    // Ask in return, but not before the asker has evaluated this answer.
+    // Ask the same question back, but only after the asker has evaluated this answer.
     if (isOther || next?.taken !== undefined) scheduler.at(scheduler.now() + sealMs, () => this.#ask(from))
     const place = { isApart: isOther || this.#apart.has(from), isAvailable: part().isAvailable, forced: chain.lastForced }
     return isOther || next === undefined ? place : { ...place, seal: { current, next } }
   }
 
-  /** Only nodes with a vote ask. Nodes without a vote follow their peers, and have no branch of their own. */
+  /**
+   * Only nodes with a vote ask for the seal. Nodes without a vote learn from their peers, and have no branch of their
+   * own.
+   */
   #ask(peer: NodeId): void {
     if (!this.#asked.has(peer) && !this.#isClosed && this.#options.part().hasVote) void this.#askForSeal(peer)
   }
@@ -196,8 +199,8 @@ export class OtherEpochs {
       }
       if (this.#apart.size === 0) return
       this.#askAgain()
-      // All peers are asked, because a member of the other branch may send nothing on its own: this node has no vote
-      // there.
+      // Ask all peers. This node has no vote in the other branch, so members of that branch may never contact it on
+      // their own.
       for (const peer of peers()) this.#ask(peer)
     })
   }

@@ -39,7 +39,7 @@ export interface PeerNetworkOptions {
    */
   readonly assemblyBytesMax?: number
   /**
-   * Whether to accept frames from this opening of a peer's storage. By default, all are accepted. Other frames are
+   * Whether to accept frames from this opening of a peer's storage. By default, all are accepted. Rejected frames are
    * dropped, as if the network had lost them.
    */
   readonly accepts?: (from: NodeId, opening: Opening) => boolean
@@ -47,7 +47,7 @@ export interface PeerNetworkOptions {
   readonly warn?: ((message: string) => void) | undefined
 }
 
-/** One opening of a node's storage by one process. */
+/** Identifies one start of a node, in which one process opened the node's storage. */
 export interface Opening {
   readonly incarnation: Bytes
   readonly boot: number
@@ -108,8 +108,8 @@ export class PeerNetwork {
   }
 
   /**
-   * Makes a node a peer, whose frames are accepted in any incarnation. Only for epoch 0, whose messages contain no
-   * promises or votes.
+   * Adds a node as a peer, and accepts its frames whatever its incarnation is. Only for epoch 0, whose messages contain
+   * no promises or votes.
    */
   admit(node: NodeId): void {
     if (!this.#peers.has(node)) this.#add(node, undefined)
@@ -136,8 +136,8 @@ export class PeerNetwork {
   }
 
   /**
-   * Sends a message without waiting. It may be lost. If `body` has several pieces, they are joined. Throws a LogError
-   * if the node is not a peer.
+   * Sends a message without waiting. It may be lost. If `body` is a list of byte arrays, they are concatenated. Throws
+   * a LogError if the node is not a peer.
    */
   send(to: NodeId, channel: number, body: Bytes | readonly Bytes[]): void {
     const peer = this.#peers.get(to)
@@ -235,8 +235,9 @@ export class PeerNetwork {
 
   /**
    * Whether to accept the frame: it must come from the latest opening of the sender's store. Frames from earlier
-   * openings are void, because their promises and votes are superseded. Epoch 0 accepts them, because it has neither
-   * promises nor votes. So a node can still ask its peers, and learn from them that its store is an older copy.
+   * openings are void, because their promises and votes are superseded. Epoch 0 does accept such frames, because it has
+   * neither promises nor votes. So a node whose store is an older copy can still ask its peers, and find that out from
+   * them.
    */
   #isCurrent({ from, incarnation, boot, nonce }: Header, peer: Peer): boolean {
     if (!bytesEqual(incarnation, peer.seenIncarnation)) {

@@ -47,7 +47,7 @@ export class Proposals<O> {
   #queue: Proposal<O>[] = []
   /** The batches that have not been applied yet, by number, ascending. */
   readonly #batches = new Map<number, Batch<O>>()
-  /** The batches that must be offered again, before any new one. */
+  /** The batches that must be offered again. They take priority over new batches. */
   #again: Batch<O>[] = []
   #number = 0
   /** The number of waiting commands, queued or offered. */
@@ -82,8 +82,8 @@ export class Proposals<O> {
     const { batchBytesMax, pendingCommandsMax } = this.#limits
     if (this.#closed) return Promise.resolve({ fate: 'never', why: 'notServing' })
     if (bytes > batchBytesMax) return Promise.resolve({ fate: 'never', why: 'tooLarge' })
-    // The length of the queue counts too, because commands whose callers have given up remain in the queue until their
-    // turn.
+    // The length of the queue counts too, because commands whose callers have given up remain in the queue until they
+    // reach its front.
     if (Math.max(this.#open, this.#queue.length) >= pendingCommandsMax || this.#openBytes + bytes > pendingBytesMax) {
       this.#counters.busy++
       return Promise.resolve({ fate: 'never', why: 'busy' })

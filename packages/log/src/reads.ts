@@ -69,7 +69,7 @@ export class Reads {
 
   /**
    * Whether the epoch ended at or before this slot. If so, the next epoch may have acknowledged entries before the
-   * barrier was requested, and a read that ends here would miss them. Specified: Epochs.tla, IsVoid.
+   * barrier was requested, and a read that only waits for this slot would miss them. Specified: Epochs.tla, IsVoid.
    */
   #isVoid({ epoch, slot }: Place): boolean {
     const end = this.#options.epochs.chain.endOf(epoch)

@@ -36,7 +36,7 @@ interface ReconfigurationOptions extends Omit<ForcedEndOptions, 'provide'> {
 
 const pauseMs = 50
 /**
- * A learner that is at most this far behind gets its vote. It will have caught up before the next epoch elects a
+ * A learner that is at most this many slots behind gets its vote. It will have caught up before the next epoch elects a
  * leader.
  */
 const nearSlots = 64
@@ -53,8 +53,8 @@ export class Reconfiguration {
       await options.loadLoglet(protocol, protocolOptions)
       return new Uint8Array(0)
     })
-    // Answer only while this node is serving. Until then, an operator may still have to return to the previous build,
-    // but the cluster cannot return to older formats.
+    // Answer only while this node is serving. Until it serves, an operator may still have to roll it back to the
+    // previous build, and the cluster cannot go back to older formats once it has raised them.
     options.exchange.answer('formats', () => (options.isServing() ? encode(formatsShape, options.known) : undefined))
   }
 
@@ -164,13 +164,13 @@ export class Reconfiguration {
     await provide(factory, next)
   }
 
-  /** Asks the node to learn, and resolves when it has applied nearly every slot. */
+  /** Asks the node to catch up as a learner, and resolves when it has applied nearly every slot. */
   async #admit(change: Extract<Change, { kind: 'add' | 'replace' }>, signal: AbortSignal | undefined): Promise<Voter> {
     const { self, epochs, exchange, scheduler, connect, applied } = this.#options
     const { node } = change
     const former = epochs.running.record.configuration.voters.find((voter) => voter.node === node)
     const place = change.kind === 'add' && { address: change.address, url: change.url }
-    // This node serves, so it already has a vote, unless it was removed a moment ago.
+    // This node is serving, so it already has a vote, unless it was removed a moment ago.
     if (node === self && former !== undefined) return { ...former, ...place }
     if (node === self) throw new LogError('unavailable', `${self} was removed: send the request to a member`)
     if (change.kind === 'add') connect(node, change.address)

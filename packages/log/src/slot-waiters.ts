@@ -52,7 +52,10 @@ export class SlotWaiters {
     for (const waiter of this.#waiters) if (waiter.slot <= applied) waiter.resolve()
   }
 
-  /** Wakes all callers when another epoch begins, because a slot of the previous epoch may never come. */
+  /**
+   * Wakes all callers when another epoch begins, because they may be waiting for a slot of the previous epoch that will
+   * never be applied.
+   */
   onEpoch(): void {
     for (const waiter of this.#waiters) waiter.resolve()
   }

@@ -11,7 +11,7 @@ import type { MachineSnapshots } from './snapshot/machine-snapshots.ts'
 
 export interface CommandAt {
   readonly slot: Slot
-  /** The place of the command in the batch of its slot, from 0. */
+  /** The index of the command within its slot's batch, counted from 0. */
   readonly index: number
   /** The encoded entry. The blobs of the command are views of it. */
   readonly entry: Bytes
@@ -37,8 +37,8 @@ export interface StateMachine<O> {
   open(): Promise<Slot>
   /**
    * Called before these commands are applied. Loads what they need into memory, and waits if too much has been applied
-   * but not flushed. Does not change the state. Returns undefined if there is nothing to wait for. Optional, for
-   * machines that never have to wait.
+   * but not flushed. Does not change the state. Returns undefined if there is nothing to wait for. Machines that never
+   * have to wait can omit this method.
    */
   prefetch?(commands: readonly Envelope[]): Promise<void> | undefined
   /**

@@ -1,7 +1,7 @@
 /**
  * Finds the slots that survive when an epoch is ended by force. A survivor is a voter that is not lost. The result
- * begins with the slots that any survivor knows to be decided. After them come the slots that may have been chosen,
- * no matter which survivor has them. So the result is the same on every survivor.
+ * begins with the slots that at least one survivor knows to be decided. After them come the slots that may have been
+ * chosen, no matter which survivor has them. So the result is the same on every survivor.
  */
 import { bytesEqual, record, u53, unlessMalformed, type Bytes, type NodeId, decode, encode } from '@synod/codec'
 import { nextHash } from './chain-hash.ts'
@@ -30,7 +30,10 @@ interface SurvivingLogOptions {
 }
 
 export interface SurvivingLog {
-  /** In ascending order and without gaps, after the last slot that this node has applied. */
+  /**
+   * The surviving slots, in ascending order and without gaps. They begin after the last slot that this node has
+   * applied.
+   */
   readonly slots: readonly (Omit<StoredSlot, 'index'> & { readonly slot: Slot })[]
   readonly taken: TakenVotes
 }

@@ -1,8 +1,8 @@
 /**
- * The rules by which the entries of an epoch are recovered if it has lost its quorum. The remaining voters, the
- * survivors, may not know which entries were decided last. But every voter that accepted an acknowledged entry has it
- * in its store. The protocol decides which of the accepted entries may have been chosen. The protocol cannot run
- * without a quorum, so it bases this decision only on the contents of the stores.
+ * The rules for recovering the entries of an epoch that has lost its quorum. The remaining voters, the survivors, may
+ * not know which entries were decided last. But every voter that accepted an acknowledged entry has it in its store.
+ * The protocol decides which of the accepted entries may have been chosen. The protocol cannot run without a quorum, so
+ * it bases this decision only on the contents of the stores.
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import type { StoredSlot } from './log-store.ts'

@@ -1,7 +1,7 @@
 /**
- * The votes that a forced end of an epoch has taken into account: for each voter, a digest of the votes in its store at
- * that time (`digestVotes`). A voter that has voted since then may have helped to acknowledge an entry that the new
- * epoch lacks, so that voter does not enter the new epoch.
+ * The votes that were taken into account when an epoch was ended by force: for each voter, a digest of the votes in its
+ * store at that time (`digestVotes`). A voter that has voted since then may have helped to acknowledge an entry that
+ * the new epoch lacks, so that voter does not enter the new epoch.
  */
 import { record, u53, type Bytes, type NodeId } from '@synod/codec'
 import { fixed, map, text } from './shapes.ts'

@@ -41,17 +41,18 @@ export interface VirtualLogOptions<O> {
   readonly store: LogStore
   readonly transport: Transport
   /**
-   * Loads the consensus package that a configuration names. The name may come from a peer or a request, so this must
-   * reject packages that the operator of this node has not allowed. If loading is rejected, the node follows its peers,
-   * and reports why.
+   * Loads the consensus package that a configuration names. The name may come from a peer or a request, so this
+   * function must reject packages that the operator of this node has not allowed. If loading is rejected, the node only
+   * learns from its peers, and reports why.
    */
   readonly loadLoglet: (protocol: string, protocolOptions: string) => Promise<LogletFactory>
   readonly machine: StateMachine<O>
   /** By default, the real clock and event loop. */
   readonly scheduler?: Scheduler
   /**
-   * A random number from 0 to 2^53 - 1, drawn each time the node's process starts. It is the seed for random timeouts,
-   * and distinguishes two processes that use copies of the same store. By default, `openVirtualLog` draws it.
+   * A random number from 0 to 2^53 - 1, generated each time the node's process starts. It is the seed for random
+   * timeouts, and distinguishes two processes that use copies of the same store. By default, `openVirtualLog` generates
+   * it.
    */
   readonly nonce?: number
   readonly limits?: Partial<VirtualLogLimits>
@@ -61,8 +62,8 @@ export interface VirtualLogOptions<O> {
    */
   readonly cluster?: string
   /**
-   * The protocol of a new cluster. If all nodes in `peers` have an empty store and this option, they create the cluster
-   * together. Without this option, a node with an empty store takes no part until a member asks it to join.
+   * The protocol of a new cluster. If all nodes in `peers` set this option and have an empty store, they create the
+   * cluster together. Without this option, a node with an empty store takes no part until a member asks it to join.
    */
   readonly founding?: Founding
   /** The nodes in the config. A node without a vote learns from them. By default, the nodes in `addresses`. */

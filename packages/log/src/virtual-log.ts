@@ -349,7 +349,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
   #offerSnapshots(cluster: string, machine: MachineSnapshots): SnapshotSource {
     const { store, scheduler, warn } = this.#options
     const source = new SnapshotSource({ cluster, store, machine, chain: () => this.#epochs.chain, scheduler, ...(warn && { warn }) })
-    // A node that only follows its peers sends no snapshots, because it may be far behind itself.
+    // A node that only learns from its peers sends no snapshots, because it may be far behind itself.
     this.#peers.exchange.answer('snapshot', (_, request) => (this.#epochs.running.isFollowed ? undefined : source.answer(request)))
     return source
   }

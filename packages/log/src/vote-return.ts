@@ -25,8 +25,8 @@ const replaceMs = 5000
 /**
  * Gives nodes their vote back after their store was set back. Such a node has begun a new incarnation, which has
  * promised nothing and has no vote. The node learns what was decided, and then asks a serving member to replace its old
- * incarnation with the new one. For this, a quorum of the other nodes decides a seal. In the next epoch, no node relies
- * on the forgotten promises.
+ * incarnation with the new one. The replacement happens through a seal, which a quorum of the other nodes decides. In
+ * the next epoch, no node relies on the forgotten promises.
  *
  * Returns a function that stops this node from asking to get its own vote back.
  */

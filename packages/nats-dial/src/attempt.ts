@@ -50,8 +50,8 @@ export class Attempt {
   }
 
   /**
-   * Called for each new socket in this asynchronous context. Ignores sockets that are opened after the attempt, because
-   * later code in the same context may open others.
+   * Called for each new socket in this asynchronous context. Ignores sockets that are opened after the attempt has
+   * ended, because later code in the same context may open unrelated sockets.
    */
   take(socket: Socket): void {
     if (this.#over) return

@@ -53,7 +53,9 @@ export class PersistentConnection {
     return this.#firstAttempt.promise
   }
 
-  /** Resolves when the socket is closed. Messages that were published in this turn may still be sent. */
+  /**
+   * Resolves when the socket is closed. Messages that were published in this turn of the event loop may still be sent.
+   */
   async close(): Promise<void> {
     this.#closing.abort()
     if (this.#current === undefined) this.#attempt?.abandon()

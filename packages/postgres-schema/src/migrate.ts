@@ -4,8 +4,8 @@ import type pg from 'pg'
 const table = 'migration'
 
 /**
- * The SQL statements of each migration, by the name of the migration, in order. They run with the schema as the search
- * path, so they do not name it.
+ * Maps each migration's name to its SQL statements, in order. The statements run with the schema as the search path, so
+ * they do not name the schema.
  */
 export type Migrations = Readonly<Record<string, string>>
 

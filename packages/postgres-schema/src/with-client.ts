@@ -1,8 +1,8 @@
 import type pg from 'pg'
 
 /**
- * Calls `run` with one of the connections of a pool from `openPool`. Rejects with the errors of pg and of `run`. In that
- * case, the connection is closed, because the server may still send parts of an earlier answer on it.
+ * Calls `run` with a connection from a pool that `openPool` has created. Rejects if pg or `run` throws. In that case,
+ * the connection is closed, because the server may still send parts of an earlier answer on it.
  */
 export async function withClient<T>(pool: pg.Pool, run: (client: pg.ClientBase) => Promise<T>): Promise<T> {
   const client = await pool.connect()
@@ -17,8 +17,8 @@ export async function withClient<T>(pool: pg.Pool, run: (client: pg.ClientBase) 
 }
 
 /**
- * Runs a transaction on one of the connections. Rejects with the errors of pg and of `run`. In that case, nothing was
- * changed, unless the error came from the commit.
+ * Runs a transaction on one of the connections. Rejects if pg or `run` throws. In that case, nothing was changed,
+ * unless the error came from the commit.
  */
 export function inTransaction<T>(pool: pg.Pool, run: (client: pg.ClientBase) => Promise<T>): Promise<T> {
   return withClient(pool, async (client) => {

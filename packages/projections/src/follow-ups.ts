@@ -1,7 +1,7 @@
 /**
  * The follow-ups of a reactor. Each one is scheduled by an event in a stream that only the reactor uses. When a
- * follow-up is due, every instance tries to append it, together with an event that records this. A condition lets only
- * the first append succeed. The stream contains the whole state; instances only keep a copy of it.
+ * follow-up is due, every instance tries to append it, together with an event that marks it as appended. A condition
+ * lets only the first append succeed. The stream contains the whole state; instances only keep a copy of it.
  */
 import {
   ConditionFailedError,
@@ -58,7 +58,7 @@ export class FollowUps {
     const tags = [tagOf(id)]
     const { subject } = event
     const data = { due: due.toISOString(), stream, event }
-    // This event contains the data of the follow-up, so both have to be forgotten together.
+    // This event contains the follow-up's data. It gets the same subject, so that both are forgotten together.
     const scheduled = { type: 'FollowUpScheduled', id, tags, data, ...(subject !== undefined && { subject }) }
     const condition = { failIfEventsMatch: { items: [{ types: ['FollowUpScheduled'], tags }] } }
     await unlessDone(this.#client.append({ writes: [{ stream: this.#stream, events: scheduled }], condition }))
@@ -109,7 +109,8 @@ export class FollowUps {
         this.#client.append({
           writes,
           condition: { failIfEventsMatch: { items: [{ types: ['FollowUpAppended'], tags }] } },
-          // This event is only hidden once the follow-up was appended, which this instance may not know yet.
+          // The scheduling event is hidden only after the follow-up has been appended. So if that event is hidden, the
+          // follow-up was already appended, although this instance may not know it yet.
           visible: [scheduled],
         }),
       )
@@ -141,7 +142,7 @@ class OpenFollowUps {
   readonly #oldest = Date.now() - keptMs
   /** The first revision that was read. */
   first = 0n
-  /** The first revision that is too young to be hidden. */
+  /** The first revision that is too recent to be hidden. */
   #young: bigint | undefined
   #last = -1n
 

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 
 /**
  * Returns a UUID that depends only on its arguments: version 5 of RFC 9562, with the event's id as the namespace. An id
- * identifies an event only within its stream, so the stream has to be among the names.
+ * identifies an event only within its stream, so `names` has to include the stream.
  */
 export function idempotencyKey(eventId: string, ...names: readonly string[]): string {
   const hash = createHash('sha1')

@@ -32,7 +32,10 @@ export function postgresStore(client: PgPool<PgConnection> | SqlClient<unknown>)
   return new SqlProjectionStore('connect' in client ? fromPool(client) : client, dialect) as ProjectionStore<never>
 }
 
-/** If the server closes the connection between two statements, the next statement fails. */
+/**
+ * A connection's error events can be ignored: if the server closes the connection between two statements, the next
+ * statement fails anyway.
+ */
 const ignore = (): void => undefined
 /** The connections whose errors are ignored. */
 const heard = new WeakSet<PgConnection>()

@@ -76,7 +76,8 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
       const saved = this.#saved.promise
       const reached = (await this.#live())?.position ?? 0n
       if (reached >= position) return
-      // Positions of events that do not pass the filter are only saved now and then.
+      // Positions of events that do not pass the filter are only saved now and then. So stop waiting if none of the
+      // remaining events passes the filter.
       if (reached > seen && !(await this.#hasMatch(reached + 1n, position, signal))) return
       seen = reached
       await Promise.race([saved, sleep(pause, undefined, { signal })]).catch((error: unknown) => {
@@ -152,7 +153,7 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
     let hasCaughtUp = false
     for (let size = 1; !signal.aborted;) {
       const messages = await queue.take(size, leaseMs / 3)
-      // All events that one stored event was upcast to are saved together.
+      // If one stored event was upcast to several events, they are all saved together.
       while (isPartial(messages.at(-1))) messages.push(...(await queue.take(1, leaseMs)))
       const begun = performance.now()
       hasCaughtUp ||= messages.some(({ kind }) => kind === 'caughtUp')

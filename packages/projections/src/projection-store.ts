@@ -4,7 +4,7 @@
  * lost its lease can change nothing.
  */
 
-/** Identifies one build of a projection. Each version has its own rows, checkpoint and lease. */
+/** Identifies one version of a projection. Each version has its own rows, checkpoint and lease. */
 export interface ProjectionVersion {
   readonly name: string
   readonly version: number
@@ -13,7 +13,7 @@ export interface ProjectionVersion {
 /** How far a projection has got. */
 export interface SavedPosition {
   readonly position: bigint
-  /** The text from which a subscription resumes. Undefined before the first event. */
+  /** The checkpoint, as text, from which a subscription resumes. Undefined before the first event. */
   readonly checkpoint: string | undefined
 }
 

@@ -1,12 +1,16 @@
 /**
- * A projection builds a read model: rows in a database that follow from events. The rows that a handler writes and the
- * position of the event are saved in one transaction, so each event changes the rows exactly once, whatever crashes.
+ * A projection builds a read model: rows in a database that are derived from events. The rows that a handler writes and
+ * the position of the event are saved in one transaction, so each event changes the rows exactly once, no matter what
+ * crashes.
  */
 import type { Client, EventFilter, EventType, FilterOf, OnlyTypes, RecordedEvent, Selected } from '@synod/client'
 import type { ProjectionStore } from './projection-store.ts'
 
 export interface ProjectionTarget<Db> {
-  /** Writes in the transaction that also saves the position. For `pg`, this is a connection. */
+  /**
+   * The handle to write with. It belongs to the transaction that also saves the position. For `pg`, this is a
+   * connection.
+   */
   readonly db: Db
   /** The name of this version's table, such as `seats_v1`. If you need several tables, use it as their prefix. */
   readonly table: string
@@ -29,7 +33,7 @@ export interface ProjectionDefinition<Out extends EventType, Db, F extends Event
   /** Creates the tables of a version. It is called once, before the version's first event. */
   readonly create?: (target: ProjectionTarget<Db>) => unknown
   /**
-   * Writes the changes that follow from the event. Events are delivered one after another, in order. If the handler
+   * Writes the changes that result from the event. Events are delivered one after another, in order. If the handler
    * throws, nothing is saved, and the event is delivered again after a pause. No event is ever skipped.
    */
   readonly handle: (event: RecordedEvent<Selected<Out, F>>, target: ProjectionTarget<Db>) => unknown
@@ -65,8 +69,8 @@ export interface ProjectionProgress {
 
 export interface Projection extends AsyncDisposable {
   /**
-   * Begins to handle events, or to wait for its turn: only one instance of each version is active, and another one takes
-   * over when it stops or dies.
+   * Starts this instance, which then handles events or waits for its turn. Only one instance of each version is active.
+   * When the active instance stops or dies, another one takes over.
    */
   start(): void
   /** Waits for the current transaction, and lets another instance take over at once. */

@@ -12,8 +12,8 @@ export type FollowUpTime = { readonly at: Date } | { readonly after: number }
 export interface Reaction<In extends EventType = EventType> {
   /**
    * A UUID that is the same at every attempt, and in every instance. Pass it to the service that carries out the
-   * effect. If one event causes several effects, add a suffix for each. It can also be the `id` of an event that you
-   * append, or of a decision.
+   * effect. If one event causes several effects, add a suffix for each. You can also use the key as the `id` of an
+   * event that you append, or as the `id` of a decision.
    */
   readonly key: string
   /** The number of this attempt, counted from 1. */
@@ -44,7 +44,9 @@ export interface ReactorOptions<In extends EventType, Out extends EventType, F e
   F
 > {
   readonly client: Client<In, Out>
-  /** How many events this instance handles at a time, always of different streams. Defaults to 1. */
+  /**
+   * How many events this instance handles at a time. These events always belong to different streams. Defaults to 1.
+   */
   readonly concurrencyMax?: number
   /** Called with every error. Defaults to `console.error`. */
   readonly onError?: (error: Error) => void

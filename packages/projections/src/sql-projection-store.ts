@@ -183,12 +183,15 @@ class SqlLease<Db> implements ProjectionLease<Db> {
   }
 }
 
-/** Returns an expression for `returning`. Every transaction that locks the row needs it. */
+/**
+ * Returns an expression for a `returning` clause. If the dialect supports it, the expression limits how long the
+ * transaction may be idle. Every transaction that locks the row needs this expression.
+ */
 function pauseLimit({ limitPause }: SqlDialect, milliseconds: number): string {
   return limitPause?.(milliseconds) ?? 'version'
 }
 
-/** Clients return large integers as a string, a number or a bigint. */
+/** Database clients return large integers as a string, a number or a bigint. */
 function toPosition({ position }: SqlRow): bigint {
   return BigInt(position as string | number | bigint)
 }

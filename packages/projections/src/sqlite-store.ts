@@ -4,9 +4,9 @@ import type { ProjectionStore } from './projection-store.ts'
 import { SqlProjectionStore, type SqlClient } from './sql-projection-store.ts'
 
 /**
- * Settles when the last transaction of this process has ended. The process runs one transaction at a time, because
- * SQLite blocks the whole process while it waits for another connection. Two concurrent transactions could wait for
- * each other forever.
+ * Settles when the most recent transaction of this process has ended. The process runs one transaction at a time,
+ * because SQLite blocks the whole process while it waits for another connection. Two concurrent transactions could wait
+ * for each other forever.
  */
 let lastTransaction: Promise<unknown> = Promise.resolve()
 

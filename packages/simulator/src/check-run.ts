@@ -55,7 +55,7 @@ async function check(run: Run): Promise<void> {
     compare(run, visible, events.map(seen), name)
     for (const violation of checkPersonalData(name, events, model)) onViolation(violation)
   }
-  // The slots after `applied` were added to the log after the pages had been read.
+  // The slots after `applied` were added to the log after the events had been read from the nodes.
   checkAnswered(run, answered + runModel(run, model, log, applied + 1, log.length), log.length)
   run.tally.add('hidden events', model.events.filter(({ hiddenAfter }) => hiddenAfter !== undefined).length)
   const { agreement, plan } = run

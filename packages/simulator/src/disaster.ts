@@ -37,7 +37,7 @@ export async function loseMajority(run: Run): Promise<void> {
     tally.add('majorities that could not be lost')
     return
   }
-  // `without` includes voters that had already lost their disks.
+  // `without` lists all voters except the survivors, including voters that had already lost their disks.
   const without = run.latest.configuration.voters.map(({ node }) => node).filter((node) => survivors.every(({ id }) => id !== node))
   trace.add(world.now, 'world', 'lose', without.join(' '))
   tally.add('majorities lost')

@@ -24,8 +24,8 @@ export const returnMsMax = 4 * 6_000 + convergeMsMax
 export async function heal(run: Run): Promise<number | undefined> {
   const { world, dice, nodes, trace } = run
   const healthy = dice.shuffled(nodes.filter(({ isWiped }) => !isWiped))
-  // If the cluster changes, its voters may not be those that it was founded with. So all nodes that still have their
-  // votes are needed.
+  // If this seed reconfigures the cluster, the voters may no longer be the founding ones. So all nodes that still have
+  // their votes must be healed.
   const quorum = run.plan.changeRate > 0 ? healthy.filter(({ hasLostVote }) => !hasLostVote) : firstQuorum(run, healthy)
   const returning = healthy.filter(({ hasLostVote }) => hasLostVote)
   trace.add(world.now, 'world', 'heal', quorum.map(({ id }) => id).join(' '))
@@ -104,7 +104,7 @@ function clientsOf({ clients, boundaryClients, retentionClients, subjectClients 
   return [...clients, ...boundaryClients, ...retentionClients, ...subjectClients]
 }
 
-/** Returns only as many of the nodes as both phases of Paxos need. */
+/** Returns the shortest prefix of `nodes` that is a quorum in both phases of Paxos, or all nodes if there is none. */
 function firstQuorum({ quorums }: Run, nodes: readonly SimNode[]): readonly SimNode[] {
   const first = nodes.map((_, at) => nodes.slice(0, at + 1))
   const suffices = (some: ReadonlySet<NodeId>): boolean => quorums.phase1(some) && quorums.phase2(some)

@@ -62,7 +62,7 @@ export function admit(run: Run, dice: Dice, { id }: SimNode): Change {
 }
 
 /**
- * Asks randomly chosen nodes for the change until one of them has made it. If that takes too long, it is a violation.
+ * Asks randomly chosen nodes to make the change, until one of them succeeds. If that takes too long, it is a violation.
  */
 export async function demand(run: Run, dice: Dice, change: Change): Promise<void> {
   const { world, asked, reconfigurer, tally, onViolation } = run

@@ -9,7 +9,8 @@ import type { Run } from './run.ts'
 
 export async function restoreCopy(run: Run): Promise<void> {
   const { plan, world, asked, trace, tally, violations, onViolation } = run
-  // A node that got its vote only after the healing may still be stopped, so it is not asked.
+  // A node that got its vote only after the healing may still be stopped, so only the nodes that clients use are
+  // considered.
   const voters = run.dice.named('copy').shuffled(asked.nodes.filter((node) => hasVote(run, node)))
   const [node, ...others] = voters
   if (!plan.restoresCopy || violations.length > 0 || node === undefined) return

@@ -48,7 +48,7 @@ export interface SeedOptions {
   /** True to keep the lines of the trace, and not only its hash. Default: false. */
   readonly isTraced?: boolean
   /**
-   * True to shorten the safety phase to a quarter, without changing the other draws. This gives more starts and
+   * True to shorten the safety phase to a quarter, without changing the other draws. This tests more starts and
    * recoveries per hour. Default: false.
    */
   readonly isShort?: boolean
@@ -64,7 +64,7 @@ export interface SeedResult {
   readonly violations: readonly Violation[]
   /** Virtual milliseconds. */
   readonly simulatedMs: number
-  /** The time from the healing of the quorum until it served. Undefined if it did not. */
+  /** How long the quorum took to serve again after it was healed. Undefined if it did not serve again. */
   readonly convergedMs?: number
   readonly turns: number
   readonly slots: number
@@ -263,7 +263,8 @@ function configurationOf(members: readonly NodeId[], plan: SeedPlan): Configurat
     voters: members.map((node, at) => ({
       node,
       incarnation: (at + 1).toString(16).padStart(2, '0').repeat(16),
-      // If nodes move, the log contains their old addresses, as if each node had been replaced once.
+      // If this seed moves nodes to new addresses, the log contains their old ones, as if each node had been replaced
+      // once.
       ...(plan.faults.move > 0 && { address: node, url: `http://${node}` }),
     })),
   }

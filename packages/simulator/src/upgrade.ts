@@ -19,7 +19,7 @@ export async function finishUpgrade(run: Run): Promise<void> {
     node.crash('upgraded')
     if (!(await demandServing(run, asked.nodes, `after ${node.id} was upgraded`))) return
   }
-  // The cluster has to wait for voters that are paused, because they do not answer.
+  // Paused voters do not answer, and the cluster has to wait for them before it can use the new commands.
   if (!latest.configuration.voters.every(({ node }) => asked.nodes.some((each) => each.id === node && hasVote(run, each)))) return
   const isRaised = (): boolean => latest.configuration.formats?.commands === nextCommandVersion
   if (await world.runUntil(() => isRaised() || violations.length > 0, raiseMsMax)) run.tally.add('upgrades finished')

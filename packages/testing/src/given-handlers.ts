@@ -2,7 +2,7 @@
 import type { EventFilter, EventType, NewEvent, RecordedEvent } from '@synod/client'
 import { contentMatches, streamMatches } from '@synod/event-record'
 
-/** The places to which a projection writes: the database, and the name of the projection's table. */
+/** Where a projection writes: the database, and the name of the projection's table. */
 export interface ProjectedTo<Db> {
   readonly db: Db
   readonly table: string

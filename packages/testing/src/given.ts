@@ -36,7 +36,8 @@ export interface Given<E extends EventType = EventType> {
   project<Db>(projection: TestedProjection<E, Db>, db: Db): Promise<ProjectedTo<Db>>
   /**
    * Calls a reactor with the events that pass its filter, and returns the follow-ups that it has scheduled. To check
-   * its other effects, record them in the functions that you pass to the reactor. `key` is the event's id here.
+   * its other effects, record them in the functions that you pass to the reactor. The `key` that the reactor receives
+   * is the event's id.
    */
   react(reactor: TestedReactor<E>): Promise<readonly FollowUp<E>[]>
 }
@@ -87,7 +88,7 @@ function recorded(events: readonly GivenEvent[]): readonly RecordedEvent[] {
   })
 }
 
-/** Returns what would be stored, without the places and ids of events. */
+/** Returns what would be stored, without the events' positions, revisions and ids. */
 function comparable(decision: Decision): object {
   if ('events' in decision) return { ...decision, events: [decision.events].flat().map((event) => comparable(event as NewEvent)) }
   const [event] = recorded([decision])

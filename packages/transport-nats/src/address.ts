@@ -14,7 +14,7 @@ export interface Address {
   /** At least one server, as `host:port`. */
   readonly servers: readonly string[]
   readonly subject: string
-  /** The address as it was written, for messages. */
+  /** The address as it was written, for use in messages to operators. */
   readonly text: string
 }
 

@@ -16,7 +16,7 @@ export function peerCountersFromZero() {
     droppedUnreachable: 0,
     /** More than `queueBytesMax` bytes would have waited for the peer. */
     droppedQueueFull: 0,
-    /** The server only accepts smaller messages. Its limit became known after the frame had been sent. */
+    /** The server only accepts smaller messages. Its limit became known only after `send` had accepted the frame. */
     droppedTooLargeForServer: 0,
     /** Frames that were overtaken by frames from a later connection of the same peer. */
     droppedStale: 0,

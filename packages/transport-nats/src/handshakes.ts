@@ -40,7 +40,7 @@ interface Pending {
 
 interface Begun extends Pending {
   readonly id: string
-  /** Whether the handshake is complete for this node. Its last message may not have left yet. */
+  /** Whether the handshake is complete for this node. This node's last handshake message may not have been sent yet. */
   isDone: boolean
   /** The process that answered first (`life` in message.ts). Another process may listen on the same subject. */
   life?: number

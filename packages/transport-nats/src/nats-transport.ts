@@ -236,8 +236,8 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
   }
 
   /**
-   * A node that sends a hello can also receive one. So a peer that has come back gets a hello immediately, not at the
-   * next tick.
+   * A hello shows that its sender is listening. So if the link to that peer is down, this node sends its own hello
+   * immediately, not at the next tick.
    */
   #onHello(hello: Incoming<'hello'>, link: PeerLink, session: Session | undefined): void {
     this.#answer(hello, 'welcome', session)

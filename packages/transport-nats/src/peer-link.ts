@@ -17,9 +17,9 @@ import type { Session } from './session.ts'
 
 const probesMissedMax = 2
 /**
- * Frames share a message up to this size, or up to the server's limit. A message with a single frame may be larger.
- * Larger shared messages would not be faster, and a receiver that keeps one small frame keeps its whole message in
- * memory.
+ * Frames are packed into one message until it reaches this size or the server's limit. A message with a single frame
+ * may be larger. Larger shared messages would not be faster, and a receiver that keeps one small frame keeps its whole
+ * message in memory.
  */
 const messageBytesMax = 64 * 1024
 

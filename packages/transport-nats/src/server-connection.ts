@@ -10,7 +10,10 @@ import type { Address } from './address.ts'
 import type { Counters } from './counters.ts'
 import type { NatsOptions } from './nats-options.ts'
 
-/** A server with a lower limit is not used, because large messages would have to be split into too many frames. */
+/**
+ * A server whose `max_payload` is lower than this is not used, because large messages would have to be split into too
+ * many frames.
+ */
 const payloadBytesMin = 8 * 1024
 /** The default limit of a NATS server. */
 const payloadBytesUsual = 1024 * 1024

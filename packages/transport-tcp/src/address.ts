@@ -5,7 +5,7 @@ import type { NodeId } from '@synod/codec'
 export interface Address {
   readonly host: string
   readonly port: number
-  /** The address as it was written, for messages. */
+  /** The address as it was written, for use in messages to operators. */
   readonly text: string
 }
 

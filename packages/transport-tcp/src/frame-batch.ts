@@ -18,7 +18,9 @@ const copyBytesMax = 4096
 export class FrameBatch {
   #parts: Bytes[] = []
   #slab: Buffer = Buffer.allocUnsafeSlow(slabBytes)
-  /** Offsets in the slab: the end of the bytes that are already in `#parts`, and the place of the next byte. */
+  /**
+   * Offsets in the slab: the end of the bytes that are already in `#parts`, and where the next byte will be written.
+   */
   #taken = 0
   #at = 0
   #bytes = 0

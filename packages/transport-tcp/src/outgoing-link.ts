@@ -143,7 +143,8 @@ export class OutgoingLink implements Link<Address> {
       return
     }
     this.#heard = false
-    // Bytes that are already waiting serve as a probe. If the peer does not read them, the queue must not grow.
+    // Bytes that are already waiting serve as a probe. No ping is added, so the queue does not grow if the peer is not
+    // reading.
     if (this.#socket!.writableLength > 0) return
     this.#batch.addPing()
     this.flush()

@@ -43,7 +43,10 @@ class TcpTransport extends LinkedTransport<Address, OutgoingLink, PeerCounters> 
   readonly #cluster: Bytes
   readonly #credentials: Credentials | undefined
   readonly #options: TcpOptions
-  /** Two limits on warnings. Strangers can cause many warnings, which must not suppress warnings about peers. */
+  /**
+   * Warnings about peers and about strangers are rate-limited separately. Strangers can cause many warnings, which must
+   * not suppress warnings about peers.
+   */
   readonly #peerWarning: SeldomWarning
   readonly #strangerWarning: SeldomWarning
   readonly #closing = new AbortController()

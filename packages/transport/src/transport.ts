@@ -116,7 +116,8 @@ export interface TransportOptions {
 export interface TransportFactory {
   readonly name: string
   /**
-   * Whether the transport can prove which node a frame comes from. A node with certificates uses no other transport.
+   * Whether the transport can prove which node a frame comes from. A node that has certificates only uses transports
+   * that can do this.
    */
   readonly usesCredentials?: boolean
   open(options: TransportOptions): Promise<Transport>

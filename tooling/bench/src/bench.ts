@@ -29,7 +29,7 @@ export interface BenchResult {
    * being measured.
    */
   readonly idleCores?: number
-  /** One load after another. Within a load, Synod comes first. */
+  /** Ordered by load. Within a load, Synod comes first. */
   readonly append: readonly AppendFigures[]
   readonly conditional: readonly ConditionalFigures[]
   readonly replay: readonly ReplayFigures[]
@@ -42,7 +42,7 @@ export interface BenchResult {
 }
 
 export interface BenchOptions extends WorkOptions {
-  /** Defaults to the stores that the work is meant for. */
+  /** The stores to measure. The default depends on the kind of work. */
   readonly stores?: readonly StoreKey[]
   readonly works: readonly Work[]
 }
@@ -103,7 +103,7 @@ function startsOf(wanted: readonly StoreKey[]): readonly StoreStart[] {
   return stores.filter(({ keys }) => keys.some((key) => wanted.includes(key)))
 }
 
-/** Starts all stores at the same time, and keeps them in the order of the table. */
+/** Starts all stores at the same time, and adds them to `running` in the order of `starting`. */
 async function startStores(
   starting: readonly StoreStart[],
   options: BenchOptions,

@@ -25,7 +25,7 @@ interface Measured {
 
 const measures: readonly Measure[] = ['appendsPerSecond', 'eventsPerSecond', 'p50Milliseconds', 'p99Milliseconds']
 
-/** Compares every pair that has a goal, and the first of Synod's targets with every other store. */
+/** Compares every pair of stores that has a goal. Also compares Synod's first target with every other store. */
 export function compare(figures: {
   readonly append: readonly AppendFigures[]
   readonly replay: readonly ReplayFigures[]

@@ -25,8 +25,9 @@ interface ConditionalRound {
 const inFlight = 64
 
 /**
- * Measures appends without a condition and with one that holds, and the puts of etcd, in turn and with the same load. Both
- * kinds of appends have the same kind of event. Only the first store that supports conditions is measured.
+ * Measures three things in turn, with the same load: appends without a condition, appends with a condition that holds,
+ * and etcd's puts. Both kinds of appends have the same kind of event. Only the first store that supports conditions is
+ * measured.
  */
 export async function conditionalWork(targets: readonly Target[], { plan, report, signal }: WorkOptions): Promise<ConditionalFigures[]> {
   const target = targets.find((one) => one.conditional !== undefined)

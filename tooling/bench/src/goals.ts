@@ -22,7 +22,7 @@ export const goals: readonly Goal[] = [
   { work: 'live', store: 'synod', peer: 'jetstream', measure: 'p99Milliseconds', atMost: 2 },
 ]
 
-/** A goal for a figure of one cluster of Synod, divided by the same figure of another one. */
+/** A goal for the ratio of the same figure on two Synod clusters. */
 export interface ClusterGoal extends Bound {
   readonly inFlight: number
   readonly measure: 'appendsPerSecond' | 'p50Milliseconds'
@@ -37,10 +37,12 @@ export const lockGoals: readonly ClusterGoal[] = [
 /** A large store must be nearly as fast as an empty one. */
 export const growthGoal: ClusterGoal = { inFlight: 256, measure: 'appendsPerSecond', atLeast: 0.9 }
 
-/** A build gets a warning if it reaches less than this share of the appends per second of an earlier one. */
+/** A build gets a warning if its append rate is less than this share of an earlier build's rate. */
 export const buildShareMin = 0.85
 
-/** The rate of appends with a condition, divided by that of plain appends, and by that of etcd's puts with the same load. */
+/**
+ * Goals for the rate of conditional appends: relative to plain appends, and relative to etcd's puts with the same load.
+ */
 export const conditionalGoals = { plain: { atLeast: 0.6 }, etcd: { atLeast: 2 } } as const satisfies Record<string, Bound>
 
 /** A node that was down must apply at least this many events per second. */

@@ -7,7 +7,7 @@ import { lockGoals } from './goals.ts'
 import { multiPaxos } from './synod-protocols.ts'
 
 const names = ['open', 'locked'] as const
-/** `start` locks a cluster that other machines can reach. */
+/** `synod start` turns on TLS and tokens if other machines can reach the cluster. */
 const reachable = { ...multiPaxos, arguments: ['--host', '0.0.0.0'] }
 
 /** @throws BenchError, or the signal's reason */

@@ -18,7 +18,7 @@ export interface NodeMemory {
   readonly id: string
   readonly isLeader: boolean
   readonly mostBytes: number
-  /** These are means of a tenth of the samples, taken from the middle and from the end of the run. */
+  /** `middleBytes` is the mean of the middle tenth of the samples, and `endBytes` is the mean of the last tenth. */
   readonly middleBytes: number
   readonly endBytes: number
   /**

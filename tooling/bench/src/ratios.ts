@@ -4,7 +4,10 @@ export interface Spread {
   readonly max: number
 }
 
-/** Divides each figure by the one of the same round. Returns undefined if there are fewer than two rounds. */
+/**
+ * Divides each figure by the figure in `others` from the same round, and returns the range of these ratios. Returns
+ * undefined if there are fewer than two rounds.
+ */
 export function spreadOf(figures: readonly number[], others: readonly number[]): Spread | undefined {
   const ratios = figures.map((figure, round) => figure / (others[round] ?? 0)).filter((ratio) => Number.isFinite(ratio))
   return ratios.length < 2 ? undefined : { min: Math.min(...ratios), max: Math.max(...ratios) }

@@ -10,8 +10,8 @@ export interface Round {
   readonly appends: number
   readonly failures: number
   /**
-   * The processor time of this process, in cores: the cost of generating the load. If it is close to 1, the load is the
-   * bottleneck.
+   * The processor time of this process, in cores: the cost of generating the load. If it is close to 1, the load
+   * generator is the bottleneck.
    */
   readonly loadCores: number
   /**

@@ -25,7 +25,8 @@ export function synodClientTarget(
 ): Target & { close(): Promise<void> } {
   const { urls, token, pid } = cluster
   const client = connect<Measured>({ nodes: urls, token })
-  // A client that only subscribes stays at the first node that it reaches. JetStream's subscriber uses the leader, too.
+  // A client that only subscribes stays at the first node that it reaches, so it is given only the leader's URL.
+  // JetStream's subscriber uses the leader, too.
   const subscriber = connect<Measured>({ nodes: leaderUrl === undefined ? urls : [leaderUrl], token })
   const event = measured()
   const postgresVersion = readFileSync(join(cluster.data, 'n1', 'postgres', 'PG_VERSION'), 'utf8').trim()

@@ -10,7 +10,7 @@ import { BenchError } from './bench-error.ts'
 export type SynodTransport = 'tcp' | 'nats'
 
 export interface SynodStart {
-  /** The clone whose build is started. */
+  /** The repository clone whose build is started. */
   readonly root: string
   readonly transport: SynodTransport
   /** Arguments for `start`, in addition to the port and the transport. */
@@ -72,8 +72,8 @@ export async function startSynod(
 }
 
 /**
- * If `start` has locked the cluster, returns the token that it created, and lets this process trust the certificates of
- * the nodes.
+ * If `start` has secured the cluster with TLS and tokens, returns the token that it created, and lets this process
+ * trust the certificates of the nodes.
  */
 function enterLocked(data: string): string | undefined {
   const tokenFile = join(data, 'admin-token')

@@ -12,9 +12,9 @@ import type { RunningStore } from './target.ts'
 export interface SynodStoreOptions {
   readonly transport: SynodTransport
   readonly protocol: SynodProtocol
-  /** The clone whose build is measured, with the client of that build. Default: this one. */
+  /** The repository clone whose build is measured, using that build's own client. Default: this clone. */
   readonly root?: string
-  /** Variables for `start`, in addition to those of this process. */
+  /** Environment variables for `start`, in addition to those of this process. */
   readonly environment?: NodeJS.ProcessEnv
 }
 

@@ -50,7 +50,7 @@ export interface ProtocolDoor {
 
 /** Totals of all nodes since they were started. */
 export interface ClusterCounts {
-  /** Messages between processes, of any kind, without those of clients. */
+  /** All messages between processes, except for client traffic. */
   readonly messages: number
   /** Transactions of the nodes' logs. Each one needs an fsync. */
   readonly commits: number

@@ -1,4 +1,4 @@
-/** The parts that Paxos and Fast Paxos have in common: ballots, the rows of the store that contain them, and messages. */
+/** What Paxos and Fast Paxos have in common: ballots, the store rows that contain ballots, and messages. */
 import { ByteReader, type Bytes, type NodeId } from '@synod/codec'
 import { anyBallot, decodeSlotHeader, type Ballot } from '@synod/consensus/core-parts'
 import type { StoredSlot } from '@synod/log'

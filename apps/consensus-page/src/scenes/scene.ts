@@ -6,7 +6,7 @@ import { protocols, type ProtocolKey, type ShownProtocol } from '../protocols/in
 export type AnyWorld = World<unknown>
 
 export interface Scene {
-  /** Part of the page's links. */
+  /** Identifies the scene in links to the page. */
   readonly id: string
   readonly title: string
   readonly protocol: ProtocolKey
@@ -50,7 +50,7 @@ export function holds(world: AnyWorld, word: string, id: NodeId): boolean {
   return [...world.node(id).slots.values()].some(({ entry }) => wordOf(entry) === word)
 }
 
-/** True if these nodes know a decision with this word. By default, all running nodes have to know it. */
+/** True if all these nodes know that an entry with this word is decided. Defaults to all running nodes. */
 export function know(world: AnyWorld, word: string, nodes = running(world)): boolean {
   return nodes.every((id) => {
     const node = world.node(id)

@@ -3,11 +3,11 @@ import type { Played } from './page.tsx'
 
 /** How long each change stays on the screen for visitors who prefer less motion. */
 const stillMs = 900
-/** If the browser pauses the page, time continues where it left off. */
+/** The longest time that one frame counts for. So if the browser pauses the page, time continues where it left off. */
 const frameMsMax = 100
 
 /**
- * Lets time run while the page plays. For visitors who prefer less motion, it goes from one change to the next
+ * Lets time run while the page plays. For visitors who prefer less motion, time jumps from one change to the next
  * instead.
  */
 export function useFrames({ player, refresh }: Played): void {

@@ -4,7 +4,7 @@ import type { Player } from '../player.ts'
 
 const shownMax = 5
 
-/** Shows the messages on the wire in words. One message to several nodes is shown once. */
+/** Describes the messages in flight in words. A message that is sent to several nodes is shown only once. */
 export function Wire({ player: { world, protocol } }: { readonly player: Player }): JSX.Element {
   const said = new Map<string, { readonly from: string; readonly text: string; readonly bytes: string; readonly to: string[] }>()
   for (const { from, to, letter } of world.flights) {

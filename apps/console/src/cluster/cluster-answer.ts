@@ -40,7 +40,7 @@ export function isServing({ state }: ClusterNode): boolean {
   return state === 'serving'
 }
 
-/** The highest position that a node has. */
+/** Returns the highest position that any of the nodes has reached. */
 export function endOf({ nodes }: ClusterAnswer): number {
   return Math.max(0, ...nodes.map(({ position }) => position ?? 0))
 }

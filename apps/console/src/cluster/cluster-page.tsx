@@ -1,4 +1,4 @@
-/** The nodes, what they do, and how the cluster is changed. */
+/** Shows the nodes, what they are doing, and how to change the cluster. */
 import type { JSX } from 'preact'
 import { Chart } from '../parts/chart.tsx'
 import { formatCount } from '../parts/count.ts'

@@ -78,7 +78,7 @@ class ClusterWatch {
   async #ask(): Promise<ClusterAnswer | undefined> {
     try {
       const response = await fetch(`${nodeUrl}cluster`, {
-        // Otherwise the browser would ask for a name and a password before the page can ask for a token.
+        // Without this, the browser would ask for a name and a password before the page could ask for a token.
         credentials: 'omit',
         headers: token === undefined ? {} : { authorization: `Bearer ${token}` },
         signal: AbortSignal.timeout(answerMillisecondsMax),

@@ -1,6 +1,6 @@
 /**
- * Provides the events of a list. Reads the newest ones backward, and then follows new ones. A list that the user has
- * paused, or has scrolled down, does not move: until it continues, new events are only counted.
+ * Provides the events of a list. Reads the newest events backward, and then adds new events as they arrive. If the user
+ * has paused the list or scrolled down, the list does not move, and new events are only counted until it resumes.
  */
 import { StreamNotFoundError } from '@synod/client'
 import { pause } from '../parts/pause.ts'
@@ -9,7 +9,7 @@ import { toFilter, type EventQuery } from './event-query.ts'
 import { charactersMax, EventWindow, sizeOf } from './event-window.ts'
 
 const pageEvents = 200
-/** When the page searches for a text, it reads this many events before the user has to ask for more. */
+/** A text search reads this many events, and then waits for the user to ask for more. */
 const searchedEvents = 20_000
 /** If the page falls further behind than this, it continues at the end instead of showing every event. */
 const lagMax = 20_000n
@@ -29,9 +29,9 @@ export class EventFeed {
   #isReading = false
   #received = 0
   #rate = { at: performance.now(), received: 0, perSecond: 0 }
-  /** New events since the list stopped moving. */
+  /** The number of events that have arrived since the list stopped moving. */
   missed = 0
-  /** Events that arrived faster than the page could read them, and are not in the list. */
+  /** The number of events that are not in the list because they arrived faster than the page could read them. */
   skipped = 0n
   isFollowing = false
   /** Whether the first page has been read. */
@@ -167,8 +167,8 @@ export class EventFeed {
   }
 
   /**
-   * Returns the last revision of the stream, or the last position. If there are no events, returns one less than the
-   * first possible place.
+   * Returns the last revision if the list shows one stream, and otherwise the last position. If there are no events,
+   * returns -1 as the revision or 0 as the position.
    */
   async #findEnd(): Promise<bigint> {
     const { stream } = this.#query
@@ -185,7 +185,7 @@ export class EventFeed {
     }
   }
 
-  /** Adds a page of older events, starting at the place `from`. */
+  /** Adds a page of older events, starting at the revision or position `from`. */
   async #readBackward(events: EventWindow, from: bigint): Promise<void> {
     const { stream, text } = this.#query
     const options = { from, direction: 'backward', consistency: 'local', signal: this.#stopping.signal } as const

@@ -1,6 +1,6 @@
 /**
- * A list of events that follows new ones, with the selected event below it. The list does not move while the user is
- * reading: after scrolling down, selecting an event, or pausing.
+ * A list of events that shows new events as they arrive. The selected event is shown below the list. The list does not
+ * move while the user is reading: after scrolling down, selecting an event, or pausing.
  */
 import type { ComponentChildren, JSX } from 'preact'
 import { useEffect, useMemo, useRef } from 'preact/hooks'
@@ -88,7 +88,7 @@ export function EventList({ query, children }: EventListProps): JSX.Element {
           label="Events"
           selected={selected}
           onScroll={onScroll}
-          // A search for a text may have to read all events, so the user has to ask for more.
+          // A text search may have to read all events, so it only continues when the user asks for more.
           onEnd={() => (feed.isStill && query.text === '' ? void feed.readOlder() : undefined)}
           renderRow={(index) => {
             const row = events.at(index)

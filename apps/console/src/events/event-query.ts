@@ -1,4 +1,4 @@
-/** The filters of a list of events, and their form in the address of the page. */
+/** The filters for a list of events, and how they are written in the page's URL. */
 import type { EventFilter } from '@synod/client'
 import { linkTo, type Parameters, type Place } from '../place.ts'
 
@@ -9,10 +9,14 @@ export interface EventQuery {
   readonly tags: readonly string[]
   readonly prefixes: readonly string[]
   readonly categories: readonly string[]
-  /** Only events whose data or metadata contains this text. The page looks for it, because nodes have no index. */
+  /**
+   * Only events whose data or metadata contains this text. The page does the search itself, because nodes have no text
+   * index.
+   */
   readonly text: string
   /**
-   * The newest place to show: a revision in a stream, otherwise a position. Without it, the list follows new events.
+   * The newest event to show, given as a revision if `stream` is set, and otherwise as a position. If this is absent,
+   * the list shows new events as they arrive.
    */
   readonly before?: bigint
 }

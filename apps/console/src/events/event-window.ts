@@ -14,7 +14,10 @@ export class EventWindow {
    */
   #first = 0
   #characters = 0
-  /** The oldest place that has been searched. Undefined if that is the place of the oldest event. */
+  /**
+   * The lowest revision or position that has been searched. Undefined if the search ended at the oldest event in the
+   * list.
+   */
   searchedDownTo: bigint | undefined
   /** Whether there are no older events. */
   isComplete = false

@@ -1,4 +1,4 @@
-/** All streams, by their last change or by name. */
+/** Lists all streams, sorted by their last change or by name. */
 import type { ListedStream } from '@synod/client'
 import type { JSX } from 'preact'
 import { useEffect, useMemo, useRef } from 'preact/hooks'
@@ -17,8 +17,8 @@ const refreshMilliseconds = 2_000
 export function StreamsPage({ place: { parameters } }: { readonly place: Place }): JSX.Element {
   const prefix = parameters.get('prefix') ?? ''
   const chosen = parameters.get('order') ?? undefined
-  // With a prefix, the list is sorted by name, like the index. To find a few streams by their last change, a node
-  // may have to read the whole log.
+  // With a prefix, the list is sorted by name by default, as the index is. To list the few matching streams in the
+  // order of their last change, a node might have to read the whole log.
   const order = toOrder(chosen ?? (prefix === '' ? 'lastChange' : 'name'))
   const listing = useListing(prefix, order)
   const input = useRef<HTMLInputElement>(null)

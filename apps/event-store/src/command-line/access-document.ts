@@ -17,7 +17,7 @@ const usualName = 'access.json'
 export class AccessDocument {
   readonly path: string
   readonly usualName = usualName
-  /** Whether the config of the node names the file. */
+  /** Whether the node's config refers to this access file. */
   readonly isUsed: boolean
   /** Whether the file did not exist before. */
   readonly isNew: boolean
@@ -37,7 +37,7 @@ export class AccessDocument {
     this.names = Object.assign(Object.create(null) as Record<string, Entry>, this.#content.names)
   }
 
-  /** Opens the file that belongs to a config, or begins a new one. @throws ConfigError */
+  /** Opens the access file for a config, or begins a new one if there is none. @throws ConfigError */
   static of(configFile: string): AccessDocument {
     const { access, id, peers } = readClusterConfig(configFile, { environment: process.env })
     const path = resolve(dirname(configFile), access ?? usualName)
@@ -49,8 +49,8 @@ export class AccessDocument {
   }
 
   /**
-   * Replaces the whole file at once, because nodes may be reading it. Its owner, its group and the rights of the group
-   * stay the same, so that the nodes can still read it.
+   * Replaces the whole file at once, because nodes may be reading it. The file keeps its owner, its group and the
+   * group's read permission, so that the nodes can still read it.
    * @throws ConfigError if a node could not use the new content. The file is then left unchanged.
    */
   save(): void {

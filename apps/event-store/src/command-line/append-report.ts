@@ -27,7 +27,7 @@ const rangesShownMax = 20
 
 export class AppendReport {
   readonly #options: AppendReportOptions
-  /** Lines that are appended or blank, so nothing remains to be done for them. */
+  /** Lines that need no more work, because they have been appended or are blank. */
   readonly #done = new LineRanges()
   readonly #failed = new LineRanges()
   readonly #inDoubt = new LineRanges()

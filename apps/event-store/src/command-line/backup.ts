@@ -20,7 +20,7 @@ export interface BackupOptions extends ClusterOptions {
 }
 
 const mebibyte = 1024 * 1024
-/** A node reads and hashes a page of a few megabytes for each request. */
+/** The timeout for one request. To answer it, a node has to read and hash a page of a few megabytes. */
 const answerMilliseconds = 60_000
 
 /** The command `backup`. */

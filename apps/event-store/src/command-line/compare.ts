@@ -19,8 +19,8 @@ export interface CompareOptions extends Omit<ClusterOptions, 'nodes'> {
 }
 
 /**
- * The command `compare`. It reads all events of two nodes, each from its own store, up to the first position at which
- * they differ. It also works with nodes that no longer take part in the cluster. The exit code is 1 if there is a
+ * The command `compare`. It reads all events from the local stores of two nodes, up to the first position at which they
+ * differ. It also works with nodes that no longer take part in the cluster. The exit code is 1 if there is a
  * difference.
  */
 export function compare(one: string, other: string, options: CompareOptions): Promise<number> {

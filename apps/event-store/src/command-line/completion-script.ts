@@ -40,7 +40,7 @@ function wordsOf(parent: Command, before: readonly string[]): CommandWords[] {
   const help = parent.createHelp()
   return help.visibleCommands(parent).flatMap((command): CommandWords[] => {
     const path = [...before, command.name()]
-    // Leave out the `help` subcommands, which show the same as --help.
+    // Leave out the `help` subcommands, because they show the same text as --help.
     const inside = wordsOf(command, path).filter((words) => words.path.at(-1) !== 'help')
     const words = {
       path,

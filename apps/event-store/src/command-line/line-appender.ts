@@ -4,8 +4,8 @@
  * expected revision is appended alone.
  *
  * An append of several lines is all or nothing. If it is refused, its lines are appended again one by one, so that each
- * gets its own answer. This also handles input that was partly appended before: an append with some known ids is
- * refused, but a single known line gets its original answer.
+ * gets its own answer. This also handles input that was partly appended before: the store refuses an append if it
+ * already has some of the ids, but a line that was appended before gets its original answer when it is sent alone.
  */
 import { BusyError, UnavailableError, type Appended, type Client } from '@synod/client'
 import type { EventLine } from './event-line.ts'

@@ -22,7 +22,7 @@ export interface OperatingRequest {
   readonly body?: object
   /** The node that is added, replaced or removed. The request goes to another node if there is one. */
   readonly node?: string
-  /** The node that must get the request, whether or not it serves. */
+  /** The node that must get the request, whether or not it is serving. */
   readonly at?: string
 }
 
@@ -30,8 +30,8 @@ export interface OperatingRequest {
 const answerMilliseconds = 10_000
 const pauseMilliseconds = 200
 /**
- * If nodes serve but none has answered at its operating address for this long, assume that these addresses cannot be
- * reached from this machine.
+ * If some nodes are serving but none has answered at its operating address for this long, assume that this machine
+ * cannot reach the operating addresses.
  */
 const operatingMilliseconds = 5_000
 
@@ -90,7 +90,7 @@ export async function requestOperation(
         )
       if (!(error instanceof NoNodeError) || performance.now() - heardAt > timeout * 1000) throw error
     }
-    // If the signal aborted, the next round reports it.
+    // If the signal has aborted, the next iteration of the loop reports it.
     await sleep(pauseMilliseconds, undefined, { signal: over }).catch(() => undefined)
   }
 }

@@ -21,7 +21,7 @@ export interface ClusterOptions extends CredentialOptions {
 }
 
 export interface CommandRun {
-  /** Events that are read have text as data. Events to append may have any data. */
+  /** This client returns the data of events as unparsed text. Events that it appends may have any data. */
   readonly client: Client<EventType, TextEventType>
   /** Gets the token of the person who runs the command. Undefined if there is none. */
   readonly token: Credentials['token']

@@ -78,7 +78,7 @@ interface NodeStatusJson extends Pick<ClusterNode, 'id' | 'url' | 'state' | 'pid
   readonly version: string | null
   /** How many more slots this node has to apply to reach the last slot that any node knows to be decided. */
   readonly lag: number | null
-  /** Appends that this node acknowledged, per second since the previous request. */
+  /** How many appends per second this node has acknowledged since the previous status request. */
   readonly appendsPerSecond: number | null
 }
 

@@ -6,8 +6,8 @@ export function drawId(): string {
 }
 
 /**
- * Whether a person probably made up this id, as in examples: its bytes repeat, or rise or fall evenly. Another cluster
- * may have the same made-up id. A random id looks like this once in 2^112 times.
+ * Whether a person probably made up this id, like the ids in examples: its bytes are all the same, or rise or fall in
+ * equal steps. Another cluster may have the same made-up id. A random id looks like this once in 2^112 times.
  */
 export function isMadeUp(id: string): boolean {
   const bytes = Buffer.from(id, 'hex')

@@ -101,8 +101,8 @@ export const nodeConfigSchema = z.strictObject({
      */
     tls: z.boolean().optional(),
     /**
-     * Whether clients may show a certificate instead of a token. Checking the certificates of strangers takes processor
-     * time.
+     * Whether clients may present a certificate instead of a token. The node then spends processor time on checking
+     * certificates from unknown clients.
      */
     clientCertificates: z.boolean().optional(),
     /**

@@ -1,6 +1,6 @@
 /**
- * Finds the places where other machines can reach a node without authenticating. Such a node refuses to start, unless
- * its config says that something else protects it.
+ * Finds a node's open doors: the addresses at which other machines can reach it without authenticating. A node with an
+ * open door refuses to start, unless its config says that something else protects it.
  */
 import { isLoopback } from './is-loopback.ts'
 import type { NodeConfig } from './node-config.ts'

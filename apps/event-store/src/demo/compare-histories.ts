@@ -46,7 +46,9 @@ export function compareWithInput(input: Input, { name, events }: History): strin
   return differences
 }
 
-/** Checks that both histories have the same events at the same places, with the same time of recording. */
+/**
+ * Checks that both histories have the same events at the same positions and revisions, with the same recording time.
+ */
 export function compareHistories(one: History, other: History): string[] {
   const differences: string[] = []
   if (one.events.length !== other.events.length) {

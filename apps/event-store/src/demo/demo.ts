@@ -1,8 +1,8 @@
 /**
- * The command `demo`. It starts a cluster, to which concurrent clients append 20,000 real flights while a subscriber
- * follows. Meanwhile, the demo kills the leader with kill -9. The supervisor restarts the killed node, which catches
- * up. Then the demo compares the events of every node with the input, one by one. It uses the client to append and
- * follow, and HTTP to read from each node.
+ * The command `demo`. It starts a cluster, and concurrent clients append 20,000 real flights while a subscriber
+ * receives them. Meanwhile, the demo kills the leader with kill -9. The supervisor restarts the killed node, which
+ * catches up. Then the demo compares the events of every node with the input, one by one. It uses the client to append
+ * and to subscribe, and HTTP to read from each node.
  *
  * Whether the demo succeeds, fails, is interrupted or takes too long, it stops everything that it started and deletes
  * its data.
@@ -16,7 +16,7 @@ import { runDemo } from './run-demo.ts'
 
 const flightsMin = 500
 const flightsMax = 20_000
-/** The time limit of the demo itself. It leaves the remainder of a five-minute total for cleaning up. */
+/** The time limit for the demo, without the cleanup. The demo and the cleanup together stay within five minutes. */
 const demoMillisecondsMax = 260_000
 const cleanUpMillisecondsMax = 35_000
 const differencesShownMax = 20

@@ -63,7 +63,7 @@ function watchNewLeader(
 ): Promise<{ id: string; at: number }> {
   const look = async (): Promise<{ id: string; at: number } | undefined> => {
     const leader = await leaderOf(view, survivors)
-    // The old leader may lead again, as a new process.
+    // The old leader may be elected again after its restart, so compare the process ids too.
     const isNew = leader !== undefined && (leader.id !== old.id || leader.pid !== old.pid)
     return isNew ? { id: leader.id, at: performance.now() } : undefined
   }

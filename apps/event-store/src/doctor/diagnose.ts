@@ -11,7 +11,8 @@ import { storeFindings } from './store-findings.ts'
 export function diagnose(cluster: ObservedCluster): readonly Finding[] {
   const site = new Site(cluster)
   const links = linkFindings(cluster, site)
-  // A node that cannot find the others does not serve. Restarting it would not help.
+  // If a node is not serving because it cannot reach its peers, a restart would not help. So report only the connection
+  // problem.
   const stores = storeFindings(cluster, site).filter(
     ({ name, about }) => name !== 'notServing' || links.every((link) => link.about !== about),
   )

@@ -1,4 +1,4 @@
-/** Finds members that run but are not connected, and processes that answer in the place of a member. */
+/** Finds members that are running but not connected, and other processes that answer at a member's address. */
 import type { Checkup } from '../node/http/checkup-json.ts'
 import type { Finding } from './finding.ts'
 import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'

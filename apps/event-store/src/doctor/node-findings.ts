@@ -1,9 +1,12 @@
-/** Finds what will become a problem on nodes that still work: their disks, clocks, versions, backups, certificates and progress. */
+/**
+ * Looks for future problems on nodes that still work. Checks their disks, clocks, versions, backups, certificates and
+ * progress.
+ */
 import type { Finding, Step } from './finding.ts'
 import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'
 import { word, type Site } from './site.ts'
 
-/** A node that is further behind than this is not merely waiting for its next batch. */
+/** A node that is more than this many slots behind is really lagging, and not just waiting for its next batch. */
 const slotsBehindMax = 1_000
 /** The minimum fraction of a disk that should be free. */
 const freePartMin = 0.1
@@ -142,7 +145,7 @@ function certificate({ id, checkup }: ObservedNode, site: Site): readonly Findin
 
 function clocks({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
   const known = nodes.flatMap(({ clock }) => (clock === undefined ? [] : [clock.ahead]))
-  // With an even number of nodes, the clock of this machine decides which half is right.
+  // The median clock counts as correct. With an even number of nodes, this machine's clock breaks the tie.
   const sorted = (known.length % 2 === 0 ? [...known, 0] : known).toSorted((a, b) => a - b)
   const right = sorted[(sorted.length - 1) / 2] ?? 0
   return nodes.flatMap(({ id, clock }) => {

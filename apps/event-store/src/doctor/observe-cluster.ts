@@ -10,9 +10,7 @@ import { groupsShape } from '../node/http/group-json.ts'
 export interface ObservedNode extends ClusterNode {
   /** Absent if the node does not answer this machine, or if its version is too old to support the request. */
   readonly checkup?: Checkup
-  /**
-   * How far the node's clock is ahead of this machine's clock, and how wrong this measurement may be. In milliseconds.
-   */
+  /** How far the node's clock is ahead of this machine's clock, and the margin of error. Both are in milliseconds. */
   readonly clock?: { readonly ahead: number; readonly uncertainty: number }
   /** The process that answers at the node's URL instead of the node. */
   readonly stranger?: { readonly id: string; readonly cluster: string }

@@ -8,7 +8,8 @@ const lostStates = new Set(['wiped', 'foreign', 'diverged'])
 
 export function quorumFindings({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
   const down = nodes.filter(isDown)
-  // A node needs a few seconds to notice that the others are gone.
+  // Count the running nodes, because a node still reports that it is serving for a few seconds after its peers are
+  // gone.
   const isEnough = nodes.length - down.length >= quorumOf(nodes)
   if (isEnough && nodes.some(({ state }) => state === 'serving' || state === 'catchingUp'))
     return down.map((node) => nodeDown(node, nodes, site))
@@ -64,7 +65,7 @@ function noQuorum(nodes: readonly ObservedNode[], down: readonly ObservedNode[],
   }
 }
 
-/** Continues without the members that have lost their stores, and then adds them again. */
+/** Returns the steps to continue without the members that have lost their stores, and then to add them again. */
 function withoutLost(nodes: readonly ObservedNode[], lost: readonly ObservedNode[], site: Site): readonly Step[] {
   const survivor = nodes.find((node) => !lost.includes(node))
   if (survivor === undefined)

@@ -63,7 +63,9 @@ export class Site {
     return this.on(serving?.id ?? '', what, this.synod(command, serving))
   }
 
-  /** Returns a command that finds the cluster from any machine. */
+  /**
+   * Returns a `synod` command line, with `--nodes` unless the command would find the cluster at the default address.
+   */
   synod(command: string, at = this.#cluster.nodes.find(({ state }) => state === 'serving') ?? this.#cluster.nodes[0]): string {
     const { hostname = '', port = '' } = URL.parse(at?.url ?? '') ?? {}
     const isFound = hostname === '127.0.0.1' && defaultPorts.includes(port)
@@ -78,7 +80,7 @@ export class Site {
     }
   }
 
-  /** The steps that delete everything that a node has stored, and let it learn from the others again. */
+  /** The steps that delete everything that a node has stored, and let it catch up from the other nodes. */
   learnAgain(node: ObservedNode): readonly Step[] {
     return [...this.empty(node), this.change('let it learn from the others, and get its vote back:', `members replace ${node.id}`)]
   }
@@ -109,7 +111,7 @@ export class Site {
     ]
   }
 
-  /** The step that lets a node take part with the history that it has. */
+  /** The step that makes a node keep its stored history as it is, and take part in consensus again. */
   keepHistory(id: string): Step {
     return this.on(
       id,

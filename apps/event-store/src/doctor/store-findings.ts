@@ -1,4 +1,4 @@
-/** Finds what is wrong with the store of a node, by the state that the node reports. */
+/** Uses the state that a node reports to find out what is wrong with its store. */
 import type { Finding, FindingName, Step } from './finding.ts'
 import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'
 import { word, type Site } from './site.ts'
@@ -64,7 +64,7 @@ const explained: Readonly<Record<string, Explained>> = {
   },
 }
 
-/** Without a quorum, nothing can be done about these states yet. */
+/** Nothing can be done about these states until the cluster has a quorum. */
 const needsQuorum = new Set(['unavailable', 'wiped', 'diverged', 'learning'])
 
 /** States that end on their own. */

@@ -174,15 +174,18 @@ async function createReadSide({ readSide }: NodeConfig, configFile: string): Pro
 }
 
 /**
- * The keys of personal data are next to the journal, because that folder is on a disk that survives the process. Returns
- * undefined if the node has no journal.
+ * The encryption keys for personal data are stored in the journal's folder, because that folder is on a disk that
+ * survives the process. Returns undefined if the node has no journal.
  */
 function createKeyStore(config: NodeConfig, configFile: string): KeyStore | undefined {
   const folder = journalFolder(config, configFile)
   return folder === undefined ? undefined : keyFolder(join(folder, 'keys'))
 }
 
-/** Without its keys, a restored cluster could never read its personal data again. */
+/**
+ * Returns a key store that refuses to save keys, so that restoring a backup with keys fails. Without its keys, a
+ * restored cluster could never read its personal data again.
+ */
 function noKeyStore(configFile: string): KeyStore {
   const why = `${configFile}: journal: the backup has keys of personal data, and these are kept in the folder of the journal: turn it on`
   return {

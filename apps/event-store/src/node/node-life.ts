@@ -35,7 +35,7 @@ export class NodeLife implements NodeView {
   readonly #listeners = new Set<() => void>()
   #node: Omit<ComposedNode, 'onStatus' | 'stepDown' | 'close'> | undefined
   #stopping = false
-  /** Returns how the backups of this node are doing. Undefined if it takes none. */
+  /** Returns the status of this node's backups. Undefined if the node takes no backups. */
   backup: () => Checkup['backup'] | undefined = () => undefined
   /**
    * Issues the passes with which this node proves to other nodes who it is. Undefined if this node has no certificate.
@@ -175,7 +175,7 @@ export class NodeLife implements NodeView {
     return this.#node?.log.answerSnapshot(request) ?? Promise.resolve(undefined)
   }
 
-  /** Returns the node when it serves. Waits briefly if it is catching up or looking for a leader. */
+  /** Returns the node once it is serving. Waits briefly if it is catching up or looking for a leader. */
   async #servingNode(signal: AbortSignal): Promise<Pick<ComposedNode, 'log'>> {
     for (const deadline = performance.now() + servingMilliseconds; ; await sleep(againMilliseconds)) {
       const { state, why } = this.#state()

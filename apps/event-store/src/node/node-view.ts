@@ -86,7 +86,7 @@ export interface NodeStatus {
   readonly protocol: string
   readonly mode: string
   readonly epoch: number
-  /** The formats that all voters know, and that the cluster therefore uses. */
+  /** The formats that all voters support, and that the cluster therefore uses. */
   readonly formats: Formats
   readonly decidedSlot: number
   readonly appliedSlot: number

@@ -1,4 +1,4 @@
-/** Opens the log and the event store of a node, with all that runs in the background, on a store and a transport. */
+/** Opens a node's log and event store on top of a store and a transport, and starts their background tasks. */
 import { randomBytes } from 'node:crypto'
 import {
   createEventMachine,
@@ -24,7 +24,7 @@ export interface OpenNode {
   onStatus(listener: () => void): void
   stepDown(): Promise<void>
   close(): Promise<void>
-  /** The newest formats that this build knows. */
+  /** The newest formats that this build supports. */
   readonly formats: Formats
 }
 
@@ -45,7 +45,7 @@ export interface NodeCounters {
 
 export interface OpenNodeOptions extends Omit<VirtualLogOptions<Verdict>, 'machine' | 'scheduler' | 'nonce'> {
   readonly readSide: ReadSide
-  /** Where this node keeps the keys of personal data. Absent if it has no place for them. */
+  /** Stores the encryption keys for personal data. Absent if this node has nowhere to store them. */
   readonly keys?: KeyStore | undefined
 }
 

@@ -2,9 +2,9 @@ import { requestedChanges, type RequestedChange } from '@synod/events'
 import { StoreError, type AppliedEntry, type OrderedLog, type Slot } from '@synod/log'
 
 export interface AuditQuery {
-  /** Begins before this slot. Defaults to the end of the log. */
+  /** The search begins just before this slot, and goes backward. Defaults to the end of the log. */
   readonly before?: Slot | undefined
-  /** Returns only what concerns this stream. Appends are only included if this names a stream. */
+  /** Limits the result to changes to this stream. Appends are only included if a stream is given. */
   readonly stream?: string | undefined
 }
 

@@ -29,7 +29,7 @@ export class StatusWatch {
   #state: NodeStatus['state'] = 'starting'
   /** When the node started, or its current epoch began. */
   #freshAt = Infinity
-  /** The time since which the node has not accepted appends. */
+  /** When the node stopped accepting appends, or when it started if it has not accepted any yet. */
   #since: number
   /** The applied slot when the node reported that it was catching up. */
   #behindAt = 0
@@ -77,7 +77,7 @@ export class StatusWatch {
     this.#epoch = epoch
     if (isFirst) return
     this.#freshAt = this.#now()
-    // The new protocol elects its own leader, so the time without one starts again.
+    // The new protocol elects its own leader, so start measuring the time without a leader again.
     this.#leaderlessSince = undefined
     const how = mode === '' ? protocol : `${protocol} (${mode})`
     this.#options.log.event('epochBegan', { epoch, protocol, mode, formats }, `epoch ${epoch} has begun, with ${how}`)

@@ -31,7 +31,7 @@ export interface WantedCluster {
   readonly consensus: WantedConsensus
 }
 
-/** Undefined fields mean the existing cluster's values or, for a new cluster, Multi-Paxos. */
+/** If a field is undefined, an existing cluster keeps its value. A new cluster defaults to Multi-Paxos. */
 export interface WantedConsensus {
   readonly package?: string | undefined
   /** The mode of Paxos. */

@@ -99,7 +99,7 @@ export class SupervisedNode {
     try {
       const postgres = await startPostgres({ dataDir: join(this.#options.folder, 'postgres'), report: this.#options.report })
       this.#postgres = postgres
-      // An append is answered before Postgres gets it. So where the processors are shared, the nodes come first.
+      // An append is answered before Postgres gets it. So give Postgres a lower CPU priority than the nodes.
       setPriority(postgres.pid, constants.priority.PRIORITY_BELOW_NORMAL)
       void postgres.exited.then(() => this.#onPostgresExit())
       return postgres
@@ -184,7 +184,7 @@ export class SupervisedNode {
     const logFile = this.#logFile
     if (existsSync(logFile) && statSync(logFile).size > logBytesMax) renameSync(logFile, `${logFile}.1`)
     const log = openSync(logFile, 'a', 0o600)
-    // Variables that configure a single node must not reach all of them.
+    // Environment variables that configure a single node must not be passed on to all nodes.
     const isForAll = (name: string): boolean => sameForAll.has(name) || configVariables[name] === undefined
     const environment = Object.fromEntries(Object.entries(process.env).filter(([name]) => isForAll(name)))
     const child = spawn(

@@ -80,8 +80,9 @@ export class Supervisor {
   }
 
   /**
-   * Resolves when a quorum is ready and every other node is either ready or unable to be, or when the supervisor is
-   * stopped. @throws StartError, ServerError, ConfigError, StoreError
+   * Resolves when a quorum is ready and every other node is either ready or cannot become ready. Also resolves if the
+   * supervisor is stopped.
+   * @throws StartError, ServerError, ConfigError, StoreError
    */
   start(): Promise<void> {
     this.#starting ??= this.#startAll()

@@ -46,7 +46,7 @@ export class TemporaryCluster {
   }
 
   /**
-   * Whether this process belongs to a node of this cluster. A node writes its process id into the lock file in its
+   * Whether `pid` is the process of this cluster's node `id`. A node writes its process id into the lock file in its
    * folder, and no other cluster uses that folder.
    */
   isProcessOf(id: string, pid: number): boolean {

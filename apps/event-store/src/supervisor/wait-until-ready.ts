@@ -1,7 +1,7 @@
 /**
- * Decides when `start` prints `ready`. At least one node must serve, which takes a quorum, and every other node must
- * either serve too or be unable to. A node is unable to serve if its store is wiped or foreign, if it has no vote, or
- * if its process will not be started again. Until then, every other state is reported, node by node.
+ * Decides when `start` prints `ready`. At least one node must be serving, which requires a quorum. Every other node
+ * must be either serving or unable to serve. A node is unable to serve if its store is wiped or foreign, if it has no
+ * vote, or if its process will not be started again. Until then, every other state is reported, node by node.
  */
 import type { NodePasses } from '../node/access/node-passes.ts'
 import { describeNode } from '../node/ask-node.ts'
@@ -28,8 +28,8 @@ export interface WaitUntilReadyOptions {
 const pollMilliseconds = 100
 const answerMillisecondsMax = 1_000
 /**
- * How long a node may be learning before it counts as a node without a vote. A member that was down while the cluster
- * changed learns the new configuration within this time, and then serves again.
+ * How long a node may stay in the state `learning` before it counts as a node without a vote. A member that was down
+ * while the cluster changed learns the new configuration within this time, and then serves again.
  */
 const learningMilliseconds = 3_000
 /** States that a node does not leave on its own. */

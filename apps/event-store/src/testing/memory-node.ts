@@ -1,6 +1,6 @@
 /**
- * A node in this process, for the tests of applications. It is the node that runs in production, a cluster of one,
- * except that its disk and its network to other nodes are in memory. It accepts the connections of clients, but has no
+ * A node in this process, for the tests of applications. It runs the same code as a production node, as a cluster of
+ * one, but its disk and its network to other nodes are in memory. It accepts the connections of clients, but has no
  * HTTP API, because loading that would take longer than most tests.
  */
 import { once } from 'node:events'

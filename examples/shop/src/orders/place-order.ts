@@ -18,7 +18,7 @@ export function eventsAround(order: Order): EventQuery {
 
 /**
  * Decides on the events of several streams: there must be enough of the product, and a voucher can be used only once,
- * whatever it was used for. Repeating an order has no effect.
+ * whichever product it was used for. Repeating an order has no effect.
  */
 export function placeOrder(order: Order): QueryDecider<Offer, ShopEvent> {
   return {

@@ -134,7 +134,7 @@ export function upcastingConformance(test: ClientTest): void {
       await expect(append('StudentEnrolled')).rejects.toBeInstanceOf(ConditionFailedError)
       await expect(append('StudentEnrolled', enrolled!.position)).rejects.toMatchObject({ position: moved!.position })
       await expect(append('TeacherAssigned')).rejects.toBeInstanceOf(ConditionFailedError)
-      // `StudentMoved` may be a `StudentLeft`, but here it is not.
+      // A `StudentMoved` event can be upcast to `StudentLeft`, but this one is not.
       expect(await append('StudentLeft')).toMatchObject({ revision: 0n })
       expect(await append('Registered')).toMatchObject({ revision: 1n })
     })
@@ -202,7 +202,7 @@ export function upcastingConformance(test: ClientTest): void {
       await old.append(own, past(own).slice(0, 1))
       const client = open({ upcast })
       await client.groups.put(own, { filter: { categories: [own] }, partitions: 1 })
-      // If a part fails, all parts are delivered again.
+      // If the handler fails for one part of a split event, all parts are delivered again.
       const handled = await handle(client, own, 4, { fails: (event) => event.type === 'TeacherAssigned' })
       expect(handled.map(([, type, , attempt]) => [type, attempt])).toEqual([
         ['CourseOpened', 1],

@@ -89,7 +89,7 @@ export class SimulatedStream {
   }
 
   /**
-   * Lets a new leader take over that is this many messages behind. Call this again with 0 to let the leader catch up.
+   * Switches to a new leader that is this many messages behind. Call this again with 0 to let the leader catch up.
    */
   lag(messages: number): void {
     this.#lag = messages

@@ -12,7 +12,8 @@ import type { Origin, ReadRounds } from './read-rounds.ts'
 
 export interface LeadershipState {
   /**
-   * Reads wait until everything up to this index is decided here, because an earlier leader may have acknowledged it.
+   * Reads wait until everything up to this index is decided here, because an earlier leader may have acknowledged these
+   * entries.
    */
   readonly readFloor: Index
   /**
@@ -21,7 +22,8 @@ export interface LeadershipState {
    */
   heardAt: Map<NodeId, number>
   /**
-   * When heartbeats were sent, in ascending order. If several were sent at the same time, only the first is kept.
+   * The sequence numbers of heartbeats and the times at which they were sent, in ascending order. If several were sent
+   * at the same time, only the first is kept.
    */
   beats: { sequence: number; at: number }[]
   heartbeatAt: number
@@ -34,7 +36,8 @@ export interface LeadershipState {
    */
   othersSlowAt: number
   /**
-   * The deadline by which the leader asks another node to take over. Set once it no longer accepts offers and reads.
+   * The deadline by which the leader asks another node to take over. It is set when the leader stops accepting offers
+   * and reads.
    */
   handOverAt: number | undefined
 }

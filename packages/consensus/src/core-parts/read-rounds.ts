@@ -63,8 +63,8 @@ export class ReadRounds {
   }
 
   /**
-   * Returns the number for a message that does not start a round. Answers to that message also count for the current
-   * round.
+   * Returns the sequence number for a message that does not start a round. Answers to that message also count for the
+   * current round.
    */
   next(): number {
     return ++this.#state.sequence

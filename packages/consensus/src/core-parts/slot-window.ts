@@ -41,7 +41,7 @@ export interface WindowState {
   decidedHigh: Index
 }
 
-/** Answers that contain a decision, or say up to which index the sender knows all decisions. */
+/** The reply messages that either contain a decision or say up to which index the sender knows all decisions. */
 type DecisionMessage =
   | { readonly kind: 'decision'; readonly index: Index; readonly entry: Bytes }
   | { readonly kind: 'ahead'; readonly decidedThrough: Index }
@@ -190,7 +190,7 @@ export class SlotWindow {
     this.#advance()
   }
 
-  /** Reports the decisions in the window to the runtime again after a restart. */
+  /** After a restart, tells the runtime again about the decisions that are in the window. */
   tellRecovered(): void {
     for (const [index, slot] of this.#state.slots)
       if (slot.decided) this.#outbox.emit({ kind: 'decide', index, header: this.header(slot), entry: slot.entry })

@@ -55,8 +55,8 @@ export class Lab<M extends { readonly kind: string }, O extends Oracle<M> = Orac
   }
 
   /**
-   * Syncs the disks and delivers the packets that `passes` accepts, until none are left. The other packets stay in the
-   * pool.
+   * Syncs the disks and delivers the packets that `passes` accepts, until none are left. The other packets stay in
+   * `pool`, undelivered.
    */
   flow(passes: (packet: Packet<M>) => boolean = () => true): void {
     for (;;) {
@@ -84,7 +84,7 @@ export class Lab<M extends { readonly kind: string }, O extends Oracle<M> = Orac
     this.deliver({ from, to, message })
   }
 
-  /** Returns the packets of one kind in the pool. */
+  /** Returns the undelivered packets of one kind. */
   packets<K extends M['kind']>(kind: K): { from: string; to: string; message: Extract<M, { kind: K }> }[] {
     return this.pool.flatMap(({ from, to, message }) => (isOf(message, kind) ? [{ from, to, message }] : []))
   }

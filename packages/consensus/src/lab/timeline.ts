@@ -9,7 +9,7 @@ const checkpointMs = 100
 const checkpointsMax = 1_000
 
 export class Timeline<M> {
-  /** In chronological order. If several checkpoints have the same time, the last one is valid. */
+  /** In chronological order. If several checkpoints have the same time, the last one is used. */
   readonly #checkpoints: World<M>[]
   /** The last world that was requested. If possible, a request for a later time continues from this world. */
   #current: World<M>

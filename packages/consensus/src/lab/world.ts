@@ -16,7 +16,7 @@ export type Letter<M> =
   /** `bytes` is the length of the encoded message. */
   | { readonly kind: 'message'; readonly message: M; readonly bytes: number }
   | { readonly kind: 'fetch'; readonly from: Index; readonly to: Index }
-  /** `slots` contains the first of the requested slots. `to` is the last slot that was requested. */
+  /** `slots` contains the beginning of the requested range. `to` is the last slot that was requested. */
   | { readonly kind: 'entries'; readonly slots: readonly StoredSlot[]; readonly to: Index }
 
 /** A letter on its way. */
@@ -73,7 +73,7 @@ export interface WorldOptions<M> {
 type Event<M> = Timed &
   (
     | { readonly kind: 'tick'; readonly node: NodeId; readonly boot: number }
-    /** The writes up to this token are on the disk. */
+    /** Makes the writes up to this token durable. */
     | { readonly kind: 'sync'; readonly node: NodeId; readonly boot: number; readonly token: number }
     | { readonly kind: 'flight'; readonly flight: Flight<M> }
   )

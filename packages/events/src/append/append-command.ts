@@ -3,7 +3,7 @@
  *
  *   append = kind u8 · parts u8 (the sum of 1 checks, 2 condition, 4 visible, 8 key) · writes · each part, in this order
  *
- * A list without entries is left out.
+ * An empty list is left out.
  *
  *   writes    = count u16 · [stream string · expected · events u32]…
  *   checks    = count u16 · [stream string · expected]…
@@ -32,7 +32,7 @@ export interface CommandWrite {
 
 export interface IdempotencyKey {
   readonly key: string
-  /** A hash of the request. If the key was used with another digest, the append is refused. */
+  /** A hash of the request. If the key was already used with a different digest, the append is refused. */
   readonly digest: Bytes
 }
 

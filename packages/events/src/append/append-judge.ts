@@ -4,11 +4,15 @@
  *
  * The verdict depends on these questions, in this order:
  *
- * 1. Was the idempotency key used before? 2. Are the event ids in their streams already? 3. Is a stream tombstoned? 4.
- * Was a subject forgotten in the meantime? 5. Does the append refer to a position that this log has not reached? 6. Does
- * the condition have to be looked up again? 7. Is an expected revision, a check or the condition violated? All violations
- * are reported at once. 8. Is an event hidden that must be visible? 9. Did the lookup of the condition end at its limit,
- * without a definite result?
+ * 1. Was the idempotency key used before?
+ * 2. Are the event ids in their streams already?
+ * 3. Is a stream tombstoned?
+ * 4. Was a subject forgotten in the meantime?
+ * 5. Does the append refer to a position that this log has not reached?
+ * 6. Does the condition have to be looked up again?
+ * 7. Is an expected revision, a check or the condition violated? All violations are reported at once.
+ * 8. Is an event hidden that must be visible?
+ * 9. Did the lookup of the condition end at its limit, without a definite result?
  */
 import { unlessMalformed, type ByteReader, type Bytes } from '@synod/codec'
 import { recordIdOffset, recordTagsAt, sealedData, subjectFormOf, type SealedData } from '@synod/event-record'
@@ -63,7 +67,7 @@ export class AppendJudge implements CommandPart<AppendCommand> {
   readonly #subjects: AppendState['subjects']
   /** The offset of the tags in each event of the command that is being judged. */
   readonly #tagsAt: number[] = []
-  /** For each of these events, the position at which its stream already contains its id, or 0. */
+  /** For each of these events, the position of an earlier event with the same id in the same stream, or 0. */
   readonly #positions: number[] = []
   #head = 0
 
@@ -146,7 +150,7 @@ export class AppendJudge implements CommandPart<AppendCommand> {
   }
 
   #refusal({ writes, checks, condition, visible }: AppendCommand, states: readonly StreamState[]): JudgedAppend | undefined {
-    // A position above the head was read from another log, so it does not matter whether revisions match.
+    // If a position is above the head, the caller read it from another log, so matching revisions would mean nothing.
     let newest = condition === undefined ? 0 : Math.max(condition.after, condition.through)
     if (visible !== undefined) for (const { position } of visible) newest = Math.max(newest, position)
     if (newest > this.#head) return { kind: 'unknownPosition', position: newest, head: this.#head }

@@ -109,7 +109,7 @@ function checkChecks(checks: readonly StreamCheck[], limits: EventLimits): reado
   })
 }
 
-/** Returns the condition as the command holds it. It has not been looked up yet. */
+/** Returns the condition in the form used in the command. The condition has not been looked up yet. */
 function checkCondition(condition: AppendCondition, limits: EventLimits): Condition {
   if (typeof condition !== 'object' || condition === null) throw invalid(`condition must be an object, not ${describe(condition)}`)
   const { failIfEventsMatch, after = 0 } = condition
@@ -199,7 +199,10 @@ function checkEvent(body: RecordBody, at: number, limits: EventLimits): number {
   return bytes
 }
 
-/** JSON has no content type, so that there is only one way to declare it. `field` names the content type in errors. */
+/**
+ * Refuses JSON media types: JSON is declared in only one way, by leaving out the content type. `field` is the field
+ * name to use in error messages.
+ */
 function checkContentType(field: string, contentType: string | undefined): void {
   if (contentType === undefined) return
   if (typeof contentType !== 'string' || !mediaType.test(contentType)) throw invalid(`${field} must be a media type such as image/png`)

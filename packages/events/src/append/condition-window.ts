@@ -1,8 +1,8 @@
 /**
- * The terms of the newest events. A condition is compared with the events that have been appended since its lookup. A
- * term is represented by its mark, the first 32 bits of its hash. Every node holds the same positions with the same
- * marks, even after a restart, because the marks are also in the read side (slot-index.ts). So a comparison has the
- * same result on every node.
+ * Holds the terms of the newest events, so that a condition can be compared with the events that have been appended
+ * since its lookup. A term is represented by its mark, the first 32 bits of its hash. Every node holds the same
+ * positions with the same marks, even after a restart, because the marks are also in the read side (slot-index.ts). So
+ * a comparison has the same result on every node.
  *
  * Two terms may have the same mark. This does no harm, because a match only means that the condition has to be looked
  * up again.
@@ -26,11 +26,14 @@ const comparisonsMax = 2 ** 22
 
 export class ConditionWindow {
   readonly #positionsMax: number
-  /** The marks of all positions, one after another. This and `#ends` are rings, whose lengths are powers of two. */
+  /**
+   * The marks of all positions, one after another. This array and `#ends` are ring buffers, whose lengths are powers of
+   * two.
+   */
   #marks = new Uint32Array(1024)
   /**
    * Where the marks of each position end. The marks of a position begin where those of the previous position end. So
-   * this also keeps the end of the position just before the window.
+   * this array also has an entry for the position just before the window.
    */
   #ends = new Float64Array(512)
   #end = 0

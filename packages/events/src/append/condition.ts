@@ -1,5 +1,5 @@
 /**
- * The condition of an append as its command holds it, with the result of looking it up (condition-lookup.ts).
+ * The condition of an append as it is stored in the command, with the result of looking it up (condition-lookup.ts).
  *
  *   condition = after u53 · items count u16 · [types count u16 · type string… · tags count u16 · tag string…]…
  *               · through u53 · found u8 (0 nothing, 1 an event, 2 too broad) · [stream string · revision u53 · position u53] if 1

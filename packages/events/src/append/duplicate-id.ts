@@ -2,7 +2,9 @@ import { u32At, type Bytes } from '@synod/codec'
 import { recordIdOffset } from '@synod/event-record'
 import type { CommandWrite } from './append-command.ts'
 
-/** Two events of an append that have the same id in the same stream. They are counted over all writes, from 0. */
+/**
+ * Two events of an append that have the same id in the same stream. Their indexes start at 0 and run across all writes.
+ */
 export interface DuplicateId {
   readonly stream: string
   readonly first: number

@@ -1,4 +1,4 @@
-/** Proposes commands, and reports what became of each. */
+/** Proposes commands, and reports the outcome of each. */
 import type { Bytes } from '@synod/codec'
 import type { Envelope, OrderedLog, Outcome } from '@synod/log'
 import { EventStoreError } from '../event-store-error.ts'

@@ -1,6 +1,6 @@
 /**
- * Finds out who asked for what from the commands in the log. A command is in the log even if it was refused when it was
- * applied, for example because a stream was not as expected.
+ * Reads the commands in the log to find out who requested which change. A command is in the log even if it was refused
+ * when it was applied, for example because a stream was not as expected.
  */
 import { recordTimeOf } from '@synod/event-record'
 import type { AppliedEntry, Envelope, Slot } from '@synod/log'
@@ -34,7 +34,7 @@ export interface RequestedChange {
   /** The name of whoever asked. Empty if it is not known. */
   readonly principal: string
   readonly action: (typeof requestedActions)[number]
-  /** The streams, the group or the subject. */
+  /** The names of the streams, the group or the subject that the change affects. */
   readonly names: readonly string[]
 }
 

@@ -11,7 +11,7 @@ function sorted(cells: Iterable<Cell>): Cell[] {
   return [...cells].sort((a, b) => Buffer.compare(Buffer.from(a.key), Buffer.from(b.key)))
 }
 
-/** Compares cells, which are pieces of state by key, with a naive model. */
+/** Compares the read side's cells (key-value state) with a naive model. */
 export function cellsConformance(use: SideUnderTest): void {
   const cell = (key: string, ...bytes: number[]): Cell => ({ key, value: Uint8Array.from(bytes) })
   const gone = (key: string): Cell => ({ key, value: null })

@@ -8,9 +8,9 @@ import { termOf, type Term } from '../read-side/terms.ts'
 export type SampleSlot = readonly number[]
 
 /**
- * Makes flushes from a short notation and remembers what they hold: the simplest possible model. Offsets, lengths and
- * indexes are derived from positions, so that every row differs. All events share a category, and some have a type or a
- * tag, depending on their position.
+ * Builds flushes from a short notation and remembers their contents, so it also serves as the simplest possible model
+ * of a read side. Offsets, lengths and indexes are derived from positions, so that every row differs. All events share
+ * a category, and some have a type or a tag, depending on their position.
  */
 export class SampleFlushes {
   mark: ReadSideMark = { slot: 0, position: 0, streams: 0 }
@@ -95,7 +95,7 @@ export class SampleFlushes {
   }
 }
 
-/** The names contain characters that are easily mishandled: a zero character, quotes, and one of four bytes. */
+/** The names contain characters that are easily mishandled: a zero character, quotes, and a four-byte character. */
 export function sampleName(number: number): string {
   return `stream ${number} \u0000'"\\ 𝄞`
 }

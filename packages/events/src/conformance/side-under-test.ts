@@ -37,14 +37,14 @@ export class SideUnderTest {
     })
   }
 
-  /** Opens another owner, which must find what was flushed. */
+  /** Opens another read side on the same storage, and checks that its mark matches what was flushed. */
   async reopen(): Promise<ReadSide> {
     const next = this.another()
     expect(await next.open(sampleSettings)).toEqual(this.samples.mark)
     return next
   }
 
-  /** Creates another owner without opening it. */
+  /** Creates another read side on the same storage without opening it. */
   another(): ReadSide {
     const next = this.#under.create()
     this.#opened.push(next)

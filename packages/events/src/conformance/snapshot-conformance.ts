@@ -29,7 +29,7 @@ export function snapshotConformance(make: () => Promise<ReadSideUnderTest>): voi
       await from.flush([[], [1, 1]], 0, 0, [cell('a', 9), cell('c', null)])
     }
 
-    /** Takes a snapshot and checks that its pages are still the same as when they were first passed on. */
+    /** Takes a snapshot and checks that reading its pages again returns the same bytes that the callback received. */
     const take = async (onPage = async (): Promise<void> => {}): Promise<Taken> => {
       const samples = Object.assign(new SampleFlushes(), structuredClone(from.samples))
       const told: Bytes[] = []

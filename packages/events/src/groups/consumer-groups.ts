@@ -34,14 +34,14 @@ export interface GroupConsumer {
    */
   messages(): AsyncIterable<GroupMessage>
   /**
-   * Reports that the handlers of these events have begun. From then on, their deadlines run. If the consumer goes away
-   * without answering, the attempt has failed. An event whose handler has not begun has no deadline, and no attempt is
-   * counted for it.
+   * Reports that the handlers of these events have begun. This starts the clock on their deadlines. If the consumer
+   * goes away without answering, the attempt counts as failed. An event whose handler has not begun has no deadline,
+   * and no attempt is counted for it.
    */
   begin(generation: number, positions: readonly number[]): void
   /**
-   * The result comes as a `settled` or a `stale` message. Events can be acknowledged in any order, as long as their
-   * generation lasts, even after their deadline.
+   * The result comes as a `settled` or a `stale` message. Events can be acknowledged in any order, and even after their
+   * deadline, as long as their generation is still the current one.
    */
   acknowledge(generation: number, positions: readonly number[]): void
   reject(generation: number, position: number, rejection: Rejection, reason?: string): void

@@ -1,7 +1,8 @@
 /**
- * The commands of consumer groups, and the machine's answers. A member is a consumer's place in a group: (instance,
- * number). An instance is one opening of a node's store, and no two have the same name. A heartbeat covers all members
- * of an instance. If a consumer leaves while its node is running, the node proposes `leave`.
+ * The commands of consumer groups, and the machine's answers. A member represents a consumer in a group, and is
+ * identified by (instance, number). Each time a node opens its store, that is a new instance with a unique name. A
+ * heartbeat covers all members of an instance. If a consumer leaves while its node is running, the node proposes
+ * `leave`.
  */
 import { bool, checked, list, messages, optional, record, u53, type ByteReader, type Bytes, text, hex } from '@synod/codec'
 import { kindWriter } from '../machine/command-kinds.ts'
@@ -77,7 +78,7 @@ export type GroupVerdict =
   /** Nothing was changed in the refused partitions. */
   | { readonly result: 'settled'; readonly generation: number; readonly refused: readonly number[] }
 
-/** The name of a key, which is hexadecimal. */
+/** The name of a key: a part of its hash, in hexadecimal (partition-key.ts). */
 export const keyShape = hex(8)
 
 export const positionsShape = list(u53, 8)

@@ -4,8 +4,9 @@
  * replicated state.
  *
  * Only one command of the group is proposed at a time. Acknowledgements that arrive in the meantime go into the next
- * one. If the fate of a command is unknown, it is proposed again, because applying it twice does no harm. The only
- * exception is a join that is applied after its consumer has left, and `StoreGroups` removes such a member.
+ * one. If the outcome of a command is unknown, it is proposed again, because applying it twice does no harm. The only
+ * exception is a join that is applied after its consumer has left. `StoreGroups` removes the member that such a join
+ * creates.
  */
 import type { Scheduler } from '@synod/scheduler'
 import type { EventLimits } from '../limits/event-limits.ts'
@@ -37,7 +38,7 @@ export interface GroupDispatcherOptions {
   readonly drawNumber: () => number
   /** Rejects if the outcome is unknown, or if nothing was done. */
   readonly propose: (command: GroupCommand) => Promise<GroupVerdict>
-  /** Returns how many groups have consumers on this node, because these share `groupHeldBytesMax`. */
+  /** Returns how many groups have consumers on this node. These groups share `groupHeldBytesMax`. */
   readonly localGroupCount: () => number
   /** Called when the last consumer has gone. */
   readonly onIdle: () => void
@@ -121,7 +122,7 @@ export class GroupDispatcher implements EventSource {
     this.#pump()
   }
 
-  /** Ends every consumer with this error and lets it leave. */
+  /** Ends every consumer with this error, and makes each one leave the group. */
   end(error: EventStoreError): void {
     for (const consumer of this.#consumers) {
       consumer.end(error)
@@ -272,7 +273,7 @@ export class GroupDispatcher implements EventSource {
     const { scheduler, limits } = this.#options
     this.#cancelProgress = scheduler.at(scheduler.now() + limits.groupProgressMs, () => {
       this.#isProgressDue = true
-      // The scan may have been waiting for a long time, so hidden events have to be looked for now and then.
+      // The scan may be idle for a long time, so tell it periodically to check for events that have become hidden.
       this.#scan.settleHidden()
       this.#pump()
       this.#armProgress()
@@ -307,7 +308,7 @@ export class GroupDispatcher implements EventSource {
     }
     if (verdict.result === 'settled') settlement.onSettled()
     else settlement.onStale()
-    // Some parked events may have been hidden since. Settling them makes room for others.
+    // Some parked events may have been hidden since. Settling them makes room to park other events.
     if (settlement.isStopped) this.#scan.settleHidden()
     else this.#scan.wake()
     // If the settlement was stale, the newer generation has been applied here by now.

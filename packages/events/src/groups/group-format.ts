@@ -12,11 +12,11 @@ export const groupFormat = {
   attemptsMax: 1_000_000,
   ackDeadlineMsMax: 86_400_000,
   /**
-   * The maximum number of positions of a partition that may be settled while an older event is not. At this limit, the
-   * partition waits for the older event.
+   * The maximum number of events in a partition that may be settled ahead of an older, unsettled event. At this limit,
+   * the partition waits for the older event.
    */
   settledAboveMax: 1024,
-  /** The largest fixed part of a definition, as JSON. */
+  /** The maximum size of a definition's fixed part, as JSON. */
   definitionBytesMax: 64 * 1024,
   consumerBytesMax: 256,
   nodeBytesMax: 256,

@@ -1,13 +1,13 @@
 /**
  * Finds out which nodes with consumers are alive. Each such node proposes a heartbeat every few seconds. A node
  * proposes to expire another node when it has applied no heartbeat from that node for `groupMemberSilenceMs`, measured
- * by its own monotonic clock. The proposal names the last known heartbeat. The machine refuses this if a later
+ * by its own monotonic clock. The proposal names the last known heartbeat. The machine refuses the proposal if a later
  * heartbeat was decided. So a node that lags behind cannot expire a live node, and the verdict does not depend on any
  * clock.
  *
  * After a restart, a node immediately proposes to expire its earlier instance.
  *
- * A node whose own heartbeats are not answered ends its consumers with an error, so that they can go elsewhere.
+ * A node whose own heartbeats are not answered ends its consumers with an error, so that they can move to another node.
  */
 import type { Scheduler } from '@synod/scheduler'
 import type { EventLimits } from '../limits/event-limits.ts'

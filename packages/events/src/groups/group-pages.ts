@@ -1,6 +1,6 @@
 /**
- * Reads the events for a group's consumers on this node, as a subscription reads them: what
- * retention hides is left out.
+ * Reads the events for a group's consumers on this node. As in a subscription, events that retention hides are left
+ * out.
  */
 import type { EventLimits } from '../limits/event-limits.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
@@ -57,7 +57,7 @@ export class GroupPages {
     return this.#index.tail.head
   }
 
-  /** The ticket fires when an event that passes the filter is applied or, without a filter, when any event is. */
+  /** The ticket fires when an event that passes the filter is applied. Without a filter, any event fires it. */
   ticket(filter: EventFilter | undefined, onFired: () => void): Ticket {
     return this.#index.advance.ticket({ filter }, onFired)
   }

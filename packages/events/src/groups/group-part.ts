@@ -1,7 +1,7 @@
 /**
- * The machine's part for consumer groups. It holds all groups in memory and applies the commands that change them. An
- * instance is one opening of a node's store (group-command.ts). Changes are written as cells, so that the cost of a
- * flush depends only on what has changed:
+ * The part of the state machine that handles consumer groups. It holds all groups in memory and applies the commands
+ * that change them. Each time a node opens its store, that is a new instance (group-command.ts). Changes are written as
+ * cells, so that the cost of a flush depends only on what has changed:
  *
  *   group/<name>                                 definition, members, owners, generation
  *   group/<name>/p/<partition>                   how far the partition has got
@@ -37,8 +37,8 @@ export interface GroupsView {
   all(): Iterable<GroupView>
   instances(): ReadonlyMap<string, GroupInstance>
   /**
-   * Calls the listener while a command is applied, with the name of the group that changed, or undefined if only an
-   * instance did. The listener must be quick and never throw.
+   * Calls the listener while a command is being applied. The argument is the name of the group that changed, or
+   * undefined if only an instance changed. The listener must be quick and never throw.
    */
   listen(listener: (group: string | undefined) => void): () => void
 }

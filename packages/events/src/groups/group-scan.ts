@@ -1,7 +1,7 @@
 /**
- * Scans the events once for all consumers that a group has on this node. Each partition remembers how far it has been
- * read. The scan skips a full partition until half of that partition's events are settled. The scan alternates between
- * the partition that is farthest behind and the one that is farthest ahead, so that neither has to wait long.
+ * Reads the events for all of a group's consumers on this node in one shared scan. Each partition remembers how far it
+ * has been read. The scan skips a full partition until half of that partition's events are settled. The scan alternates
+ * between the partition that is farthest behind and the one that is farthest ahead, so that neither has to wait long.
  */
 import { pause, type Scheduler } from '@synod/scheduler'
 import type { GroupDefinition } from './consumer-groups.ts'
@@ -19,7 +19,7 @@ export interface FeedSet {
 export interface GroupScanOptions {
   readonly pages: GroupPages
   readonly scheduler: Scheduler
-  /** Returns the set of the current generation. Each generation has its own object. */
+  /** Returns the FeedSet of the current generation. Each generation has its own object. */
   readonly feeds: () => FeedSet | undefined
   /** Called when something was read for these partitions. */
   readonly onRead: (feeds: Iterable<PartitionFeed>) => void
@@ -66,7 +66,7 @@ export class GroupScan {
       try {
         const hasRead = await this.#read()
         if (!hasRead && !this.#isStopped) await promise
-        // Reading from memory never waits, so other work has to get its turn here.
+        // Reading from memory never yields to the event loop, so yield here to let other work run.
         else await new Promise<void>((resolve) => scheduler.defer(resolve))
       } catch (error) {
         onFailure(error)
@@ -155,8 +155,8 @@ export class GroupScan {
 }
 
 /**
- * A partition that was full only has room again when half of
- * it is free, so that a page is not read again for each event.
+ * Once a partition is full, it counts as full until half of its share is free. This avoids reading a page again every
+ * time one event is settled.
  */
 function hasRoom(feed: PartitionFeed, share: FeedShare): boolean {
   if (!feed.hasRoom(share)) return false

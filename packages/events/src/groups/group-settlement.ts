@@ -1,4 +1,7 @@
-/** One command with the reports of several partitions. Its result is passed on to their consumers. */
+/**
+ * A settlement is one command that carries the reports of several partitions. Its result is passed on to the consumers
+ * of these partitions.
+ */
 import type { GroupCommand, PartitionReport } from './group-command.ts'
 import type { LocalGroup } from './local-group.ts'
 import type { PartitionFeed } from './partition-feed.ts'

@@ -106,7 +106,7 @@ export class GroupState implements GroupView {
     this.#assign()
   }
 
-  /** Returns how many of the ids belonged to members. */
+  /** Removes the members with these ids, and returns how many were removed. */
   leave(ids: readonly string[]): number {
     const gone = ids.filter((id) => this.members.delete(id)).length
     if (gone === 0) return 0

@@ -1,4 +1,4 @@
-/** Describes a group by its replicated state, and by what this node knows about its own consumers. */
+/** Builds a group's status from its replicated state, and from what this node knows about its own consumers. */
 import type { GroupStatus, PartitionStatus } from './consumer-groups.ts'
 import type { GroupDispatcher } from './group-dispatcher.ts'
 import type { GroupInstance } from './group-part.ts'
@@ -14,7 +14,7 @@ export interface StatusAt {
   readonly progress: Pick<ProgressWatch, 'since'>
   /** A partition whose consumer is on another node is reported as stuck when it has made no progress for this long. */
   readonly stillMs: number
-  /** Parked events that retention has hidden since. Nobody can see them, so they are not counted. */
+  /** Events that retention has hidden since they were parked. Nobody can see them, so they are not counted. */
   readonly hidden: ReadonlySet<number>
 }
 
@@ -124,7 +124,7 @@ interface Seen {
 }
 
 /**
- * Remembers how long partitions have made no progress. If the consumer of a partition is on another node, the
+ * Tracks how long each partition has gone without progress. If the consumer of a partition is on another node, the
  * partition's status can say no more than that, because only the other node knows the reason. Progress is only checked
  * now and then, so it costs nothing in between.
  */

@@ -1,7 +1,7 @@
 /**
- * A consumer on this node: the notices that wait for it, and the events that it was given and has not answered. Events
- * are only taken when the consumer asks for them and has room, so only notices wait here. The number of notices is
- * limited by the number of delivered events.
+ * A consumer on this node, with its queued notices and the events that it has received but not answered. Events are
+ * only taken from the dispatcher when the consumer asks for them and has room, so only notices are queued here. The
+ * number of notices is limited by the number of delivered events.
  */
 import type { GroupNotice } from '@synod/event-record'
 import type { EventStoreError } from '../event-store-error.ts'
@@ -16,7 +16,7 @@ export interface DeliveredEvent {
   begunAt: number | undefined
 }
 
-/** The first window of a new consumer, whose speed is not known yet. */
+/** The initial limit on unanswered events (`window`) for a new consumer, whose speed is not known yet. */
 const windowFirst = 8
 
 /** The part of the dispatcher that a consumer uses. */
@@ -38,8 +38,8 @@ export class LocalConsumer {
   /** The generation of the last `assigned` notice. */
   assignedGeneration: number | undefined
   /**
-   * When the consumer gives up joining. Infinite once the consumer has been a member, because a former member keeps
-   * trying to rejoin.
+   * The time at which the consumer gives up trying to join. Infinite once the consumer has been a member, because a
+   * former member keeps trying to rejoin.
    */
   joinBy: number
   /** The events that the consumer has in the current generation, by position. */
@@ -171,7 +171,7 @@ export class LocalConsumer {
     if (!source.hasEvents(this)) return undefined
     if (this.#credit === undefined) {
       this.#ask()
-      // The reader may have answered synchronously.
+      // Check again, because `#ask` sets the credit at once if the reader answers synchronously.
       if (this.#credit === undefined) return undefined
     }
     const bytesMax: number = this.#credit

@@ -1,6 +1,6 @@
 /**
- * One generation of a group as far as it concerns this node: the partitions of its local consumers, and the events that
- * these consumers are given.
+ * This node's part of one generation of a group: the partitions of its local consumers, and the events that these
+ * consumers are given.
  */
 import type { GroupEvent } from './consumer-groups.ts'
 import type { FeedSet } from './group-scan.ts'

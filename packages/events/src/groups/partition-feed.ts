@@ -1,6 +1,6 @@
 /**
- * Holds the unsettled events that were read for one partition in one generation, in order. It lives on the node whose
- * consumer owns the partition.
+ * Holds the unsettled events that were read for one partition in one generation, in order. The feed lives on the node
+ * whose consumer owns the partition.
  *
  * Order: the consumer has at most one event of each key at a time. The key's next event is only delivered when the
  * current one has been acknowledged, skipped or parked. So a retry comes before any later event of its key. Meanwhile,
@@ -90,8 +90,8 @@ export class PartitionFeed {
   }
 
   /**
-   * The partition as it is now. It has to be looked up each time, because the group replaces the
-   * object at the first settlement.
+   * The partition's current replicated state. It has to be looked up each time, because the group replaces the object
+   * at the partition's first settlement.
    */
   get view(): PartitionView {
     return this.#group.partition(this.partition)
@@ -135,8 +135,8 @@ export class PartitionFeed {
   }
 
   /**
-   * True if there is something to report to the log. Merely raising `settled` is not worth a report until many events
-   * above it are settled.
+   * True if there is something to report to the log. A report that would only advance the partition's `settled`
+   * position is put off until many events above that position are settled.
    */
   get hasPending(): boolean {
     const { acknowledged, failures } = this.#pending
@@ -150,9 +150,9 @@ export class PartitionFeed {
   }
 
   /**
-   * Called when every event up to this position has been scanned, and the partition has taken its own events. An event
-   * is hidden if the replicated state lists it as failed but it was not taken this time. Such an event is settled here,
-   * because otherwise the partition would wait for it forever.
+   * Called when every event up to this position has been scanned, and the partition has taken its own events. If the
+   * replicated state lists an event as failed, but the scan did not find it this time, retention must have hidden it.
+   * Such an event is settled here, because otherwise the partition would wait for it forever.
    */
   passed(through: number): void {
     const { attempts, stoppedAt } = this.view
@@ -231,7 +231,8 @@ export class PartitionFeed {
     const { acknowledged, failures } = (this.#inFlight = this.#pending)
     this.#pending = empty()
     const { through, partition, number } = this
-    // Positions that the replicated state lists individually, or may list, have to be in the report.
+    // Even if `through` covers a position, report it explicitly if the replicated state tracks it individually, or may
+    // do so.
     const { reopened, attempts, parked, stoppedAt } = this.view
     const known = [reopened, attempts, parked, this.#uncertain]
     const settled = [...acknowledged].filter(
@@ -240,7 +241,10 @@ export class PartitionFeed {
     return { number, partition, through, settled, failures: [...failures.values()] }
   }
 
-  /** Called when the last report was applied, so that the view includes it. Returns what is settled now. */
+  /**
+   * Called when the last report was applied, so that the view includes it. Returns the positions that the report has
+   * settled.
+   */
   applied(): readonly number[] {
     const { acknowledged, failures } = this.#inFlight ?? empty()
     this.#inFlight = undefined
@@ -274,7 +278,7 @@ export class PartitionFeed {
     }
   }
 
-  /** Called when there is room to park again. */
+  /** Called when the group has room for more parked events again. */
   resume(): void {
     for (const [position, failure] of this.#stopped) this.#pending.failures.set(position, failure)
     this.#stopped = new Map()

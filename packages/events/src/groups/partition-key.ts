@@ -14,7 +14,7 @@ export interface PartitionKey {
   readonly spread: number
   /**
    * Eight bytes as 16 hexadecimal digits. If two keys of a partition had the same name, they would be parked together.
-   * One pair of keys in 2^64 has the same name.
+   * The chance that two given keys have the same name is 1 in 2^64.
    */
   readonly name: string
 }

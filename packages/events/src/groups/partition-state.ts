@@ -37,7 +37,7 @@ const entriesShape = list<readonly [number, number]>(
 export interface SettleRules {
   readonly generation: number
   readonly attemptsMax: number
-  /** Returns true if one more event may be set aside. */
+  /** Returns true if the group has room to park one more event. */
   readonly hasRoom: () => boolean
 }
 
@@ -76,8 +76,8 @@ export class PartitionState implements PartitionView {
   }
 
   /**
-   * How many events count towards the group's `parkedMax`. A replayed event keeps its place until it is settled, so
-   * that it can be parked again.
+   * How many events count towards the group's `parkedMax`. A replayed event still counts until it is settled, so that
+   * it can be parked again.
    */
   get setAside(): number {
     return this.parked.size + this.reopened.size
@@ -88,8 +88,8 @@ export class PartitionState implements PartitionView {
   }
 
   /**
-   * Applies a report. Returns false, and changes nothing, if the partition would have too many positions. Applying the
-   * same report again changes nothing.
+   * Applies a report. Returns false, and changes nothing, if the partition would have to track too many individual
+   * positions. Applying the same report again changes nothing.
    */
   settle({ through, settled, failures }: PartitionReport, rules: SettleRules): boolean {
     const room = groupFormat.settledAboveMax

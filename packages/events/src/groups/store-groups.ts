@@ -36,7 +36,7 @@ import { parkedEvents, parkedPlaces } from './parked-events.ts'
 interface StoreGroupsOptions extends StoreParts {
   /** Names this node in the status. */
   readonly node: string
-  /** Identifies this opening of the store, and is never used again. Letters, digits and `-`. */
+  /** A unique name, which is new each time the store is opened. It consists of letters, digits and `-`. */
   readonly instance: string
 }
 

@@ -44,7 +44,7 @@ export function readLimits(reader: ByteReader): Partial<ClusterLimits> {
   return limits
 }
 
-/** The machine's part for the limits. It stores them in a cell. */
+/** The part of the state machine that handles the limits. It stores them in a cell. */
 export class LimitsPart implements CommandPart<Partial<ClusterLimits>> {
   readonly #readSide: ReadSide
   readonly #builder: SlotBuilder

@@ -10,28 +10,28 @@ export interface EventLimits {
   /** The maximum size of all events of a request together, in bytes. */
   readonly requestBytesMax: number
   readonly requestEventsMax: number
-  /** The tags of all events of a request, counted together. */
+  /** The maximum number of tags in a request, across all its events. */
   readonly requestTagsMax: number
   readonly streamNameBytesMax: number
   readonly typeBytesMax: number
   readonly tagsMax: number
   readonly tagBytesMax: number
   readonly idempotencyKeyBytesMax: number
-  /** Writes and checks of an append, counted together. */
+  /** The maximum number of writes and checks in an append, counted together. */
   readonly requestStreamsMax: number
-  /** Items of a condition, and the types and tags of all its items together. */
+  /** The maximum number of items in a condition, and of types and tags in all its items together. */
   readonly conditionItemsMax: number
   readonly conditionTermsMax: number
   /** How many events an append may require to still be visible. */
   readonly requestVisibleMax: number
-  /** The custom part of a stream's metadata, as JSON text. */
+  /** The maximum size of the custom part of a stream's metadata, as JSON text. */
   readonly customMetadataBytesMax: number
   /** The maximum size of a page, unless its first event alone is larger. */
   readonly pageBytesMax: number
   /**
    * The maximum number of steps that one page of a filtered read, or the lookup of a condition, may take before it
    * ends. Each lookup in the postings of one term is a step, and fetching postings of a term from the read side counts
-   * as 32. If the filter only has prefixes of stream names, each position is a step.
+   * as 32 steps. If the filter only has prefixes of stream names, each position is a step.
    */
   readonly scanEventsMax: number
   /**

@@ -27,6 +27,9 @@ export interface CommandPart<C> {
   prepare?(command: C): Promise<void> | undefined
   /** Synchronous, and gives every command a verdict. */
   judge(envelope: Envelope, command: C, at: CommandAt): Verdict
-  /** Everything up to the mark is now in the read side, so what was only kept in memory until then may be dropped. */
+  /**
+   * Everything up to the mark is now in the read side, so data that was kept in memory only until this flush may be
+   * dropped.
+   */
   flushed?(mark: ReadSideMark): void
 }

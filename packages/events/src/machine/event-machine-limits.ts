@@ -18,12 +18,12 @@ export interface EventMachineLimits {
    */
   readonly conditionWindow: number
   /**
-   * How many of the newest streams are known in memory. An append to any other stream may have to wait for the read
-   * side. Each known stream takes about 46 bytes of memory.
+   * How many of the newest streams are remembered in memory in a compact form (known-streams.ts). An append to any
+   * other stream may have to wait for the read side. Each known stream takes about 46 bytes of memory.
    */
   readonly knownStreamsMax: number
   /**
-   * How many other streams are cached, besides those that have events in the tail. Temporarily, there may be twice as
+   * How many streams are cached in addition to those that have events in the tail. Temporarily, there may be twice as
    * many. The least recently used are dropped.
    */
   readonly streamCacheMax: number
@@ -34,15 +34,15 @@ export interface EventMachineLimits {
   readonly tailBytesMax: number
   /**
    * The maximum number of events that may be applied but not flushed yet. An event with more than two new terms counts
-   * for more (flusher.ts). Above three quarters of the limit, new commands are refused as `busy`. Above the limit,
-   * applying waits.
+   * as more than one event (flusher.ts). Above three quarters of the limit, new commands are refused as `busy`. Above
+   * the limit, applying waits.
    */
   readonly unflushedEventsMax: number
-  /** A flush begins at once when this many events are waiting, and one transaction takes about this many. */
+  /** A flush begins at once when this many events are waiting, and one transaction writes about this many events. */
   readonly flushEventsMax: number
   /**
-   * How long a smaller flush waits for more events. Reads do
-   * not wait for it, because the tail has what is not flushed.
+   * How long a smaller flush waits for more events. This does not delay reads, because unflushed events are read from
+   * the tail.
    */
   readonly flushDelayMs: number
 }
@@ -67,7 +67,7 @@ export function checkEventMachineLimits(limits: EventMachineLimits): EventMachin
   }
   if (limits.conditionWindow > 2 ** 20)
     throw new RangeError(`limit conditionWindow may be at most ${2 ** 20}, not ${limits.conditionWindow}`)
-  // These limits set the sizes of rings, which use 32-bit addresses.
+  // These limits set the sizes of ring buffers, which use 32-bit indexes.
   for (const name of ['idWindow', 'knownStreamsMax'] as const)
     if (limits[name] > 2 ** 28) throw new RangeError(`limit ${name} may be at most ${2 ** 28}, not ${limits[name]}`)
   return limits

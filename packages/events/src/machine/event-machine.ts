@@ -49,7 +49,9 @@ export interface EventMachineOptions {
   readonly keys?: KeyStore | undefined
   readonly limits?: Partial<EventMachineLimits>
   readonly scheduler?: Scheduler
-  /** Returns random bytes for keys and encryption. Only simulations set this. Default: those of `node:crypto`. */
+  /**
+   * Returns random bytes for keys and encryption. Only simulations set this. By default, they come from `node:crypto`.
+   */
   readonly drawBytes?: ((length: number) => Bytes) | undefined
   /**
    * Called at most once, when a flush has failed. Nothing more will be flushed, so the node must stop. `prefetch`
@@ -322,7 +324,7 @@ class Machine implements EventMachine {
     this.index.postings.flushed(mark.position)
   }
 
-  /** Loads the ids of the last `idWindow` events, and the terms of the last `conditionWindow`. */
+  /** Loads the ids of the last `idWindow` events, and the terms of the last `conditionWindow` events. */
   async #loadEvents(head: number): Promise<void> {
     const { idWindow, conditionWindow } = this.#limits
     const [firstId, firstTerms] = [Math.max(1, head - idWindow + 1), Math.max(1, head - conditionWindow + 1)]

@@ -14,8 +14,8 @@ import type { EndedSlot } from './slot-builder.ts'
 import { recordBytes, type Tail } from './tail.ts'
 
 /**
- * While slots change nothing, the mark only moves once this many have been applied. Applying them again after a restart
- * costs next to nothing.
+ * If the applied slots change nothing, the mark is only advanced after this many slots. Applying such slots again after
+ * a restart costs next to nothing.
  */
 const idleSlots = 4096
 
@@ -27,8 +27,8 @@ export interface AppliedSlot extends EndedSlot {
    */
   readonly terms: number
   /**
-   * Idempotency keys up to this sequence were forgotten at the end of the slot. If the read side deleted more, the
-   * verdicts after a restart would differ.
+   * By the end of the slot, the idempotency keys up to this sequence number had been forgotten. If the read side
+   * deleted any later keys, the verdicts after a restart would differ.
    */
   readonly keysForgotten: number
 }
@@ -209,8 +209,8 @@ export class Flusher {
 }
 
 /**
- * Returns roughly how many rows a slot adds to a transaction. For events, this is their number, or the number of new
- * terms beyond one per event, whichever is larger.
+ * Returns roughly how many rows a slot adds to a transaction. The events count as the larger of two numbers: the number
+ * of events, and the number of new terms minus the number of events.
  */
 function rowsOf({ record, terms, keys, cells }: AppliedSlot): number {
   const events = record.offsets.length

@@ -2,8 +2,9 @@ import { bytesEqual, type Bytes } from '@synod/codec'
 import type { KeyRow } from '../read-side/read-side.ts'
 
 /**
- * Remembers the answers that were given under the last `keysMax` idempotency keys, in log order, by principal and key.
- * Using a key again does not refresh it. So the newest keys by sequence are remembered, even after a restart.
+ * Remembers the answers for the last `keysMax` idempotency keys in log order. An answer is looked up by principal and
+ * key. Using a key again does not extend its life. So the remembered keys are always those with the highest sequence
+ * numbers, even after a restart.
  */
 export class IdempotencyKeys {
   readonly #max: number
@@ -18,7 +19,7 @@ export class IdempotencyKeys {
     return this.#rows.size
   }
 
-  /** Keys up to this sequence are forgotten. */
+  /** Keys up to this sequence number are forgotten. */
   get forgotten(): number {
     return this.#sequence - this.#rows.size
   }
@@ -31,13 +32,13 @@ export class IdempotencyKeys {
   }
 
   remember(principal: string, key: string, digest: Bytes, answer: Bytes): KeyRow {
-    // Copies are kept, because these are views that would keep a whole entry in memory.
+    // Copy `digest` and `answer`, because they are views that would keep a whole log entry in memory.
     const row = { sequence: this.#sequence + 1, principal, key, digest: digest.slice(), answer: answer.slice() }
     this.load(row)
     return row
   }
 
-  /** Rows must be loaded in the order of their sequences. */
+  /** Rows must be loaded in the order of their sequence numbers. */
   load(row: KeyRow): void {
     this.#rows.set(name(row.principal, row.key), row)
     this.#sequence = row.sequence

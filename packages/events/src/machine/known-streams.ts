@@ -54,7 +54,9 @@ export class KnownStreams {
     return revision === unknown ? undefined : revision
   }
 
-  /** Sets the last revision of the stream, or forgets it. Does nothing if the stream is not known. */
+  /**
+   * Sets the stream's last revision, or clears it if `revision` is undefined. Does nothing if the stream is not known.
+   */
   update(number: number, revision: number | undefined): void {
     if (number >= this.#names.first) this.#names.setRevision(number, revision ?? unknown)
   }

@@ -1,11 +1,11 @@
 /**
- * Finds keys of 16 bytes that are numbered without a gap: event ids by their positions, and streams by the hashes of
- * their names (known-streams.ts). Only the keys of the last `window` numbers are remembered, each with a revision. An
- * event id identifies an event in its stream, so it is looked up together with the stream's number.
+ * Maps 16-byte keys to consecutive numbers: event ids to positions, and hashes of stream names to stream numbers
+ * (known-streams.ts). Only the keys of the last `window` numbers are remembered, each with a revision. An event id
+ * identifies an event in its stream, so it is looked up together with the stream's number.
  *
- * There is a ring of keys, by number, and an open-addressing index from a key to its place in the ring. Both consist of
- * typed arrays, which take 44 bytes per key and grow by doubling. The answers depend on the added keys alone. The hash
- * seed, which each process draws, does not affect them.
+ * A ring buffer holds the keys in the order of their numbers, and an open-addressing hash table maps each key to its
+ * place in the ring. Both consist of typed arrays, which take 44 bytes per key and grow by doubling. The answers depend
+ * on the added keys alone. The hash seed, which each process chooses at random, does not affect them.
  */
 import type { Bytes } from '@synod/codec'
 
@@ -15,14 +15,14 @@ export class RecentKeys {
   readonly #window: number
   readonly #seed = crypto.getRandomValues(new Uint32Array(1))[0]!
   #capacity = initialCapacity
-  /** Four words per key, by place. */
+  /** Four 32-bit words per key, indexed by the key's place in the ring. */
   #keys = new Uint32Array(initialCapacity * 4)
   #streams = new Uint32Array(initialCapacity)
   #revisions = new Float64Array(initialCapacity)
   /**
-   * A bucket has two words: a place + 1, or 0 if the bucket is empty, and the hash of the key at this place. So keys
-   * with a different hash need not be read. There are twice as many buckets as places, and collisions are resolved by
-   * linear probing.
+   * A bucket has two words. The first is the key's place in the ring plus 1, or 0 if the bucket is empty. The second is
+   * the key's hash, so keys with a different hash need not be read. There are twice as many buckets as places, and
+   * collisions are resolved by linear probing.
    */
   #index = new Uint32Array(initialCapacity * 4)
   /** The ring holds the numbers from `first` to `head`. */
@@ -67,7 +67,9 @@ export class RecentKeys {
     this.#revisions[number % this.#capacity] = revision
   }
 
-  /** Adds the key of number head + 1, which must be new to its stream. Forgets the key that leaves the window. */
+  /**
+   * Adds a key with the number head + 1. The stream must not have this key yet. Forgets the key that leaves the window.
+   */
   add(bytes: Bytes, offset: number, streamNumber: number, revision: number): void {
     const position = this.#head + 1
     if (position - this.#first >= this.#window) this.#forget(this.#first++)
@@ -76,7 +78,7 @@ export class RecentKeys {
     this.#head = position
   }
 
-  /** Adds the key of number first - 1. Returns false if there is no room for it in the window. */
+  /** Adds a key with the number first - 1. Returns false if there is no room for it in the window. */
   addBefore(bytes: Bytes, offset: number, streamNumber: number, revision: number): boolean {
     const count = this.#head - this.#first + 1
     if (this.#first === 1 || count >= this.#window) return false

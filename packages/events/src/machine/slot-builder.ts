@@ -46,7 +46,7 @@ export class SlotBuilder {
     this.#window = window
   }
 
-  /** Must be called before each command. `firstPosition` only counts for the first command of a slot. */
+  /** Must be called before each command. `firstPosition` is only used for the first command of a slot. */
   begin(at: CommandAt, firstPosition: number): void {
     if (this.#slot === at.slot) return
     if (this.#entry !== nothing) throw new Error(`slot ${at.slot} began before slot ${this.#slot} was ended`)
@@ -55,7 +55,7 @@ export class SlotBuilder {
     this.#firstPosition = firstPosition
   }
 
-  /** Adds an event. It must be the newest one in the window of conditions. */
+  /** Adds an event. It must be the newest one in the condition window (condition-window.ts). */
   event(stream: StreamState, revision: number, blob: Bytes): void {
     const at = this.#streams.length
     if (at === this.#offsets.length) this.#grow()
@@ -74,8 +74,8 @@ export class SlotBuilder {
   }
 
   /**
-   * Sets the value of a cell (read-side.ts), or removes the cell if it is null. The value is kept, so it must not be a
-   * view of something larger.
+   * Sets the value of a cell (read-side.ts), or removes the cell if `value` is null. The value is not copied, so it
+   * must not be a view of a larger buffer.
    */
   cell(key: string, value: Bytes | null): void {
     if (this.#cells === noCells) this.#cells = new Map()

@@ -17,7 +17,7 @@ export class StreamState {
    * Decides which of its events are hidden (visibility.ts). It can also be set for a stream that does not exist yet.
    */
   retention: RetentionState
-  /** Where the postings of its category were last collected (postings-index.ts). */
+  /** A cached reference to the object that last collected the postings of the stream's category (postings-index.ts). */
   category: RecentTerm | undefined = undefined
   /** The positions of the stream's newest events. Those from the index `#dropped` on are in the tail. */
   #recent = none

@@ -14,7 +14,7 @@ import { decodeRetentionState, keepsEverything, retentionCell, type RetentionSta
 import { KnownStreams } from './known-streams.ts'
 import { StreamState } from './stream-state.ts'
 
-/** How many names are requested at a time when the machine has started. */
+/** How many stream names `learnNames` requests from the read side at a time. */
 const namesMax = 4096
 
 export class StreamTable {
@@ -32,11 +32,11 @@ export class StreamTable {
   readonly #pinned = new Map<string, { readonly state: StreamState; readonly slot: Slot }>()
   /** True if any stream has a retention cell. Until then, there is no need to look for one. */
   #hasRetention = false
-  /** How often retention was changed since the start. */
+  /** How many times retention has been changed since the node started. */
   #changes = 0
   /**
-   * Names of streams without a retention cell, for readers of
-   * all events. Bounded like the cache, and emptied when full.
+   * The names of streams that have no retention cell. Reads of all events use this set. It has the same size limit as
+   * the cache, and is emptied when full.
    */
   #keepAll = new Set<string>()
   #generation = 0
@@ -44,7 +44,10 @@ export class StreamTable {
   #flushedCount = 0
   /** Streams that have been created, but not yet taken by a flush. */
   #created: StreamName[] = []
-  /** Names of streams by number, for readers of all events. Bounded like the cache, and emptied when full. */
+  /**
+   * The names of streams by number. Reads of all events use this map. It has the same size limit as the cache, and is
+   * emptied when full.
+   */
   #names = new Map<number, string>()
   #loads = 0
 
@@ -100,7 +103,10 @@ export class StreamTable {
     return other
   }
 
-  /** Builds a new state object for a stream that `get` does not have, provided that the stream is known. */
+  /**
+   * Builds a new state object for a stream that `get` does not have, provided that `#known` has enough information
+   * about the stream.
+   */
   #recall(name: string): StreamState | undefined {
     const number = this.#known.find(name)
     // The retention of a stream can be set before its first event.
@@ -288,8 +294,8 @@ export class StreamTable {
   }
 
   /**
-   * Keeps what a reader has found if there is room. A reader must not push out what verdicts need, nor fill the cache
-   * with streams that do not exist.
+   * Caches a state that a reader has loaded, if there is room. A reader must not evict states that verdicts need, nor
+   * fill the cache with streams that do not exist.
    */
   #keep(state: StreamState): StreamState {
     const known = this.get(state.name)

@@ -23,8 +23,8 @@ export class Tail {
   readonly #streams: StreamTable
   readonly #bytesMax: number
   /**
-   * The records begin at the index `#start`, ascending and without a gap. The places before them are cleared, so that
-   * evicted slots do not stay in memory.
+   * The records begin at the index `#start`, ascending and without a gap. The array elements before that index are
+   * cleared, so that evicted slots do not stay in memory.
    */
   #records: (SlotRecord | undefined)[] = []
   #start = 0

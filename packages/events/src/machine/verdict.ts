@@ -14,8 +14,8 @@ export type AppendVerdict =
   | {
       readonly kind: 'violated'
       /**
-       * `place` counts the writes first, and then the checks. `actual` is the last revision, or -1 if there is no such
-       * stream.
+       * `place` is an index into the writes followed by the checks. `actual` is the last revision, or -1 if there is no
+       * such stream.
        */
       readonly revisions: readonly { readonly place: number; readonly actual: number }[]
       /** The position of the newest event that was found to match the condition; 0 if the condition held. */

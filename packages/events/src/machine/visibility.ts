@@ -1,7 +1,7 @@
 /**
- * Decides which events are hidden, by the rules in retention/retention-judge.ts. An event is visible if both its
- * revision and its position are above those that are hidden in its stream. A verdict uses the state as of its command,
- * and a reader uses the current state. Hidden events never come back.
+ * Decides which events are hidden, by the rules in retention/retention-judge.ts. Each stream hides its events up to
+ * some revision and up to some position. An event is visible if it is above both. A verdict uses the state as of its
+ * command, and a reader uses the current state. Hidden events never come back.
  */
 import type { Expected } from '../event-store.ts'
 import type { StreamState } from './stream-state.ts'

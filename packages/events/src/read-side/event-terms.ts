@@ -1,14 +1,14 @@
 /**
  * A cache of the terms of types, categories and tags. A term is found by the bytes of its text as they are in a record,
- * without decoding them or computing their SHA-256 again. The cache is direct-mapped: each text has one possible place,
- * and replaces any text that is already there. The replaced text is hashed again the next time it occurs. So the cache
- * is bounded, and it affects nothing but speed. It begins small and grows with the number of texts that were not in it.
+ * without decoding them or computing their SHA-256 again. The cache is direct-mapped: each text maps to exactly one
+ * cache entry, and replaces any text that is already there. The replaced text is hashed again the next time it occurs.
+ * So the cache is bounded, and it affects nothing but speed. It starts small and grows with the number of cache misses.
  */
 import type { Bytes } from '@synod/codec'
 import { markOf } from '../append/condition-window.ts'
 import type { Term, TermKind } from './terms.ts'
 
-/** The minimum and the maximum number of places in the cache. Both are powers of two. */
+/** The minimum and the maximum number of entries in the cache. Both are powers of two. */
 const termsCachedMin = 256
 const termsCachedMax = 16_384
 /** Longer texts are hashed each time. */

@@ -132,7 +132,7 @@ export class PostingsIndex {
     this.#flushed = position
   }
 
-  /** Like the ReadSide's `postingsOf`, but over everything that has been applied. */
+  /** Like the ReadSide's `postingsOf`, but covers all applied events, whether or not they are flushed. */
   async findAll(questions: readonly PostingsQuestion[]): Promise<readonly (readonly number[])[]> {
     const cut = this.#flushed
     const above = questions.map(({ term, from, to, backward }) => {
@@ -215,7 +215,9 @@ export class PostingsIndex {
     return this.#recent.get(term) ?? new RecentTerm(term)
   }
 
-  /** Returns all terms with a position up to this one. The result may include some other terms. */
+  /**
+   * Returns all terms that have an unflushed position at or below this one. The result may include some other terms.
+   */
   #due(position: number): RecentTerm[] {
     let end = this.#queueStart
     while (end < this.#queue.length && this.#queue[end]!.positions[0]! <= position) end++

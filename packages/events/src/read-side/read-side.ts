@@ -97,8 +97,8 @@ export interface PostingsQuestion {
 }
 
 /**
- * A piece of the machine's state that is neither a stream nor an event, by its key. The last value
- * counts; null removes the cell.
+ * A key-value pair that holds machine state other than streams and events. The last value written wins; null removes
+ * the cell.
  */
 export interface Cell {
   /** Text of at most `cellKeyBytesMax` bytes as UTF-8. */
@@ -121,7 +121,7 @@ export interface Flush {
   readonly slots: readonly SlotToFlush[]
   /** Ascending. */
   readonly keys: readonly KeyRow[]
-  /** Idempotency keys up to this sequence are forgotten; 0 forgets none. */
+  /** Idempotency keys up to this sequence number are forgotten; 0 forgets none. */
   readonly keysForgotten: number
   /** The postings of the positions from.position + 1 to to.position, each term once. */
   readonly postings: readonly Postings[]
@@ -171,9 +171,9 @@ export interface ReadSide {
    * ascend, and there may be at most `slotsAtMax`. Rejects with `damaged` unless all are there.
    */
   slotsAt(positions: readonly number[]): Promise<readonly SlotRow[]>
-  /** Returns the slots with events from `from` to `to`, inclusive and ascending, but at most `limit`. */
+  /** Returns the slots from `from` to `to` (inclusive) that have events, in ascending order, but at most `limit`. */
   slots(from: Slot, to: Slot, limit: number): Promise<readonly SlotRow[]>
-  /** Returns the idempotency keys above this sequence, ascending, but at most `limit`. */
+  /** Returns the idempotency keys above this sequence number, ascending, but at most `limit`. */
   keys(above: number, limit: number): Promise<readonly KeyRow[]>
   /**
    * Answers up to 1,024 questions in one round trip, in the order of the questions. An answer lists positions of a term
@@ -201,7 +201,10 @@ export interface ReadSide {
    * read side with other settings.
    */
   restore(name: string, header: Bytes, settings: string): Promise<MachineRestoration>
-  /** Returns the slots with events in a page of a snapshot, in any order. Most pages have none. Needs no storage. */
+  /**
+   * Returns the slot rows that a snapshot page contains, in any order. Most pages have none. Does not access the
+   * storage.
+   */
   slotsIn(page: Bytes): readonly SlotRow[]
   /** The names of the counters become metric labels. */
   counters(): Readonly<Record<string, number>>

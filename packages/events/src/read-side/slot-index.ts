@@ -8,7 +8,7 @@
  *   event = distance from the end of the previous event varint · length varint · id 16 bytes
  *   marks = count varint · mark u32…
  *
- * A run has neighbouring events of one stream.
+ * A run is a sequence of consecutive events of the same stream.
  */
 import { crc32 } from 'node:zlib'
 import { VarintReader, writeVarint, type Bytes, u32At } from '@synod/codec'

@@ -17,8 +17,8 @@ export function snapshotHeader({ form, settings, mark }: SnapshotHeader): Bytes 
 }
 
 /**
- * Checks that a read side of this form can take the snapshot, and can then be opened with these settings. Returns the
- * snapshot's mark. Throws a ReadSideError.
+ * Checks that a read side of this form can restore the snapshot, and can then be opened with these settings. Returns
+ * the snapshot's mark. Throws a ReadSideError.
  */
 export function checkSnapshotHeader(header: Bytes, form: string, settings: string): ReadSideMark {
   const found = readSnapshotHeader(header)

@@ -12,7 +12,7 @@ export type Term = string
 export type TermKind = 'type' | 'category' | 'tag'
 
 const kindBytes: Readonly<Record<TermKind, number>> = { type: 1, category: 2, tag: 3 }
-/** Room for what is hashed, with the kind byte first. Longer texts get a buffer of their own. */
+/** A buffer for the input of the hash, with the kind byte first. Longer texts get a buffer of their own. */
 const scratch = Buffer.alloc(4096)
 
 export function termOf(kind: TermKind, text: string): Term {

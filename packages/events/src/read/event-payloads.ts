@@ -67,11 +67,11 @@ function withPayloads(found: readonly Found[], records: readonly (Bytes | undefi
 
 interface MergedSlices {
   readonly slices: readonly SlotSlice[]
-  /** The slice of each event whose record is missing. */
+  /** For each event, the index of its slice in `slices`, or -1 if the event already has its record. */
   readonly sliceOf: readonly number[]
 }
 
-/** Merges neighbours in a slot into one slice, so that a page of all events needs few slices. */
+/** Merges neighbouring records in a slot into one slice, so that a page of all events needs few slices. */
 function slicesOf(found: readonly Found[]): MergedSlices {
   const slices: { slot: Slot; offset: number; length: number }[] = []
   const sliceOf = found.map(({ slot, offset, length, record }) => {
@@ -79,7 +79,7 @@ function slicesOf(found: readonly Found[]): MergedSlices {
     const last = slices.at(-1)
     const from = Math.min(last?.offset ?? 0, offset)
     const bytes = Math.max((last?.offset ?? 0) + (last?.length ?? 0), offset + length) - from
-    // Merge only records with little between them: the events of a stream may be far apart in a large slot.
+    // Merge only records with a small gap between them: the events of a stream may be far apart in a large slot.
     if (last?.slot === slot && bytes <= Math.min(last.length + length + 512, sharedBytesMax)) {
       last.offset = from
       last.length = bytes

@@ -1,12 +1,12 @@
 /**
- * Reads pages of events across the boundary between memory and the read side. A page asks for a range of revisions or
- * positions, both without gaps, or for the positions that pass a filter. The part that is in the tail (tail.ts) is
- * taken from memory first, synchronously. The part below the tail is in the read side, because events leave the tail
- * only after they are flushed. So a flush in the meantime causes neither a gap nor a duplicate. After that, hidden
- * events are removed, and the records of the lower part are read from the log.
+ * Reads pages of events across the boundary between memory and the read side. A page covers a contiguous range of
+ * revisions or positions, or the positions that pass a filter. The part that is in the tail (tail.ts) is taken from
+ * memory first, synchronously. The part below the tail is in the read side, because events leave the tail only after
+ * they are flushed. So a flush in the meantime causes neither a gap nor a duplicate. After that, hidden events are
+ * removed, and the records of the events below the tail are read from the log.
  *
  * A page says up to which position or revision events were considered. It may hold fewer events than asked for, or
- * none, if many are hidden or few pass.
+ * none, if many are hidden or few pass the filter.
  */
 import { streamMatches } from '@synod/event-record'
 import type { OrderedLog } from '@synod/log'
@@ -29,7 +29,7 @@ export interface Page {
   readonly bytesMax: number
 }
 
-/** A page over positions. */
+/** A request for a page whose range is given in positions rather than revisions. */
 export interface ScanPage extends Page {
   /** The maximum number of events that the page may hold. */
   readonly limit: number
@@ -38,7 +38,7 @@ export interface ScanPage extends Page {
    * it is empty.
    */
   readonly scanMax: number
-  /** Ends the scan between two steps. */
+  /** Aborts the scan. The signal is checked between steps. */
   readonly signal?: AbortSignal | undefined
 }
 
@@ -77,7 +77,7 @@ export class EventReader {
 
   /**
    * Returns the first visible revision, or one more than the last if none is visible. Since positions ascend within a
-   * stream, a binary search finds the end of what `maxAge` hides.
+   * stream, a binary search finds the first event that `maxAge` does not hide.
    */
   async firstVisible(state: StreamState): Promise<number> {
     const { visibility } = this.#index
@@ -165,7 +165,10 @@ export class EventReader {
     return row?.position ?? 0
   }
 
-  /** Returns the events of a page's range in ascending order. If the page is full, the range may not be complete. */
+  /**
+   * Returns the events of a page's range in ascending order. If the page fills up, the result may cover only part of
+   * the range.
+   */
   #range(page: Page): Found[] | Promise<Found[]> {
     const { from, to, backward } = page
     const { first } = this.#index.tail
@@ -269,7 +272,7 @@ function placesBetween(rows: readonly SlotRow[], { from, to, backward, bytesMax 
   return backward ? places.reverse() : places
 }
 
-/** Returns the places of positions that the slots hold. Both lists must ascend. */
+/** Locates the events at these positions in the slot rows. Both lists must be in ascending order. */
 function placesAt(rows: readonly SlotRow[], positions: readonly number[]): Place[] {
   const places: Place[] = []
   let next = 0

@@ -1,6 +1,6 @@
 /**
  * Finds the positions that pass a filter's types, tags and categories, in order. The number of steps is limited, and
- * other work gets its turn in between. The caller learns how far the scan got, whether or not it found anything.
+ * the scan regularly yields to other work. The caller learns how far the scan got, whether or not it found anything.
  */
 import type { Scheduler } from '@synod/scheduler'
 import type { EventFilter } from '../event-store.ts'
@@ -8,7 +8,7 @@ import { missing, seekOf, TermLists, type PostingsSource, type Reached, type Sca
 
 /** How many steps a fetch from the read side counts as. */
 const fetchSteps = 32
-/** The number of steps after which other work gets its turn. */
+/** The number of steps after which the scan yields to other work. */
 const turnSteps = 2048
 
 export interface FilteredPositionsOptions {

@@ -2,9 +2,9 @@
  * Walks the log backward and finds the last event of each stream, the newest first. No index has to be kept for this:
  * the first event of a stream that the walk meets is the stream's last one.
  *
- * A list has several pages, and all of them describe the streams as of the same position, the head of the list. A later
- * page does not know which streams were on the earlier pages. So it looks up whether a stream has a later event. No
- * lookup is needed if that event would be in memory.
+ * A list of streams has several pages, and all of them describe the streams as of the same position, `head`. A later
+ * page does not know which streams were on the earlier pages. So it looks up whether a stream has a later event, which
+ * would have put the stream on an earlier page. No lookup is needed if that event would be in memory.
  */
 import type { EventIndex } from '../machine/event-machine.ts'
 import type { SlotRecord } from '../machine/slot-builder.ts'
@@ -55,7 +55,7 @@ export async function* lastChanges(
     let found = newestOf(await readSide.slotsHolding(from, next), from, next, met)
     steps += next - from + 1 + found.length * lookupSteps * (hasGap ? 2 : 1)
     if (hasGap && found.length > 0) {
-      // If a stream has no next event, the answer is the event itself.
+      // Look up each stream's next event. If there is none, `lastEvents` returns the event that was already found.
       const following = await readSide.lastEvents(
         found.map(({ number, revision }) => ({ streamNumber: number, revisionMax: revision + 1 })),
       )

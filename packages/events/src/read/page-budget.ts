@@ -154,7 +154,7 @@ export class HeldPage {
   }
 
   /**
-   * Returns the next events, up to the one that reaches `bytesMax`: at least one, or none if
+   * Returns the next events, and stops once their total size reaches `bytesMax`. Returns at least one event, unless
    * nothing is left of the page.
    */
   take(bytesMax: number): readonly RecordedEvent[] {

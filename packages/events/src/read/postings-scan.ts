@@ -20,7 +20,10 @@ import type { Term, TermKind } from '../read-side/terms.ts'
 const [firstFetch, lastFetch] = [64, 1024]
 /** The maximum number of individual keys to look up at once. */
 const pointsMax = 64
-/** Keys are looked up individually if they span more than this many stretches. Otherwise, a stretch is fetched. */
+/**
+ * The upcoming keys are looked up individually if they span more than this many times the range of the last stretch of
+ * postings. Otherwise, another stretch is fetched.
+ */
 const pointsStretches = 4
 /** The maximum number of questions that the read side answers in one call. */
 const questionsMax = 1024
@@ -182,7 +185,8 @@ class TermList implements Seek {
 
   #lack(key: number, upcoming: UpcomingKeys | undefined): typeof missing {
     const length = this.#last - this.#first
-    // Fetch a longer stretch if the last one was used up, and a short one if it was skipped.
+    // Fetch a longer stretch if the scan continues near the end of the last one, and a short one if it has jumped far
+    // ahead.
     this.#limit = key - this.#last <= length ? Math.min(lastFetch, this.#limit * 4) : firstFetch
     this.#wanted = [key]
     if (length > 0 && upcoming !== undefined) {

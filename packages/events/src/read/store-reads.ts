@@ -189,7 +189,7 @@ function allRange(head: number, backward: boolean, { from }: ReadOptions): { rea
   return backward ? { from: 1, to: Math.min(head, from ?? head) } : { from: Math.max(1, from ?? 1), to: head }
 }
 
-/** Returns the revisions of the page that exist, or undefined if nothing is left. */
+/** Returns the page's range of revisions, clamped to `first` and `last`, or undefined if that range is empty. */
 function pageRange(
   first: number,
   last: number,
@@ -201,7 +201,7 @@ function pageRange(
   return range.from > range.to || start < first ? undefined : range
 }
 
-/** Translates errors of the storage for callers. */
+/** Translates storage errors into errors for callers. */
 export function readFailure(error: unknown): unknown {
   if (error instanceof EventStoreError) return error
   if (error instanceof ReadSideError || error instanceof StoreError)

@@ -118,8 +118,9 @@ export class StreamList {
   }
 
   /**
-   * Leaves out the streams without visible events. The oldest events are hidden first, so it is enough to look at the
-   * last one. But if the stream has changed since that event was found, a newer event may have hidden it.
+   * Leaves out the streams without visible events. The oldest events are hidden first, so it is enough to look at a
+   * stream's last event. But the stream may have changed since that event was found, and a newer event may have caused
+   * it to be hidden.
    */
   async #visible(found: readonly Found[]): Promise<readonly Found[]> {
     const { streams, visibility } = this.#index

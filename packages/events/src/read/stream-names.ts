@@ -22,7 +22,7 @@ export async function streamNames(
   return all.size === flushed.length ? flushed : [...all.values()].toSorted(byName).slice(0, limit)
 }
 
-/** Keeps the first names of many without sorting them all, since there may be a hundred thousand. */
+/** Keeps the names that sort first. It avoids sorting all names, since there may be a hundred thousand. */
 class FirstNames {
   readonly #limit: number
   #first: StreamName[] = []
@@ -60,7 +60,7 @@ export function compareNames(left: string, right: string): number {
   return left.length - right.length
 }
 
-/** Surrogates stand for the characters that have the highest codes, although their own codes are not the highest. */
+/** Ranks surrogates above all other UTF-16 code units, because they encode the highest code points. */
 function rank(code: number): number {
   return code >= 0xd800 && code < 0xe000 ? code + 0x1_0000 : code
 }

@@ -1,6 +1,7 @@
 /**
- * Frees disk space in the background. Each node does so on its own. A piece of the log (LogSpace) is reclaimed if it
- * ends at or below the bound and enough of what it holds is hidden. Only the records of visible events are kept.
+ * Frees disk space in the background. Each node does so on its own. Space is freed in pieces, which are ranges of slots
+ * (LogSpace). A piece is reclaimed if it ends at or below the bound described next, and enough of its data is hidden.
+ * Only the records of visible events are kept.
  *
  * The bound is the lowest of three slots. The first is the slot up to which every voter has flushed, according to
  * decided ticks, so no peer will ask for these slots again. The second is the last slot that this node will not need to
@@ -8,8 +9,8 @@
  * records have to be kept. A record may be reclaimed after a reader has found its event but before the record is read.
  * The reader then leaves the event out, because the event is hidden by then.
  *
- * The work is gentle: it proceeds in steps of a few slots, each followed by a pause several times as long. A piece that
- * does not change is looked at less and less often.
+ * The work is throttled: it proceeds in steps of a few slots, each followed by a pause several times as long. A piece
+ * that does not change is looked at less and less often.
  */
 import { StoreError, type OrderedLog, type Piece, type Slot } from '@synod/log'
 import { type Scheduler, systemScheduler } from '@synod/scheduler'
@@ -56,7 +57,7 @@ const passing: readonly string[] = ['fenced', 'closed', 'unavailable']
 interface Found {
   readonly to: Slot
   readonly deadShare: number
-  /** The number of passes for which the piece is left alone, and how many of these remain. */
+  /** The number of passes that skip this piece, and how many of these passes remain. */
   readonly rest: number
   left: number
 }
@@ -124,7 +125,7 @@ class Reclaimer implements Reclaiming {
     this.#options.warn(`space could not be reclaimed; the next pass will try again: ${String(error)}`)
   }
 
-  /** A piece that fails must not stop the others from having their turn. */
+  /** A failure in one piece must not keep the other pieces from being checked. */
   async #tryPiece(piece: Piece): Promise<void> {
     try {
       await this.#look(piece)
@@ -182,7 +183,7 @@ class Reclaimer implements Reclaiming {
     for await (const { kept } of this.#steps(piece)) if (kept.length > 0) yield kept
   }
 
-  /** Each step is followed by its pause. Throws `Stopped` when `stop` is called. */
+  /** Yields the piece's slots in steps, and pauses after each step. Throws `Stopped` when `stop` is called. */
   async *#steps({ from, to }: Piece): AsyncIterable<VisibleSlots> {
     const { machine, scheduler, workShareMax } = this.#options
     let begun = scheduler.now()
@@ -207,7 +208,10 @@ class Reclaimer implements Reclaiming {
   }
 }
 
-/** Returns the hidden share of what is still there. A piece without events can be reclaimed completely. */
+/**
+ * Returns the hidden fraction of the bytes that the piece still holds. A piece without events can be reclaimed
+ * completely.
+ */
 function shareOf({ keptBytes }: Piece, visible: number, hidden: number): number {
   if (keptBytes !== undefined) return 1 - visible / keptBytes
   return visible + hidden === 0 ? 1 : hidden / (visible + hidden)

@@ -8,7 +8,7 @@ import type { SlotRow } from '../read-side/read-side.ts'
 import { decodeSlotIndex, type SlotIndex } from '../read-side/slot-index.ts'
 import { isShown, type Hidden } from '../machine/visibility.ts'
 
-/** How many rows of slots one step looks at. */
+/** How many slot rows one step looks at. */
 const stepRows = 32
 /**
  * Neighbouring records of one command are less than this many bytes apart. They are kept as one part, together with the
@@ -19,7 +19,7 @@ const bridgedBytes = 16
 export interface VisibleSlots {
   /** The slots in which something is visible. */
   readonly kept: readonly KeptSlot[]
-  /** The bytes of records. */
+  /** The total sizes of the visible records and of the hidden records. */
   readonly visibleBytes: number
   readonly hiddenBytes: number
   readonly events: number
@@ -28,7 +28,7 @@ export interface VisibleSlots {
 type Index = Pick<EventIndex, 'readSide' | 'streams' | 'visibility'>
 
 /**
- * Both slots are inclusive. Each step shows what is visible when it is taken. Hidden events never come back, so a
+ * Both slots are inclusive. Each step reports what is visible at the time it runs. Hidden events never come back, so a
  * second pass over the same slots never keeps more than the first.
  */
 export async function* visibleParts(index: Index, from: Slot, to: Slot): AsyncIterable<VisibleSlots> {

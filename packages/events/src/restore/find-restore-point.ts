@@ -46,7 +46,7 @@ export interface FoundRestorePoint {
   readonly position: number
 }
 
-/** The message says which positions can be restored instead. */
+/** The requested point cannot be restored. The message says which positions can be restored instead. */
 export class RestorePointError extends Error {
   constructor(message: string, options?: ErrorOptions) {
     super(message, options)
@@ -55,8 +55,8 @@ export class RestorePointError extends Error {
 }
 
 /**
- * Without `until`, returns all of the newest backup. Rejects with a RestorePointError if there is no such point, and
- * with a SnapshotError if a backup is damaged.
+ * Without `until`, the restore point covers the whole newest backup. Rejects with a RestorePointError if there is no
+ * such point, and with a SnapshotError if a backup is damaged.
  */
 export async function findRestorePoint(options: FindRestorePointOptions, until?: RestoreUntil): Promise<FoundRestorePoint> {
   if (until === undefined) {
@@ -191,7 +191,7 @@ class History {
     for (const digest of (await this.#machinePages(manifest)).state) yield* readSide.slotsIn(await folder.page(digest))
   }
 
-  /** The pages with keys come last. */
+  /** Splits the machine's pages into state pages and key pages. The key pages come last. */
   async #machinePages({ machinePages }: Manifest): Promise<Readonly<Record<'state' | 'keys', Manifest['machinePages']>>> {
     let end = machinePages.length
     while (end > 0 && isKeyPage(await this.#options.folder.page(machinePages[end - 1]!))) end--

@@ -3,13 +3,13 @@
  * that all events up to the position existed at the time. The age of an event is counted from the first tick that
  * included it, so the event may stay visible one tick longer than `maxAge`.
  *
- * The list covers years in bounded memory, because its resolution is in proportion to age (as in exponential
- * histograms: Datar, Gionis, Indyk, Motwani, "Maintaining Stream Statistics over Sliding Windows", 2002). Level n holds
- * one tick for each bucket of 2^n seconds. A tick that is older than `bucketsMax` buckets of its level moves to the
- * next level. If its bucket there already has a tick, the two are merged, with the time of the earlier one and the
- * position of the later one. So the last position at a moment can only increase: an event may be hidden early, by less
- * than a thousandth of its age, but it never comes back. The list only depends on the ticks and their order, so it is
- * the same on every node.
+ * The list of ticks covers years in bounded memory, because its resolution gets coarser in proportion to age (as in
+ * exponential histograms: Datar, Gionis, Indyk, Motwani, "Maintaining Stream Statistics over Sliding Windows", 2002).
+ * Level n holds one tick for each bucket of 2^n seconds. A tick that is older than `bucketsMax` buckets of its level
+ * moves to the next level. If its bucket there already has a tick, the two are merged, with the time of the earlier one
+ * and the position of the later one. So the last position at a moment can only increase: an event may be hidden early,
+ * by less than a thousandth of its age, but it never comes back. The list only depends on the ticks and their order, so
+ * it is the same on every node.
  */
 import { firstWhere } from '@synod/codec'
 

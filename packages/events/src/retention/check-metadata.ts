@@ -9,7 +9,7 @@ import type { StreamMetadata } from './stream-retention.ts'
 
 const known: ReadonlySet<string> = new Set<keyof StreamMetadata>(['maxCount', 'maxAgeSeconds', 'truncateBefore', 'custom'])
 
-/** Returns the metadata as commands hold it. Throws an EventStoreError `invalid_argument` or `too_large`. */
+/** Returns the metadata in the form used in commands. Throws an EventStoreError `invalid_argument` or `too_large`. */
 export function checkMetadata(metadata: StreamMetadata, limits: EventLimits): StoredMetadata {
   if (!isObject(metadata)) throw invalid('metadata must be an object with maxCount, maxAgeSeconds, truncateBefore or custom')
   const unknown = Object.keys(metadata).find((key) => !known.has(key))

@@ -1,7 +1,7 @@
 /**
  * Retention time (voter-clocks.ts) misses the time in which no majority of the voters was running, for instance after a
- * power cut. The missed time is added afterwards. Events that were appended before the gap age by that amount, and
- * later events do not.
+ * power cut. The missed time is added afterwards. It counts towards the age of events that were appended before the
+ * gap, but not of later events.
  *
  * If a majority of the processes kept running, as in a network partition, their monotonic clocks have measured the
  * time, and it is added at once. Otherwise only wall clocks can tell how long the gap was. Since hiding an event cannot
@@ -10,7 +10,7 @@
  *   Setting the clock forward while the process runs claims nothing, and setting it back withdraws the claim.
  * - If a node ran all the time and has measured no missed time, all claims are dropped.
  * - If a majority makes a claim, it is accepted when their processes have run for a day, so that operators can correct
- *   wrong clocks. A node that restarts begins this day again, because its clock may have changed.
+ *   wrong clocks. If a node restarts, its one-day wait starts over, because its clock may have changed.
  * - A claim of more than a year is never accepted, because it comes from a clock that was not set at all.
  */
 import type { ByteReader, ByteWriter, NodeId } from '@synod/codec'
@@ -33,7 +33,10 @@ export function readMoment(reader: ByteReader): Moment {
 
 /* These limits affect which events are hidden, so they are the same on every node and never change. */
 const minuteMs = 60_000
-/** Shorter times are not added. Ticks are up to a minute apart, and the clocks of the nodes may differ by as much. */
+/**
+ * Missed time is only added if it is at least this long. Ticks are up to a minute apart, and the clocks of the nodes
+ * may differ by as much.
+ */
 const missedMsMin = 10 * minuteMs
 const trialMs = 24 * 60 * minuteMs
 const missedMsMax = 366 * trialMs
@@ -112,7 +115,7 @@ export class MissedTime {
   #takeClaims(voters: readonly NodeId[], now: Moment): Missed | undefined {
     if (this.#absence === undefined) return undefined
     const end = this.#absence.time + trialMs
-    // A clock only counts if it was reported again after the end of the trial.
+    // A node's clock only counts if the node has reported it again after the one-day wait (`trialMs`).
     const isTried = (witness: Witness | undefined): boolean =>
       witness !== undefined && witness.time >= end && (witness.aheadBefore === undefined || witness.clock - witness.firstClock >= trialMs)
     if (voters.filter((voter) => isTried(this.#witnesses.get(voter))).length <= voters.length / 2) return undefined
@@ -122,8 +125,8 @@ export class MissedTime {
   }
 
   /**
-   * Returns how much time retention time has missed, according to a majority of the voters: each voter counts the time
-   * that it has measured, plus what `claimed` returns for that voter. Returns undefined if the result is too little to
+   * Returns how far retention time has fallen behind, according to a majority of the voters. Each voter's value is the
+   * time that it has measured, plus what `claimed` returns for it. Returns undefined if the result is too little to
    * add.
    */
   #missing(voters: readonly NodeId[], { time }: Moment, claimed: (witness: Witness) => number): Missed | undefined {

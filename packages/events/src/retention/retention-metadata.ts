@@ -1,5 +1,5 @@
 /**
- * A stream's metadata as commands and cells hold it.
+ * A stream's metadata as it is stored in commands and cells.
  *
  *   metadata = flags u8 (1 maxCount, 2 maxAge, 4 truncateBefore, 8 custom) · maxCount u53 if 1 · maxAge u53 (seconds) if 2
  *              · truncateBefore u53 if 4 · custom string (a JSON object) if 8

@@ -1,8 +1,8 @@
 /**
  * The retention of a stream, as the machine stores it. The state is immutable and is kept beside the stream's number
- * and revision (stream-state.ts); all streams whose retention was never changed share one. Neither an append nor a tick
- * changes the state, because the effect of `maxCount` is computed from the last revision, and the effect of `maxAge`
- * from retention time.
+ * and revision (stream-state.ts); all streams whose retention was never changed share one state object. Neither an
+ * append nor a tick changes the state, because the effect of `maxCount` is computed from the last revision, and the
+ * effect of `maxAge` from retention time.
  *
  * Hidden events never come back: when metadata is replaced, `belowRevision` and `throughPosition` record which events
  * the old metadata has hidden.
@@ -16,7 +16,7 @@ import { noMetadata, readMetadata, writeMetadata, type StoredMetadata } from './
 
 export interface RetentionState {
   readonly metadata: StoredMetadata
-  /** How often the metadata was changed or the stream was deleted. */
+  /** How many times the metadata was changed or the stream was deleted. */
   readonly version: number
   readonly belowRevision: number
   readonly throughPosition: number

@@ -1,8 +1,8 @@
 /**
  * Reports this node's clocks and progress to all nodes, but only as often as needed. If some stream has a `maxAge`, the
- * node ticks at intervals of a tenth of the shortest `maxAge`, but at least a second and at most a minute. Otherwise,
- * if retention was ever used, it ticks after it has flushed new events, because reclaiming needs that. If retention was
- * never used, no node ticks. If no stream has a `maxAge`, an idle node does not tick either.
+ * interval between ticks is a tenth of the shortest `maxAge`, but at least a second and at most a minute. Otherwise, if
+ * retention was ever used, the node ticks after it has flushed new events, because reclaiming needs that. If retention
+ * was never used, no node ticks. If no stream has a `maxAge`, an idle node does not tick either.
  *
  * A tick that fails is not tried again, because the next one contains newer values.
  */

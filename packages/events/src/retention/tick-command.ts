@@ -20,8 +20,8 @@ export interface Tick {
   /** The last position that the node had applied when it read the clock. */
   readonly position: number
   /**
-   * The node's wall clock, in milliseconds since 1970. It only counts for time in which no majority
-   * was running (missed-time.ts).
+   * The node's wall clock, in milliseconds since 1970. It is only used to measure periods in which no majority was
+   * running (missed-time.ts).
    */
   readonly wall: number
   /** The node has flushed everything up to this slot. */

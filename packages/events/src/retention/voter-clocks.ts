@@ -1,24 +1,27 @@
 /**
  * Derives retention time from the clocks that voters report in their ticks.
  *
- * Only monotonic clocks move it, and it moves in steps. A voter measures the time since the last step as the difference
- * between two ticks of one process. The earlier tick was either counted in that step, or came from a node that had
- * applied the step. So no time is counted twice. The length of a step is the time that at least n - f of the n voters
- * have measured, where f = floor((n - 1) / 2). So f wrong clocks cannot make a step too long, and f voters that were
- * just started, paused or cut off cannot make it too short. Time that a voter has measured beyond a step is dropped,
- * because it would also age events that were only appended in the meantime.
+ * Retention time advances in steps, and only monotonic clocks advance it. A voter measures the time since the last step
+ * as the difference between two ticks of one process. The earlier tick was either counted in that step, or came from a
+ * node that had applied the step. So no time is counted twice. The length of a step is the time that at least n - f of
+ * the n voters have measured, where f = floor((n - 1) / 2). So f wrong clocks cannot make a step too long, and f voters
+ * that were just started, paused or cut off cannot make it too short. If a voter has measured more time than the length
+ * of the step, the excess is dropped, because it would also age events that were only appended in the meantime.
  *
  * Each moment is stored with a position: the last one that every voter in the step had applied when it read its clock.
  * Retention time therefore never makes an event older than a correct clock would.
  *
- * Time in which no majority was running is missed (missed-time.ts).
+ * These steps miss any time in which no majority was running. That time is handled in missed-time.ts.
  */
 import type { ByteReader, ByteWriter, NodeId } from '@synod/codec'
 import type { Slot } from '@synod/log'
 import { agreed, MissedTime, readMoment, writeMoment, type Missed, type Moment } from './missed-time.ts'
 import type { Tick } from './tick-command.ts'
 
-/** The first tick counts for this much time, so that there is a moment for the events that already exist. */
+/**
+ * The first tick counts as this much elapsed time, so that the events that already exist get a moment of retention
+ * time.
+ */
 const firstStepMs = 1000
 
 interface VoterReport {
@@ -26,7 +29,10 @@ interface VoterReport {
   readonly flushed: Slot
   readonly clock: number
   readonly position: number
-  /** The clock from which this process measures the next step. Undefined if its next tick is the first to count. */
+  /**
+   * The clock reading from which this process measures the next step. Undefined until a later tick starts a new
+   * measurement.
+   */
   readonly from: number | undefined
 }
 

@@ -1,4 +1,4 @@
-/** Where a node keeps the keys of subjects on disk: small files, apart from the log and its database. */
+/** Where a node keeps the keys of subjects on disk: small files, separate from the log and its database. */
 import { hash } from 'node:crypto'
 import { closeSync, openSync, readSync } from 'node:fs'
 import { mkdir, open, readdir, readFile, rename, rm } from 'node:fs/promises'
@@ -58,7 +58,10 @@ export function keyFolder(folder: string): KeyStore {
   }
 }
 
-/** Reads a file without its hash. Reading is synchronous, because keys are needed while commands are applied. */
+/**
+ * Gives access to a file's content, skipping the hash at its start. Reading is synchronous, because keys are needed
+ * while commands are applied.
+ */
 function contentOf(path: string, length: number): SavedKeys {
   return {
     length,

@@ -1,8 +1,8 @@
 /**
- * The keys of all subjects. They follow from a single secret, the root of a binary tree of 64 levels. The secrets of a
- * node's two children are computed by hashing the node's own secret, and a leaf is the key of one subject. To forget a
- * subject, all secrets on the path from the root to its leaf are deleted, and the secrets beside that path are kept.
- * All other keys can still be computed from these. MLS deletes keys in the same way (RFC 9420, section 9).
+ * The keys of all subjects. They are derived from a single secret, the root of a binary tree of 64 levels. The secrets
+ * of a node's two children are computed by hashing the node's own secret, and a leaf is the key of one subject. To
+ * forget a subject, all secrets on the path from the root to its leaf are deleted, and the secrets beside that path are
+ * kept. All other keys can still be computed from these. MLS deletes keys in the same way (RFC 9420, section 9).
  *
  *        root              without the third leaf:
  *       /    \
@@ -60,7 +60,10 @@ export class KeyTree {
     return true
   }
 
-  /** Reads the nodes of a part from the disk from now on, unless they have changed since. */
+  /**
+   * Called when a part has been saved. Its nodes are read from the disk from now on, unless they have changed in the
+   * meantime.
+   */
   onSaved(part: number, nodes: SavedKeys, saved: SavedKeys): void {
     if (part !== trunk && this.#parts.get(part) === nodes) this.#parts.set(part, saved)
   }
@@ -137,7 +140,7 @@ interface FoundNode {
   readonly secret: Buffer
 }
 
-/** Returns the node above the leaf with its offset, or undefined if there is none. */
+/** Returns the stored node whose subtree contains the leaf, with the node's offset, or undefined if there is none. */
 function nodeAbove(nodes: SavedKeys, leaf: bigint): FoundNode | undefined {
   let [low, high] = [0, nodes.length / nodeBytes]
   while (low < high) {

@@ -51,7 +51,7 @@ export interface NodeKeysOptions {
   readonly scheduler: Scheduler
   /** Called if keys cannot be saved. The node must stop, because forgotten keys may still be on its disk. */
   readonly onFailure: (error: Error) => void
-  /** Returns random bytes. Default: those of `node:crypto`. */
+  /** Returns random bytes. By default, they come from `node:crypto`. */
   readonly drawBytes?: ((length: number) => Bytes) | undefined
 }
 
@@ -147,8 +147,8 @@ export class NodeKeys {
   }
 
   /**
-   * Resolves when this node has the tree on disk, but after `patienceMs` at the latest. The node keeps asking for the
-   * tree after that.
+   * Resolves when this node has the tree on disk, or after `patienceMs`, whichever comes first. After a timeout, the
+   * node keeps asking for the tree.
    */
   fetch(id: string): Promise<void> | undefined {
     if (this.#trees.has(id)) return undefined

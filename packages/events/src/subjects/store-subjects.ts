@@ -23,7 +23,10 @@ const nonceBytes = 12
 const tagBytes = 16
 /** How long to wait for the log to decide on the keys. */
 const answerMs = 3000
-/** After this many events of different subjects, other requests get a turn, because computing a key takes 0.1 ms. */
+/**
+ * Encryption and decryption yield to other requests after this many events. Each event may have a different subject,
+ * and computing a key takes 0.1 ms.
+ */
 const eventsPerTurn = 256
 
 export interface ForgottenData {
@@ -57,7 +60,9 @@ export class StoreSubjects implements Subjects {
     return { subject, position: await this.#change({ op: 'forget', subject }, options) }
   }
 
-  /** Returns the records as the log gets them. Call it only if an event has a subject. */
+  /**
+   * Returns the records with their personal data encrypted, ready for the log. Call it only if an event has a subject.
+   */
   async seal(records: readonly Bytes[], options: ChangeOptions): Promise<readonly Bytes[]> {
     if (!this.#parts.machine.index.subjects.hasKeys) await (this.#founding ??= this.#found().finally(() => (this.#founding = undefined)))
     const sealed: Bytes[] = []
@@ -74,7 +79,7 @@ export class StoreSubjects implements Subjects {
     return events.map((event) => (subjectFormOf(event.record) === 'none' ? event : { ...event, record: this.#open(event.record) }))
   }
 
-  /** Like `open`, for pages of any size. */
+  /** Like `open`, but yields to other requests while it decrypts a large page. */
   openPage<E extends RecordedEvent>(events: readonly E[]): readonly E[] | Promise<readonly E[]> {
     if (events.length <= eventsPerTurn || events.every(({ record }) => subjectFormOf(record) === 'none')) return this.open(events)
     return this.#openInTurns(events)

@@ -1,6 +1,7 @@
 /**
- * The machine's part for subjects: which tree of keys the cluster uses, and how many times each subject was forgotten.
- * The keys themselves are not part of the state (node-keys.ts). A verdict does not depend on them.
+ * The part of the state machine that handles subjects. It records which tree of keys the cluster uses, and how many
+ * times each subject was forgotten. The keys themselves are not part of the state (node-keys.ts). A verdict does not
+ * depend on them.
  *
  *   command = op u8 · tree 16 bytes (op 1), subject string (op 2), or subject string · generation u32 (op 3)
  */

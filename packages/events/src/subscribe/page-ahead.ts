@@ -1,7 +1,7 @@
 /**
  * Reads the next page of a subscription while the one before it is being delivered, so that the database, the node and
- * the client work at the same time. The page is only used if it begins where the subscription continues: if the rest of
- * the previous page was dropped, that rest is read first.
+ * the client work at the same time. The page is only used if it begins where the subscription continues: if the
+ * remaining events of the previous page were dropped from memory, they are read again first.
  */
 import type { Scanned } from '../read/event-reader.ts'
 import type { HeldPage, PageBudget } from '../read/page-budget.ts'

@@ -83,8 +83,8 @@ export class StoreSubscriptions {
   }
 
   /**
-   * Returns where the subscription begins. Rejects if this log does not have that place; a node that lags behind
-   * first waits until it gets there.
+   * Returns where the subscription begins. Rejects if this log does not have that position or revision; a node that
+   * lags behind first waits until it gets there.
    */
   async #rangeOf({ stream, from = 0, afterPosition }: SubscribeOptions, signal: AbortSignal): Promise<SubscriptionRange> {
     if (stream === undefined) {

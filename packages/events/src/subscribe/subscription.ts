@@ -11,11 +11,11 @@
  * the meantime count as considered without being looked at. So a filtered subscription without matching events costs
  * nothing. It still sends checkpoints, and continues at the event that fires its ticket.
  *
- * `caughtUp` is sent when the subscription reaches a fixed place: the end as it was when the subscription began or last
- * fell behind. The place is fixed because the subscription might never reach a moving end. Once there, the subscription
- * counts as caught up while no more than `fellBehindEvents` events are waiting for it.
+ * `caughtUp` is sent when the subscription reaches a fixed target: the end as it was when the subscription began or
+ * last fell behind. The target is fixed because the subscription might never reach a moving end. Once there, the
+ * subscription counts as caught up while no more than `fellBehindEvents` events are waiting for it.
  *
- * This node may lag behind when the subscription begins. So the first such place is only chosen once the node has
+ * This node may lag behind when the subscription begins. So the first target is only chosen once the node has
  * everything that was acknowledged before (`isCurrent`). Events are delivered in the meantime.
  */
 import type { Ticket } from '../machine/advance.ts'
@@ -53,7 +53,7 @@ export interface SubscriptionParts {
 }
 
 interface End {
-  /** Where the subscription's events end; -1 if there are none. */
+  /** The stream's last revision (-1 if there is no such stream), or the head if the subscription is for all streams. */
   readonly last: number
   /** The last position of all events, read just before `last`. */
   readonly head: number
@@ -91,7 +91,7 @@ export class Subscription implements Checkpointed {
   /** The pending call of the reader's `room` function. Undefined if there is none. */
   #asked: Promise<number> | undefined
   readonly #outbox: SubscriptionMessage[] = []
-  /** The first revision or position that was neither delivered nor passed over. */
+  /** The first revision or position that was neither delivered nor skipped. */
   #next: number
   /** The last position considered. */
   #considered: number
@@ -101,8 +101,8 @@ export class Subscription implements Checkpointed {
   /** True if everything up to the end was delivered and reported, and the subscription waits for its ticket. */
   #isIdle = false
   /**
-   * The subscription is behind until its cursor passes this place. Undefined if it has caught up. Infinite until the
-   * first such place is chosen.
+   * The subscription is behind until its cursor passes this revision or position. Undefined if it has caught up.
+   * Infinite until the first target is chosen.
    */
   #target: number | undefined = Infinity
   #isCurrent = false
@@ -253,7 +253,7 @@ export class Subscription implements Checkpointed {
     return state === undefined || state.revision < 0 ? undefined : state
   }
 
-  /** Passes over what is hidden, up to the last revision. */
+  /** Moves the cursor past the stream's hidden events, but no further than `last + 1`. */
   async #passHidden(state: StreamState, last: number): Promise<void> {
     this.#next = Math.max(this.#next, Math.min(last + 1, await this.#parts.reader.firstVisible(state)))
   }
@@ -299,7 +299,7 @@ export class Subscription implements Checkpointed {
     return this.#signal.aborted ? nothing : this.#taken(held.take(bytesMax))
   }
 
-  /** Ends the page. */
+  /** Releases the current page, and advances the cursor past it if all its events were delivered. */
   #finish({ held, events, next }: Delivery): readonly RecordedEvent[] {
     held.release()
     this.#delivery = undefined

@@ -8,7 +8,8 @@ import { decodeHeader, headerBytes, saltOf } from '../segment-file.ts'
 export interface Damage {
   readonly kind: 'none' | 'torn' | 'short' | 'doubled' | 'missing' | 'damaged'
   /**
-   * `file` selects one of the files, and `place` a place in it. Both are numbers from 0 (the beginning) to 1 (the end).
+   * `file` selects one of the files, and `place` selects an offset in that file. Both are numbers from 0 (the
+   * beginning) to 1 (the end).
    */
   readonly file: number
   readonly place: number

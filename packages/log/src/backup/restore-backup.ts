@@ -20,11 +20,11 @@ import { chainOf, type RestorePoint } from './restore-point.ts'
 export interface RestoreBackupOptions {
   readonly folder: BackupFolder
   readonly point: RestorePoint
-  /** The founding record of this member of the new cluster. */
+  /** The genesis record for this member of the new cluster. */
   readonly genesis: Genesis
   /** An empty store, or one in which the same restoration was interrupted. No other process may use it. */
   readonly store: LogStore
-  /** The snapshots of the machine, which must not be open. */
+  /** The machine's snapshot interface. The machine must not be open. */
   readonly machine: MachineSnapshots
   readonly signal?: AbortSignal
   readonly onProgress?: (progress: InstallProgress) => void

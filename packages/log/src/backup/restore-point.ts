@@ -1,5 +1,5 @@
 /**
- * A restored cluster begins with a whole backup, or at a point between two backups. A point between two backups
+ * A cluster is restored either from a whole backup, or to a point between two backups. A point between two backups
  * consists of the machine's state in the earlier backup, and the log from the later one. A node that starts there
  * applies the slots after the earlier backup again.
  */
@@ -17,14 +17,14 @@ import type { BackupFolder } from './backup-folder.ts'
 
 export interface RestorePoint {
   readonly manifest: Manifest
-  /** The pages in the manifest that are not in the folder. */
+  /** The pages that the manifest lists but the folder does not contain. */
   readonly ownPages: readonly Bytes[]
 }
 
-/** A place in the log, directly after a command. */
+/** A point in the log, directly after a command. */
 export interface LogEnd {
   readonly slot: Slot
-  /** The number of commands in this slot that come before the place. */
+  /** The number of commands in this slot that come before this point. */
   readonly commands: number
 }
 
@@ -47,7 +47,10 @@ export class ReclaimedError extends Error {
   }
 }
 
-/** Returns an empty backup, from before the first slot. `header` must come from a machine without any state. */
+/**
+ * Returns an empty backup, which represents the state before the first slot. `header` must come from a machine without
+ * any state.
+ */
 export function emptyBackup({ cluster, meta }: Manifest, header: Bytes): Manifest {
   const chain = new Map([...meta].filter(([key]) => key === chainKey))
   return { cluster, slot: 0, saved: { slot: 0, hash: chainStart }, meta: chain, epochs: [], header, logPages: [], machinePages: [] }
@@ -97,7 +100,7 @@ export async function pointBetween(folder: BackupFolder, earlier: Manifest, late
   return { manifest: { ...earlier, meta, epochs: epochsOf(chain, end.slot, earlier.saved.slot), logPages }, ownPages }
 }
 
-/** Keeps only the first commands of an entry. Their places in the entry do not change. */
+/** Keeps only the first commands of an entry. Their offsets in the entry do not change. */
 function shortened(entry: Bytes, commands: number): Bytes {
   const decoded = decodeEntry(entry)
   return decoded.kind === 'commands' ? encodeEntry({ ...decoded, commands: decoded.commands.slice(0, commands) }) : entry

@@ -92,9 +92,9 @@ function pagesWithPlaces({ logPages, machinePages }: Manifest): readonly { part:
 }
 
 /**
- * Returns a function that must be awaited after each transfer. It waits until the average speed is within the limit,
- * and for at least `restFactor` times as long as the transfer took. So a busy node, which answers slowly, gets fewer
- * requests.
+ * Returns a function that must be awaited after each transfer. That function waits until the average speed is within
+ * the limit. It always waits at least `restFactor` times as long as the transfer took. So a busy node, which answers
+ * slowly, gets fewer requests.
  */
 function pacer(scheduler: Scheduler, bytesPerSecondMax = Infinity): (bytes: number) => Promise<void> {
   let due = scheduler.now()

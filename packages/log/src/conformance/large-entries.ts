@@ -12,7 +12,7 @@ import { LogletCluster, type CreateLoglet } from './loglet-cluster.ts'
 const bytesPerSecond = 5_000_000
 const largeBytes = 8 * 1024 * 1024
 const largeCount = 2
-/** In real time, not virtual time. The timeout is long because all nodes copy and hash the large entries. */
+/** This timeout is in real time, not virtual time. It is long because all nodes copy and hash the large entries. */
 const timeout = 180_000
 
 export function largeEntries(create: CreateLoglet, declared: Capabilities): void {

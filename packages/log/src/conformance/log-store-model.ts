@@ -32,8 +32,8 @@ export class LogStoreModel {
   }
 
   /**
-   * Changes an operation into one that a protocol may issue: decided slots never change, and only a prefix without gaps
-   * is decided.
+   * Adjusts an operation so that it follows the rules for protocols: decided slots never change, and the decided slots
+   * form a prefix without gaps.
    */
   allowed(operation: StoreOperation): StoreOperation {
     if (operation.op === 'meta') return operation

@@ -1,7 +1,10 @@
 import type { LogStore, StoredSlot } from '../log-store.ts'
 import type { Epoch, Index } from '../slot.ts'
 
-/** Converts bytes to base64 and maps to sorted entries, so that values compare by content and failures are short. */
+/**
+ * Converts byte arrays to base64 and each map to a sorted list of entries, so that values are compared by content and
+ * failure messages are short.
+ */
 export function plain(value: unknown): unknown {
   if (value instanceof Uint8Array) return Buffer.from(value.buffer, value.byteOffset, value.byteLength).toString('base64')
   if (value instanceof Map) return [...value].map(plain).toSorted((left, right) => (String(left) < String(right) ? -1 : 1))

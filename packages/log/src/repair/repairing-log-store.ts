@@ -58,7 +58,7 @@ export class RepairingLogStore implements LogStore {
    * that the next repair is meant to fix.
    */
   #repairing: Promise<void> = Promise.resolve()
-  /** The last damaged part that no peer could provide, so that it is reported only once. */
+  /** The last damaged part that no peer could provide. It is remembered so that it is reported only once. */
   #lost = ''
   /** Returns the chain of epochs. Until the log is running, this is the chain that was found in the store. */
   chain: () => EpochChain
@@ -97,7 +97,9 @@ export class RepairingLogStore implements LogStore {
     })
   }
 
-  /** `onDamage` resolves with true to read the damaged slot again, and with false to end the reading there. */
+  /**
+   * If `onDamage` resolves with true, the damaged slot is read again. If it resolves with false, reading stops there.
+   */
   async *#read(
     epoch: Epoch,
     from: Index,
@@ -310,7 +312,7 @@ export class RepairingLogStore implements LogStore {
       this.#counters.damagedSlots--
       if (await this.#isSound(epoch, index)) return
       const piece = this.#pieceOf(epoch, index)
-      // The peers have reclaimed the piece, and this node may do so too.
+      // The peers have reclaimed the piece, and this node is allowed to reclaim it too.
       if (fetched === 'reclaimed' && piece !== undefined && this.#isUnneeded(epoch, piece)) return this.#replacePiece(epoch, piece, why)
       this.#reportLost(`slot ${index} of epoch ${epoch}`, why)
       throw why

@@ -60,7 +60,7 @@ export class SlotSource {
   /**
    * Resolves with the slot at `from`, and perhaps some of the following ones. Resolves with `reclaimed` if no peer has
    * the complete slot any more, or with undefined if no peer sends the slot within half a minute. A disk failure may be
-   * temporary, so `isOver` reports whether this node can read the slot again.
+   * temporary, so the search also stops if `isOver` reports that this node can read its own copy again.
    */
   async fetch(
     chain: EpochChain,

@@ -94,7 +94,7 @@ async function readPage(handle: FileHandle, place: number, pageBytes: number): P
   return page.subarray(0, bytesRead)
 }
 
-/** Makes a rename in this folder durable. Windows cannot open a folder, and does not need this. */
+/** Makes a rename in this folder durable. On Windows, a folder cannot be opened, and the sync is not needed. */
 async function syncFolder(folder: string): Promise<void> {
   if (process.platform === 'win32') return
   const handle = await open(folder)

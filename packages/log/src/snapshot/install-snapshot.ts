@@ -2,8 +2,8 @@
  * Installs the snapshot of a peer before the machine and the loglet of this node are opened. First, it installs the
  * decided slots that this node lacks. These are the same on every node, so they may come from several peers. Then it
  * installs the pages of the machine, which must all belong to one snapshot. Until the installation is complete, the
- * store has a value under the key `installing`. If the node restarts before that, the next start continues the
- * installation. The promises and votes of this node remain as they are, and so does every slot after the snapshot.
+ * store has a value under the key `installing`. If the node restarts in the meantime, it continues the installation.
+ * The promises and votes of this node remain as they are, and so does every slot after the snapshot.
  */
 import { MalformedError, type Bytes } from '@synod/codec'
 import { pause, type Scheduler, systemScheduler } from '@synod/scheduler'
@@ -31,7 +31,7 @@ export interface InstallSnapshotOptions {
   readonly store: LogStore
   /** The result of opening the store. */
   readonly recovered: Recovered
-  /** The snapshots of the machine that will be opened afterwards. */
+  /** The snapshot interface of the machine that will be opened after the installation. */
   readonly machine: MachineSnapshots
   /**
    * Sends a request to a peer, where a `SnapshotSource` answers it. Each request may go to a different peer. Must

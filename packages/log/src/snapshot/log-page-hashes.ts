@@ -1,6 +1,6 @@
 /**
- * The hashes of the log's pages, which manifests list. The hashes of a complete piece are remembered, because its pages
- * change only when it is reclaimed. So the next snapshot does not have to read the whole log again.
+ * The hashes of the log's pages, as they are listed in manifests. The hashes of a complete piece are remembered,
+ * because its pages change only when it is reclaimed. So the next snapshot does not have to read the whole log again.
  */
 import type { Epoch, Index } from '../slot.ts'
 import { encodeLogPage, type LogPage } from './log-page.ts'
@@ -11,7 +11,7 @@ import { digestOf, type LogPageDigest } from './manifest.ts'
 const pageBytes = 1024 * 1024
 
 interface HashedPiece {
-  /** The `keptBytes` of the piece when it was hashed. If they have changed, the hashes are outdated. */
+  /** The `keptBytes` of the piece when it was hashed. If this number has changed, the hashes are outdated. */
   readonly keptBytes: number | undefined
   readonly pages: readonly LogPageDigest[]
 }
@@ -63,8 +63,8 @@ export class LogPageHashes {
 }
 
 /**
- * Splits a page. Each part ends with the slot that brings its size up to `pageBytes`. Reclaimed slots are rarely that
- * large.
+ * Splits a page. Each part ends with the slot that brings its size up to `pageBytes`. A page of reclaimed slots is not
+ * split, because it is rarely that large.
  */
 function* split(page: LogPage): Iterable<LogPage> {
   if (page.kind === 'reclaimed') return yield page

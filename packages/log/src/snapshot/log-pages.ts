@@ -34,7 +34,7 @@ export async function* logPages(store: ReadableStore, epoch: Epoch, through: Ind
   }
 }
 
-/** Reads the slots of a page again. Returns undefined if the slots are reclaimed in the meantime. */
+/** Reads the slots of a page again. Returns undefined if the slots have been reclaimed in the meantime. */
 export async function readLogPage(store: ReadableStore, { epoch, from, to }: LogPageDigest): Promise<LogPage | undefined> {
   if (pieceAt(store, epoch, from)?.keptBytes !== undefined) {
     const entries = []

@@ -24,7 +24,7 @@ export interface MachineSnapshot {
   readonly slot: Slot
   /** Says which format the pages have, and with which settings the machine was founded. `restore` needs it. */
   readonly header: Bytes
-  /** Returns the page at this place, counted from 0. */
+  /** Returns the page with this number, counted from 0. */
   page(place: number): Promise<Bytes>
   /** Deletes the pages. They are also lost when the process ends. Idempotent. */
   release(): Promise<void>

@@ -1,7 +1,7 @@
 /**
- * The table of contents of a snapshot. A page is identified by its place in the manifest, and is valid only if it has
- * the hash that the manifest gives for this place. The hash of the manifest is the name of the snapshot. A manifest has
- * about 70 bytes per page, which is 70 MB for a log of a terabyte.
+ * The table of contents of a snapshot. A page is identified by its number in the manifest, and is valid only if it has
+ * the hash that the manifest lists for that number. The hash of the manifest is the name of the snapshot. A manifest
+ * has about 70 bytes per page, which is 70 MB for a log of a terabyte.
  */
 import { hash } from 'node:crypto'
 import { bytes, ByteReader, ByteWriter, bytesToHex, list, MalformedError, record, u53, type Bytes, hex } from '@synod/codec'
@@ -18,7 +18,7 @@ const hashBytes = 32
 export interface ManifestEpoch {
   readonly epoch: Epoch
   readonly through: Index
-  /** A node that starts from this snapshot needs complete slots, starting at this index. */
+  /** A node that starts from this snapshot needs the slots from this index onwards to be complete (not reclaimed). */
   readonly wholeFrom: Index
 }
 

@@ -127,8 +127,8 @@ export class SnapshotSource {
     const { kind, place } = request
     if (kind === 'manifest')
       return { kind: 'part', bytes: taken.encoded.subarray(place * manifestPartBytes, (place + 1) * manifestPartBytes) }
-    // Only requests for pages keep the snapshot alive. If the snapshot is too old for a node, that node needs a new
-    // one, and only keeps asking for the latest snapshot.
+    // Only requests for pages keep the snapshot alive. A node for which the snapshot is too old needs a new one. Such a
+    // node only keeps asking for the latest snapshot, so it does not keep the old one alive.
     this.#keep(taken)
     if (!isBackup) this.#installedAt = scheduler.now()
     const bytes = kind === 'machine' ? await this.#machinePage(taken, place) : await this.#logPage(taken, place)

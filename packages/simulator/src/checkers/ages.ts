@@ -12,7 +12,7 @@ const roundingMs = 2
 export interface AgeOptions {
   /** The true time at which the first node applied each slot. */
   readonly appliedAtMs: (slot: number) => number | undefined
-  /** The maximum deviation of a monotonic clock's speed from that of true time, which is 1. */
+  /** The most that a monotonic clock's speed may differ from the speed of true time. True time has the speed 1. */
   readonly driftMax: number
 }
 

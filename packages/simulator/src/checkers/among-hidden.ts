@@ -1,7 +1,7 @@
 /**
  * Checks the pages of reads in runs in which events may be hidden. A page may omit an event if some node had hidden it
- * by the time the read returned. The events that no read may omit show where the log ended at that moment.
- * `comebacks.ts` and `retention.ts` contain the other checks of hidden events.
+ * by the time the read returned. All other events must be shown, so they reveal where the log ended at the time of the
+ * read. `comebacks.ts` and `retention.ts` contain the other checks of hidden events.
  */
 import type { AllRead, HistoryOperation, PageAsked, StreamRead } from './history.ts'
 import type { Violation } from './violation.ts'

@@ -52,8 +52,8 @@ export function checkBoundaryAppends(operations: readonly BoundaryAppend[], witn
 
 /**
  * Splits an append into one append for each write, so that other checkers can check them. A refusal proves nothing
- * about single streams. The expected revision of a second write to the same stream refers to the stream before the
- * whole append, so it proves nothing about the place of this write.
+ * about the individual streams, so its outcome becomes `unknown`. A second write to the same stream expects `any`,
+ * because its own expected revision refers to the state of the stream before the whole append.
  */
 export function singleAppends({ client, call, returned, session, identity, writes, outcome }: BoundaryAppend): AppendOperation[] {
   let position = outcome.kind === 'appended' ? outcome.position - writes.reduce((sum, { count }) => sum + count, 0) : 0

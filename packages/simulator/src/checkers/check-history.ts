@@ -1,4 +1,4 @@
-/** Runs all checks of a history. The final log is the witness of what really happened. */
+/** Runs all checks of a history. The final log (the witness) shows what really happened. */
 import { revealAmongHidden } from './among-hidden.ts'
 import { checkBoundaryAppends, singleAppends, type BoundaryAppend } from './boundary-appends.ts'
 import { checkComebacks } from './comebacks.ts'

@@ -1,6 +1,7 @@
 /**
  * Checks that hidden events stay hidden: if a read omitted an event, no later read from the same process of the node
- * may show it. The hidden events of a stream are always its first ones, so the highest omitted revision is sufficient.
+ * may show it. The hidden events of a stream are always its first ones, so it is enough to track the highest omitted
+ * revision.
  */
 import type { AllRead, HistoryOperation, StreamRead } from './history.ts'
 import type { Violation } from './violation.ts'

@@ -1,6 +1,6 @@
 /**
- * Checks that every acknowledged append is in the log exactly once, whole, and at its acknowledged place, and that the
- * log contains nothing else.
+ * Checks that every acknowledged append is in the log exactly once, complete, and where the answer said it would be,
+ * and that the log contains nothing else.
  */
 import type { HistoryOperation, SeenEvent } from './history.ts'
 import type { Violation } from './violation.ts'
@@ -41,7 +41,8 @@ export function checkExactlyOnce(history: readonly HistoryOperation[], witness: 
 }
 
 /**
- * Checks that a reader saw exactly the events that the log has at their positions. `reader` is its name in the message.
+ * Checks that a reader saw exactly the events that the log has at their positions. `reader` names the reader in the
+ * violation message.
  */
 export function checkSeen(reader: string, seen: readonly SeenEvent[], witness: Witness): Violation[] {
   for (const event of seen) {

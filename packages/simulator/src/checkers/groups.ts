@@ -62,8 +62,8 @@ export function checkGroup(group: string, history: GroupHistory, end: GroupEnd):
   const rejected = new Set(history.rejections.map(({ position }) => position))
   for (const { event, at, consumer, generation } of history.deliveries) {
     const before = settledAt.get(event.position)
-    // A node that was cut off still delivers in its old generation. The acknowledgements of its consumers have no
-    // effect.
+    // A node that was cut off still delivers events in its old generation. The acknowledgements of its consumers have
+    // no effect.
     if (before !== undefined && generation < before.generation) continue
     if (before !== undefined && before.at < at) accuse(`position ${event.position} was settled, but was delivered again to ${consumer}`)
   }

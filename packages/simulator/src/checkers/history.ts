@@ -69,7 +69,7 @@ export interface AppendOperation extends Operation {
 export interface AllRead extends Operation {
   readonly kind: 'readAll'
   readonly consistency: Consistency
-  /** The last position was exactly this one (0 if there were no events), at least this one, or below this one. */
+  /** What is known about the last position: its exact value (0 if there were no events), or bounds on it. */
   readonly head: { readonly is: number } | { readonly atLeast: number; readonly below?: number } | { readonly below: number }
   readonly events?: readonly SeenEvent[]
   /**
@@ -113,8 +113,8 @@ export interface WitnessEvent extends Omit<SeenEvent, 'position'> {
 export type WitnessEvents = readonly WitnessEvent[]
 
 /**
- * Compares an expected revision with the stream. A deleted stream counts as missing, but its last revision is also
- * accepted.
+ * Compares an expected revision with the stream. A deleted stream counts as missing, but an append may also expect its
+ * last revision.
  */
 export function isAsExpected(expected: Expected, revision: number, isDeleted = false): boolean {
   if (expected === 'any') return true

@@ -37,7 +37,9 @@ interface Executed {
   /** The latest boot in which the node proposed an entry that was executed. */
   readonly boot: number
   highest: number
-  /** Lower numbers whose entries have not been executed yet, but would still be executed if they arrived. */
+  /**
+   * The numbers below `highest` whose entries have not been executed yet, but would still be executed if they arrived.
+   */
   overtaken: readonly number[]
 }
 
@@ -47,7 +49,7 @@ export interface ModelEvent extends Keepable {
   readonly type: string
   readonly tags: readonly string[]
   readonly record: Uint8Array
-  /** Undefined if the event is about nobody. */
+  /** Undefined if the event has no subject. */
   readonly subject: EventSubject | undefined
   /** True if this is the first event after its stream was deleted. */
   readonly isReborn: boolean
@@ -224,7 +226,7 @@ export class LogModel {
     return `violated ${wrong.join(' ')} ${match}`
   }
 
-  /** True if the result of the node's search is outdated, so that the node has to search again. */
+  /** True if the node's search for matches of the condition is outdated, so that the node has to search again. */
   #isOutdated({ after, items, through, found }: Condition): boolean {
     if (found === 'tooBroad') return false
     if (found !== undefined) return this.#events[found.position - 1]?.hiddenAfter !== undefined

@@ -1,6 +1,6 @@
 /**
- * Checks personal data against the log: every node must show the data of each event until its person is forgotten. Then
- * the data is gone on all nodes, and so are the keys on their disks.
+ * Checks personal data against the log: every node must show the data of each event until its person is forgotten.
+ * After that, the data must be gone from all nodes, and the keys must be gone from their disks.
  */
 import type { Bytes } from '@synod/codec'
 import { KeyTree, leafOf, type RecordedEvent } from '@synod/events'
@@ -23,7 +23,7 @@ export function checkPersonalData(node: string, events: readonly RecordedEvent[]
 
 /** Returns a forgotten key that is still in a node's files. */
 export function findForgottenKey(files: ReadonlyMap<string, Bytes>, { tree: used, forgotten }: SubjectModel): EventSubject | undefined {
-  // A node without the trunk does not have the tree.
+  // A node that lacks part 0 of the key tree (the trunk) does not have the tree at all.
   if (!files.has(`${used}-0`)) return undefined
   const parts = [...files].map(([name, nodes]) => [...name.split('-'), nodes] as const)
   const tree = new KeyTree(parts.flatMap(([id, part, nodes]) => (id === used ? [[Number(part), nodes as Bytes]] : [])))

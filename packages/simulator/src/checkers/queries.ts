@@ -47,8 +47,8 @@ function wrong(
   const { call, returned = Infinity, consistency, direction, filter, from, atLeast = 0, limit, events, considered, isEnd } = query
   if (events.length > limit) return `${events.length} events, but the limit was ${limit}`
   const isForward = direction === 'forward'
-  // The last position that the node must have reached: a linearizable query sees whatever was acknowledged before its
-  // call.
+  // The last position that the node must have reached: a linearizable query sees everything that was acknowledged
+  // before the query was called.
   const before =
     consistency === 'local'
       ? 0
@@ -62,7 +62,7 @@ function wrong(
         .filter((event) => event.position >= considered && event.position <= (from ?? Infinity) && passes(event, filter))
         .toReversed()
         // The newest event may have been appended after the read. Only the first event of the page reveals where the
-        // end was.
+        // log ended.
         .filter(({ position }) => position <= Math.max(first?.position ?? 0, reached))
   const seen = events.map(({ position }) => position).join(' ')
   const should = wanted

@@ -55,17 +55,17 @@ interface Moment {
   readonly head: number
 }
 
-/** The last report of a voter's process. */
+/** What a voter's process reported in its last tick. */
 interface Told extends Moment {
   readonly nonce: number
   /**
-   * The reading of the process's clock at the last step of retention time, or at its first tick since then. Undefined
-   * if the process has not ticked since.
+   * What the process's clock showed when retention time last advanced, or at the process's first tick after that.
+   * Undefined if the process has not ticked since.
    */
   from: number | undefined
 }
 
-/** The resolution of the remembered ticks. The first step of retention time is also longer by one `tickMs`. */
+/** The resolution of the remembered ticks. This amount is also added the first time that retention time advances. */
 const tickMs = 1000
 
 export class RetentionModel {
@@ -140,8 +140,8 @@ export class RetentionModel {
   }
 
   /**
-   * Each voter measures how much time has passed since the last step of retention time, between two ticks of the same
-   * process. Retention time advances by the amount that all but a minority of the voters have measured.
+   * Each voter measures how much time has passed since retention time last advanced. It measures between two ticks of
+   * the same process. Retention time advances by the amount that all but a minority of the voters have measured.
    */
   tick({ node, nonce, clock, time, position, voters }: Tick, head: number): void {
     const known = this.#told.get(node)

@@ -1,7 +1,7 @@
 /**
  * Computes what a page of a read reveals about the order of events: where the last position, or the last revision of a
  * stream, must have been at the time of the read. If the page is wrong, returns a message that says why: the page has a
- * gap, starts at another place, or contains more than was requested.
+ * gap, starts in the wrong place, or contains more than was requested.
  */
 import type { AllRead, PageAsked, SeenEvent, StreamRead } from './history.ts'
 

@@ -12,11 +12,11 @@ import type { Witness } from './witness.ts'
 /** The history of one connection. When a subscriber resumes, a new history begins. */
 export interface SubscriptionHistory {
   readonly subscriber: string
-  /** Undefined for all streams. */
+  /** Undefined for a subscription to all streams. */
   readonly stream?: string
   /** The filter of a subscription to all streams. */
   readonly filter?: EventFilter
-  /** The first revision, or the first position if no stream is named. */
+  /** Where the subscription starts: a revision, or a position if no stream is named. */
   readonly from: number
   /** The subscription starts after this position. */
   readonly afterPosition?: number

@@ -38,7 +38,7 @@ export function add(figures: Figures, report: SeedReport): void {
   for (const [name, count] of Object.entries(report.counts)) mode.counts[name] = (mode.counts[name] ?? 0) + count
 }
 
-/** Simulated time per processor time: the speed on one idle core. */
+/** Simulated time divided by processor time. This is the speed of the simulation on one idle core. */
 export function ratio({ simulatedMs, processorMs }: ModeFigures): number {
   return simulatedMs / Math.max(1, processorMs)
 }

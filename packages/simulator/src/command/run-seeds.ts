@@ -13,7 +13,7 @@ export interface RunSeedsOptions {
 }
 
 const twiceEvery = 100
-/** One seed in this many is short. Short seeds give more starts and recoveries in the same time. */
+/** One seed in this many is short. Short seeds test more starts and recoveries in the same amount of time. */
 const shortEvery = 3
 
 export async function runSeeds(

@@ -9,7 +9,7 @@ export interface SimulateState {
   readonly version: 2
   /** All seeds below this one are done, in every mode. */
   next: number
-  /** Further seeds that are done, as `mode/seed`. */
+  /** The remaining finished seeds (those from `next` upwards), as `mode/seed`. */
   done: string[]
   /** The seeds that failed. They are reported again when a run finishes. */
   failed: SeedFailure[]

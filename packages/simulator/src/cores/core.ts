@@ -11,7 +11,7 @@ export type CoreOptions = Readonly<Record<string, number | string | boolean>>
 export interface Core<Name extends string = string> {
   /** The name for `--protocol` and for the results. */
   readonly name: Name
-  /** The name of the package in a cluster's configuration. */
+  /** The name of the core's package, as it appears in a cluster's configuration. */
   readonly package: string
   /**
    * True if the steps of the nodes are replayed through the specification of Paxos. If so, the core's factory must pass

@@ -3,14 +3,14 @@ import { neverMs, roundText, withoutTimes, type ExploredCore } from '../explorer
 import type { Dice } from '../world/dice.ts'
 import type { Core, CoreOptions } from './core.ts'
 
-/** These bounds allow two classic rounds. The fast round is always explored, and does not count. */
+/** These bounds allow two classic rounds. The fast round is always explored, and does not count towards that limit. */
 const explored: ExploredCore<FastPaxosMessage> = {
   bounds: { nodes: 4, proposers: 2, values: 2, ballots: 2, rounds: 2, slots: 1 },
   options: {
     heartbeatMs: 100_000,
     fastTimeoutMs: 100_000,
     electionTimeoutMs: neverMs,
-    // The timeout can grow to eight times this value. It still expires while a node waits (`waitMs`).
+    // The timeout can grow to eight times this value. Even then, it expires while a node waits (`waitMs`).
     retransmitMs: 50_000,
     offerTimeoutMs: neverMs,
     readTimeoutMs: neverMs,

@@ -7,8 +7,8 @@ import type { Core, CoreOptions } from './core.ts'
 const neverAgain = { retransmitMs: neverMs, offerTimeoutMs: neverMs, readTimeoutMs: neverMs }
 
 /**
- * The parts of a digest that do not distinguish two nodes. Fetches are ignored because any node may learn any decision.
- * Pre-votes are ignored because they are always granted.
+ * The parts of a digest that are ignored when node states are compared. Fetches are ignored because any node may learn
+ * any decision. Pre-votes are ignored because they are always granted.
  */
 const fetchesAndPreVotes = /\b(?:fetchedTo|fruitless|target|seenThrough|nonce):\d+|\bpeer:"\w+"|\bgrants:Set\{[^{}]*\}/g
 
@@ -41,7 +41,7 @@ const explored: Record<'basic' | 'multi', ExploredCore<PaxosMessage>> = {
         return [{ kind: 'preVoteReply', boot, nonce, granted: true, promised: { round: 0, node: '', boot: 0 }, decidedThrough: 0 }]
       }
       // A ballot covers all later slots, so what a leader does beyond the explored slots also affects the explored
-      // ones. Such a step is not followed.
+      // ones. The search does not continue from such a step.
       const isBeyond =
         (message.kind === 'prepare' && message.index > slots) ||
         (message.kind === 'accept' && message.slots.some(({ index }) => index > slots))

@@ -3,7 +3,10 @@ import { neverMs, withoutTimes, type ExploredCore } from '../explorer/explored-c
 import type { Dice } from '../world/dice.ts'
 import type { Core, CoreOptions } from './core.ts'
 
-/** No values are offered. The first entry of a leader is its no-op, so an offered entry would need a second slot. */
+/**
+ * The explorer offers no values to the nodes. The first entry of a leader is its no-op, so an offered entry would need
+ * a second slot.
+ */
 const explored: ExploredCore<RaftMessage> = {
   bounds: { nodes: 3, proposers: 2, values: 0, ballots: 2, rounds: 2, slots: 1 },
   options: { heartbeatMs: 10_000, electionTimeoutMs: 100_000, retransmitMs: neverMs, offerTimeoutMs: neverMs, readTimeoutMs: neverMs },

@@ -21,7 +21,10 @@ export interface Bounds {
   readonly slots: number
   /** The maximum number of crashes of all nodes together. After a crash, the node restarts with what was durable. */
   readonly crashes: number
-  /** True if a write and the messages that wait for it are two steps, so that a crash can come between them. */
+  /**
+   * True if a write and the sending of the messages that wait for it are separate steps, so that a crash can come
+   * between them.
+   */
   readonly isApart: boolean
   /** True if phase-2 quorums are one node too small. The exploration must then find a violation. */
   readonly hasSmallQuorum: boolean

@@ -22,11 +22,11 @@ export interface Exploration {
   readonly depth: number
   readonly transitions: number
   readonly nodeStates: number
-  /** A hash of the nodes that were reached. It is equal for explorations that reached the same nodes. */
+  /** A hash of the node states that were reached. Explorations that reached the same node states have the same hash. */
   readonly nodesHash: string
   /**
-   * The number of nodes that counted as equal to another node and were confirmed to behave the same way. 0 without
-   * `checksMerged`.
+   * The number of node states that were treated as equal to another state and were confirmed to behave the same way. 0
+   * without `checksMerged`.
    */
   readonly mergedNodes: number
   /** The number of different sets of messages and decisions that were reached. */
@@ -51,13 +51,13 @@ export interface ExploreOptions {
   /** Replaces the real core, for example with one that has a fault. */
   readonly definition?: (options: unknown) => ProtocolDefinition<unknown>
   /**
-   * True to follow equivalent runs only once (`noticed-steps.ts`). Two states also count as one if they differ only in
-   * the names of nodes that never propose. Default: true.
+   * True to explore only one of several equivalent runs (`noticed-steps.ts`). Two states also count as one if they
+   * differ only in the names of nodes that never propose. Default: true.
    */
   readonly isReduced?: boolean
   /**
-   * True to check that nodes which count as equal behave in the same way. If they do not, an error is thrown. Default:
-   * false.
+   * True to check that node states that are treated as equal really behave in the same way. If they do not, an error is
+   * thrown. Default: false.
    */
   readonly checksMerged?: boolean
   /**
@@ -107,7 +107,7 @@ class Search {
   readonly #refinement: Refinement | undefined
   /** Whether a set of sent messages was checked, by the number of the set. */
   readonly #checked: boolean[] = []
-  /** The possible steps, by the number of the node, and then by the messages that concern the node. */
+  /** The possible steps, indexed by the number of the node state, and then by the messages that concern the node. */
   readonly #steps: Map<string, readonly NodeStep[]>[] = []
   readonly #actions: { readonly node: number; readonly inputs: readonly number[] }[] = []
   readonly #actionNumbers = new Map<string, number>()
@@ -235,7 +235,7 @@ class Search {
     return this.#members.reduce((sum, _, node) => sum + this.#nodes.at(state[node]!).boot - 1, 0)
   }
 
-  /** True if the same state with permuted nodes was seen before. */
+  /** True if the search has already seen this state with the nodes permuted. */
   #isKnown(state: Int32Array, sent: SentSet): boolean {
     return this.#exchanges.some((order, exchange) => {
       const image = new Int32Array(state.length)

@@ -25,7 +25,7 @@ export interface ExploredCore<M> {
    * - `lost`: it is left out, for example a heartbeat, or a message about an index above `slots`.
    * - `refusal`: like `sent`, but it is left out if the receiver will not begin another round, because it would change
    *   nothing.
-   * - `beyond`: the node has left the bounds, so the step is not followed.
+   * - `beyond`: the node has exceeded the bounds, so the search does not continue from this step.
    * - An array: every peer answers with these messages at once. The answers must promise and reveal nothing. For
    *   example, a pre-vote is always granted.
    */
@@ -33,8 +33,8 @@ export interface ExploredCore<M> {
   /** Names the round that a message of this node begins. Undefined if it begins none. */
   roundOf(message: M, from: NodeId): string | undefined
   /**
-   * Removes the parts of a digest that do not distinguish two nodes: times, and the state of the random generator,
-   * which is only used for times.
+   * Removes the parts of a digest that are ignored when node states are compared: times, and the state of the random
+   * generator, which is only used for times.
    */
   timeless(digest: string): string
   /** Loads the steps of the specification. Absent if the core has none. */

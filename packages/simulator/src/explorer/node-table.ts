@@ -1,7 +1,7 @@
 /**
- * The nodes that the states consist of. Each distinct node is stored once and has a number. It is stored together with
- * what it does after each input. So the core runs only once for each node and input, however many states contain the
- * node.
+ * The states of individual nodes, which make up the states of the search. In this file, "node" means such a node state.
+ * Each distinct node is stored once under a number, together with its reaction to each input. So the core runs only
+ * once for each node and input, however many states of the search contain the node.
  */
 import { hash } from 'node:crypto'
 import { bytesToHex, type NodeId } from '@synod/codec'
@@ -15,7 +15,7 @@ export interface Transition {
   /** Everything that the node sent and decided, as the numbers of items (`SentSet`). */
   readonly items: string
   readonly events: readonly SpecificationEvent[]
-  /** True if the node left the bounds, so the step is not followed. */
+  /** True if the node exceeded the bounds, so the search does not continue from this step. */
   readonly isBeyond: boolean
   readonly broken: string | undefined
 }
@@ -41,7 +41,7 @@ export class NodeTable {
   readonly #inputs: NodeInput[] = []
   readonly #inputNumbers = new Map<string, number>()
   readonly #itemImages: (number | undefined)[][] = []
-  /** The different nodes that have the same number, by this number. Undefined if they are not compared. */
+  /** For each number, the different nodes that share it. Undefined if such nodes are not compared. */
   readonly #merged: Map<string, ExploredNode>[] | undefined
 
   constructor(setting: NodeSetting, sent: SentMessages, exchanges: readonly Exchange[], checksMerged: boolean) {
@@ -55,7 +55,7 @@ export class NodeTable {
     return this.#nodes.filter((node) => node !== undefined).length
   }
 
-  /** A hash of all nodes. It is equal for explorations that distinguished the same nodes. */
+  /** A hash of all nodes. Explorations that found the same distinct nodes have the same hash. */
   get textHash(): string {
     const texts = [...this.#numbers].flatMap(([text, number]) => (this.#nodes[number] === undefined ? [] : [text]))
     return hash('sha256', texts.toSorted().join('\n'))

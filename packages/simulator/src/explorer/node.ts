@@ -57,7 +57,7 @@ export interface NodeOutcome {
   readonly decided: readonly Decision[]
   /** The steps of the node as events of the specification, in order. Empty if the core has no specification. */
   readonly events: readonly SpecificationEvent[]
-  /** True if the node left the bounds, so the step is not followed. */
+  /** True if the node exceeded the bounds, so the search does not continue from this step. */
   readonly isBeyond: boolean
   /** Says which rule of the Protocol port the node broke, if it broke one. */
   readonly broken: string | undefined
@@ -228,7 +228,7 @@ class Stepping {
     this.data = data
   }
 
-  /** Processes the input, and then the answers that peers give at once. */
+  /** Processes the input, and then any immediate answers from peers. */
   step(input: Input<unknown>): void {
     const inputs = [input]
     for (let next = inputs.shift(); next !== undefined; next = inputs.shift()) {
@@ -343,7 +343,7 @@ class Stepping {
     return { id, members: this.#setting.members, disk, knows: (index) => known.has(index) || index <= disk.decidedThrough }
   }
 
-  /** Adds events of the specification, except for those of slots that are not explored. */
+  /** Records specification events, except for those that concern slots outside the exploration. */
   #note(seen: readonly SpecificationEvent[] | string | undefined): void {
     if (typeof seen === 'string') this.#break(seen)
     else if (this.#setting.specified !== undefined)

@@ -1,9 +1,9 @@
 /**
  * Finds the steps that other nodes can notice. Some steps neither send nor decide anything new, for example if a node
- * receives the first of several promises. Such a step is also possible later, because messages can be delivered at any
- * time. So the search takes an unnoticed step only together with the node's next step that sends or decides something,
- * and only if the unnoticed step makes a difference to that next step. The search still reaches every possible message
- * and decision.
+ * receives the first of several promises. Such a step can just as well be taken later, because messages can be
+ * delivered at any time. So the search takes an unnoticed step only together with the node's next step that sends or
+ * decides something, and only if the unnoticed step makes a difference to that next step. The search still reaches
+ * every possible message and decision.
  */
 import type { SpecificationEvent } from '../specification/specification-event.ts'
 import type { NodeTable } from './node-table.ts'
@@ -30,7 +30,10 @@ interface Quiet {
 /** Returns the inputs that a node can get when it has seen these items. */
 type InputsOf = (number: number, view: string) => readonly number[]
 
-/** Returns each step on its own. Tests compare the reduced search with a search of these steps. */
+/**
+ * Returns all steps individually, without combining them. Tests compare the reduced search with a search that uses
+ * these steps.
+ */
 export function singleSteps(nodes: NodeTable, number: number, view: string, inputsOf: InputsOf): NodeStep[] {
   return inputsOf(number, view).flatMap((input) => {
     const step = nodes.transition(number, input)
@@ -76,7 +79,7 @@ export function noticedSteps(nodes: NodeTable, first: number, view: string, inpu
   }
 }
 
-/** True if the node has waited and then did nothing. Such a step is not followed. */
+/** True if the node has waited and then did nothing. The search does not continue from such a step. */
 function isIdle(nodes: NodeTable, input: number, to: number): boolean {
   return nodes.inputAt(input).kind === 'wait' && !nodes.at(to).hasWrites
 }

@@ -61,7 +61,7 @@ function fallen({ disk, members }: SpecifiedNode, { index, header, entry }: Extr
   return undefined
 }
 
-/** True if the promise is on disk: for every slot, or for this one. */
+/** True if the promise is on disk, either as a promise that covers every slot or as a promise for this slot. */
 function isPromised({ id, members, disk }: SpecifiedNode, ballot: Ballot, index: number): boolean {
   const meta = [...disk.meta].map(([key, value]: [string, Bytes]) => ({ op: 'meta', epoch: 1, key, value }) as const)
   const held = disk.slots.get(index)
@@ -74,7 +74,7 @@ function isPromised({ id, members, disk }: SpecifiedNode, ballot: Ballot, index:
 
 /**
  * Returns the events of the votes that a message reports. A node that knows the decision agrees without a write,
- * because the value can only be the same under any higher ballot.
+ * because any higher ballot must have the same value.
  */
 function eventsOfVotes(
   node: SpecifiedNode,

@@ -195,7 +195,7 @@ export class Refinement {
   }
 }
 
-/** Returns the items in every order. */
+/** Returns all permutations of the items. */
 export function ordersOf(items: readonly number[]): number[][] {
   if (items.length === 0) return [[]]
   return items.flatMap((first) => ordersOf(items.filter((item) => item !== first)).map((rest) => [first, ...rest]))

@@ -22,7 +22,7 @@ export type Item =
 
 export interface SentSet {
   readonly id: number
-  /** The numbers of the items, ascending, each as a character. */
+  /** The numbers of the items in ascending order, each encoded as one character. */
   readonly items: string
   /** The node that began each round. */
   readonly rounds: ReadonlyMap<string, NodeId>
@@ -50,7 +50,7 @@ export class SentMessages {
     this.#list.push(this.empty)
   }
 
-  /** Counts the sets that the search followed. */
+  /** Counts the sets that the search explored further (those for which `isFollowed` returns true). */
   count(isFollowed: (set: SentSet) => boolean): number {
     return this.#list.filter(isFollowed).length
   }
@@ -63,7 +63,7 @@ export class SentMessages {
     return this.#items[number]!
   }
 
-  /** Returns every decision of any set. */
+  /** Returns all decisions that occur in any set. */
   get decisions(): Extract<Item, { kind: 'decided' }>[] {
     return this.#items.filter((item) => item.kind === 'decided')
   }
@@ -115,7 +115,7 @@ export function freshOf(items: string, others: string): string {
   return fresh
 }
 
-/** Returns each item once, ascending. */
+/** Sorts the items in ascending order and removes duplicates. */
 export function sorted(items: string): string {
   return [...new Set(items)].toSorted().join('')
 }

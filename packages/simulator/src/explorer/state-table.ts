@@ -26,7 +26,10 @@ export class StateTable {
     return this.#size
   }
 
-  /** Returns the number of the state, or -1 if the table has it already. `setAction` adds the action that led to it. */
+  /**
+   * Adds a state and returns its number, or returns -1 if the table already has the state. Call `setAction` to record
+   * the action that led to the state.
+   */
   add(state: Int32Array, parent: number): number {
     const bucket = this.#find(state)
     if (this.#buckets[bucket] !== none) return none

@@ -26,8 +26,8 @@ const files = [
 export const faults = files.flatMap(readFaults)
 
 /**
- * Canaries check the harness itself: every kind of killer must notice them at once. If a canary is not noticed, the
- * results for the other faults mean nothing.
+ * Canaries are faults that check the harness itself: every kind of killer (seeds, the explorer and tests) must notice
+ * them at once. If a canary is not noticed, the results for the other faults mean nothing.
  */
 export const canaries = readFaults('canaries')
 

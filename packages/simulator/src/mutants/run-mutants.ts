@@ -1,7 +1,7 @@
 /**
  * Tries every killer of every fault, and then the same killers on the unchanged product. A fault that is not noticed
- * means that the harness has a gap. A killer that accuses the unchanged product is wrong. Each killer runs in its own
- * thread or process, and `lanes` of them run at the same time.
+ * means that the harness has a gap. A killer that reports a problem in the unchanged product is wrong. Each killer runs
+ * in its own thread or process, and `lanes` of them run at the same time.
  */
 import { boundsText, type Bounds } from '../explorer/bounds.ts'
 import { canaries, faultNamed } from './all-faults.ts'
@@ -38,7 +38,8 @@ export interface MutantsResult {
 }
 
 /**
- * To save time, the explorer stops after this many states of the unchanged product. It finds every fault much earlier.
+ * To save time, the explorer stops after this many states of the unchanged product. The explorer finds its planted
+ * faults after far fewer states.
  */
 const unpatchedStatesMax = 100_000
 const seedsAtATime = 30
@@ -65,7 +66,7 @@ export async function runMutants({ names, lanes, onTried = () => {} }: RunMutant
   return { tried, unpatched, seconds: (performance.now() - began) / 1000 }
 }
 
-/** True if every killer noticed its fault, and none accused the unchanged product. */
+/** True if every killer noticed its fault, and none reported a problem in the unchanged product. */
 export function isSound({ tried, unpatched }: MutantsResult): boolean {
   return tried.every(({ trial }) => trial?.isKilled === true) && unpatched.every(({ trial }) => trial?.isKilled === false)
 }

@@ -1,4 +1,4 @@
-/** The result of one killer of one fault. */
+/** The result of running one killer against one fault. */
 import type { Mode } from '../cores/index.ts'
 
 export interface Trial {

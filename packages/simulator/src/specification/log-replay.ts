@@ -1,7 +1,7 @@
 /**
- * Part (B) of the specification, the log above the slots. A node applies the decisions that it knows, in order and
- * without gaps, and everything that it has applied is on its disk. `checkers/log-model.ts` checks which entries are
- * executed.
+ * Part (B) of the specification: the log, which is built on top of the individual slots. A node applies the decisions
+ * that it knows, in order and without gaps, and everything that it has applied is on its disk. `checkers/log-model.ts`
+ * checks which entries are executed.
  */
 import type { Index } from '@synod/log'
 import type { NodeId } from '@synod/codec'

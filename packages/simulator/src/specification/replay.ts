@@ -2,7 +2,7 @@
  * Replays a recorded run through the specification. Each slot is a state of the Paxos model (A). It is an error if the
  * model does not allow a step, or if a claim is not true in the model at that moment. docs/specification.md lists both.
  * A leader's 1a covers all slots starting at its index, and so do the promises that answer it. `log-replay.ts` checks
- * the log above the slots (B).
+ * the log that is built on top of the slots (B).
  */
 import type { Quorums } from '@synod/consensus'
 import type { Ballot } from '@synod/consensus-paxos'
@@ -22,7 +22,7 @@ export interface Replayed {
   readonly ballots: number
   /** Steps of the model. One event can be a step for several slots. */
   readonly steps: number
-  /** Events that changed no slot: claims, and steps that had been done before. */
+  /** The number of events that changed no slot: claims, and repeated steps. */
   readonly stutters: number
   /** Slots with a chosen value. */
   readonly chosen: number

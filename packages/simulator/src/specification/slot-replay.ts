@@ -14,7 +14,7 @@ export class SlotReplay {
   readonly #chosen = new Set<number>()
   #steps = 0
 
-  /** `ballots` are ascending, and the model has the same number of them. */
+  /** `ballots` must be in ascending order, and the model must have the same number of ballots. */
   constructor(index: Index, model: PaxosModel, ballots: readonly Ballot[], values: ReadonlySet<string>) {
     this.index = index
     this.#model = model

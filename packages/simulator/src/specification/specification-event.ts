@@ -38,7 +38,7 @@ export interface HeldSlot {
 export type SpecificationEvent =
   /** Covers one slot or, if `scope` is `suffix`, every slot starting at `index`. */
   | { readonly kind: '1a'; readonly ballot: Ballot; readonly scope: 'suffix' | 'slot'; readonly index: Index }
-  /** A promise for the slots of the 1a. The report contains the vote for the slot if the write contains one. */
+  /** A promise for the slots that the 1a covers. If the write contains a vote for the slot, `report` has that vote. */
   | { readonly kind: '1b'; readonly node: NodeId; readonly ballot: Ballot; readonly index?: Index; readonly report?: Report }
   | { readonly kind: '2a'; readonly ballot: Ballot; readonly index: Index; readonly value: string }
   | { readonly kind: '2b'; readonly node: NodeId; readonly ballot: Ballot; readonly index: Index; readonly value: string }
@@ -55,7 +55,7 @@ export type SpecificationEvent =
   | {
       readonly kind: 'restarts'
       readonly node: NodeId
-      /** The promise for every slot, or undefined. */
+      /** The promise that covers every slot, or undefined. */
       readonly promised: Ballot | undefined
       readonly decidedThrough: Index
       /** The slots above `decidedThrough`. */
@@ -65,7 +65,10 @@ export type SpecificationEvent =
 const wholeBytesMax = 64
 const shownBytes = 16
 
-/** The values of long entries. Most entries occur several times: in a message, in a write and in a decision. */
+/**
+ * Caches the results of `valueOf` for long entries. Most entries occur several times: in a message, in a write and in a
+ * decision.
+ */
 const values = new WeakMap<Bytes, string>()
 
 /** Returns the entry in hexadecimal. A long entry is represented by its first bytes and its hash. */
@@ -95,7 +98,7 @@ export function eventsOfWrite(node: NodeId, operations: readonly StoreOperation[
       events.push({ kind: '1b', node, ballot: header.promised, index, report: { decidedThrough: 0, decided: [], votes } })
     }
   }
-  // A promise for every slot can be part of the same write as a vote.
+  // A promise that covers every slot can be part of the same write as a vote.
   return promised === undefined ? events : [{ kind: '1b', node, ballot: promised }, ...events]
 }
 
@@ -135,7 +138,7 @@ export function eventOfDecision(node: NodeId, { index, entry }: Extract<Effect<P
   return { kind: 'learned', node, index, value: valueOf(entry) }
 }
 
-/** Returns the event of a node that starts, with the content of its disk. */
+/** Returns the event for the start of a node. The event includes the content of the node's disk. */
 export function eventOfRestart(node: NodeId, recovered: RecoveredEpoch, members: readonly NodeId[]): SpecificationEvent {
   const promises = [...recovered.meta.values()].map((value) => readPromise(value, members))
   const some = (ballot: Ballot): Ballot | undefined => (ballot.round === 0 ? undefined : ballot)
@@ -163,7 +166,7 @@ export function ballotText({ round, node, boot }: Ballot): string {
   return `${round}.${node}.${boot}`
 }
 
-/** Reads the promise for every slot as Multi-Paxos stores it: round u53, member u16, boot u53. */
+/** Reads the promise that covers every slot, as Multi-Paxos stores it: round u53, member u16, boot u53. */
 function readPromise(value: Bytes, members: readonly NodeId[]): Ballot {
   const reader = new ByteReader(value)
   const round = reader.u53()

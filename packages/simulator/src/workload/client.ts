@@ -57,7 +57,7 @@ export class Client {
   #count = 0
   #misuses = 0
   #isOver = false
-  /** The latest acknowledged append. Its ids and its key are taken. */
+  /** The latest acknowledged append. Its ids and its key are already in use. */
   #acknowledged: Asked | undefined
   readonly #revisions = new Map<string, number>()
   readonly done: Promise<void>

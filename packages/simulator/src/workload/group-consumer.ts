@@ -57,7 +57,10 @@ export function drawGroup(dice: Dice): GroupWatched {
   }
 }
 
-/** Returns the key for which a group keeps events in order: the tag that partitions the group, or the stream. */
+/**
+ * Returns the event's key: the tag by which the group is partitioned, or the stream. Events with the same key stay in
+ * order.
+ */
 export function keyOf({ partitionBy = 'stream' }: GroupDefinition, { stream, tags = [] }: SeenEvent): string {
   return (partitionBy === 'stream' ? undefined : tags.find((tag) => tag.startsWith(partitionBy.tagPrefix))) ?? stream
 }

@@ -37,7 +37,7 @@ export function simEvent(
   return { type, data: new Uint8Array(data), ...(tags.length === 0 ? {} : { tags }), ...(id === undefined ? {} : { id }) }
 }
 
-/** Returns an event about a person. Its data follows from its metadata, so that everybody can check it. */
+/** Returns an event about a person. Its data is derived from its metadata, so that any reader can check the data. */
 export function personalEvent(identity: string, subject: string): SimEvent {
   const { type, data: metadata } = simEvent(identity, 0, 0, undefined)
   return { type, subject, metadata, data: secretOf(metadata) }

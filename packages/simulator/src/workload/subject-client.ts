@@ -15,9 +15,9 @@ const thinkMsMax = 200
 
 export class SubjectClient {
   readonly #options: Omit<ClientOptions, 'number'>
-  /** The position up to which each person is forgotten. */
+  /** For each person, the position up to which their data has been forgotten. */
   readonly #forgotten = new Map<string, number>()
-  /** The people whom the cluster may forget at any time, because a request got no answer. */
+  /** The people whom the cluster may forget at any time, because a request to forget them got no answer. */
   readonly #doubtful = new Set<string>()
   #count = 0
   #isOver = false

@@ -28,7 +28,8 @@ export interface WorkloadPlan {
   readonly readers: number
   readonly readerThinkMsMean: number
   /**
-   * The number of boundary clients (`boundary-client.ts`). Filtered subscribers and a consumer group come with them.
+   * The number of boundary clients (`boundary-client.ts`). Filtered subscribers and a consumer group exist only in
+   * seeds that have such clients.
    */
   readonly boundaryClients: number
   readonly filteredSubscribers: number

@@ -30,7 +30,7 @@ interface DiskStoreOptions {
   readonly life: Life
   readonly readMs: () => number
   readonly readBatchBytesMax: number
-  /** Starts a sync of `syncing`. */
+  /** Starts to sync the writes in `store.syncing`. */
   readonly sync: (store: DiskStore) => void
   readonly onFounded: (genesis: Genesis) => void
   /** `onChain` and `onLife` are called when the new value is durable. */

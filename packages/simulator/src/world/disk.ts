@@ -52,7 +52,7 @@ export class Disk {
   readonly #pieceBytes: number | undefined
   readonly keys: KeyDisk
   #disk: MemoryDisk
-  /** Called with the slots that were just reclaimed, as they were before. */
+  /** Called with the original contents of the slots that were just reclaimed. */
   onReclaim: (slots: readonly StoredSlot[]) => void = () => {}
   /** The reclaimed slots, by epoch and index. */
   #given = new Set<string>()

@@ -122,8 +122,8 @@ export class FaultInjector {
   }
 
   /**
-   * Replaces the disk with an older copy. Sometimes the copy is new and nothing is missing, but the node cannot know
-   * that.
+   * Replaces the disk with an older copy. Sometimes the copy is up to date and nothing is missing, but the node cannot
+   * know that.
    */
   #setBack(node: SimNode): void {
     const { world, dice, plan } = this.#options
@@ -243,9 +243,9 @@ export class FaultInjector {
   }
 
   /**
-   * Tries to lose acknowledged data that was not durable. A minority is disconnected while the other nodes continue.
-   * Then one of the other nodes, the victim, loses power just after it has written and sent something. The victim comes
-   * back together with the minority, while the remaining nodes are disconnected.
+   * Tries to make the cluster lose data that was acknowledged before it was durable. A minority is disconnected while
+   * the other nodes continue. Then one of the other nodes, the victim, loses power just after it has written and sent
+   * something. The victim comes back together with the minority, while the remaining nodes are disconnected.
    */
   #strike(): void {
     const { world, dice, plan, nodes } = this.#options

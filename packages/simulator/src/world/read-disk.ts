@@ -27,8 +27,8 @@ export class ReadDisk {
   #storage: MemoryReadSideStorage = memoryReadSideStorage()
   #flushes: Flush[] = []
   /**
-   * The restored snapshot to which the flushes were added. It survives every crash. Undefined if no snapshot was
-   * restored.
+   * The restored snapshot on top of which the flushes were applied. It survives every crash. Undefined if no snapshot
+   * was restored.
    */
   #base: MemoryReadSideStorage | undefined
   /** The number of flushes that survived the last crash. Undefined if all did. */

@@ -37,7 +37,7 @@ export interface FaultRates {
   readonly cutLink: number
   readonly clogLink: number
   readonly partition: number
-  /** Per cluster: a partition, a crash and another partition, to lose what was not durable. */
+  /** Per cluster: a partition, a crash and another partition, which are meant to destroy data that was not durable. */
   readonly strike: number
   /** Per cluster: clogs the links of a node one after another, and repairs them in another order. */
   readonly swizzle: number

@@ -50,7 +50,7 @@ export class SimNode {
   #isUpgraded = false
   /** True if the present life runs the next version. */
   #runsNextVersion = false
-  /** True if the node is started again shortly after it has ended. */
+  /** True if the node is to be restarted automatically, shortly after it ends. */
   isKeptUp = false
 
   constructor(id: NodeId, members: readonly NodeId[], around: Surroundings, dice: Dice) {

@@ -74,8 +74,9 @@ export class World {
   }
 
   /**
-   * Returns the controller of a request to a node. Pass it to `forget` when the node has answered. If the node dies, it
-   * never answers, and Node.js would keep the signal and everything that waits for it.
+   * Returns an AbortController for a request to a node. Pass it to `forget` when the node has answered. A node that
+   * dies never answers, so `end` aborts the remaining requests. Without that, Node.js would keep each signal, and
+   * everything that waits for it, in memory.
    */
   request(): AbortController {
     const aborting = new AbortController()

@@ -14,7 +14,10 @@ export interface TransportWorld {
   readonly close?: () => Promise<void>
 }
 
-/** A transport's declaration of its features. The suite tests these, and tests that other features are absent. */
+/**
+ * A transport's declaration of its features. The suite tests the declared features, and checks that the transport lacks
+ * the undeclared ones.
+ */
 export interface TransportConformance {
   readonly name: string
   readonly create: (members: readonly NodeId[]) => Promise<TransportWorld>

@@ -15,7 +15,7 @@ export interface LinkFaults {
   readonly duplicateRate: number
   /** The minimum delay of a copy, in milliseconds. Different delays also change the order. */
   readonly delayMsMin: number
-  /** The maximum delay of a copy. A value below `delayMsMin` means `delayMsMin`. */
+  /** The maximum delay of a copy. A value below `delayMsMin` is treated as `delayMsMin`. */
   readonly delayMsMax: number
   /**
    * The share of copies that are delayed by up to `stragglerMsMax` more, 0 to 1. If `stragglerMsMax` is hours, these
@@ -74,8 +74,8 @@ export class Faults {
   }
 
   /**
-   * Sets some faults and keeps the others of the same selector. Throws a RangeError for a rate outside 0..1 or a
-   * negative time.
+   * Sets the given faults, and keeps any others that were set for the same selector. Throws a RangeError for a rate
+   * outside 0..1 or a negative time.
    */
   set(on: LinkSelector, faults: Partial<LinkFaults>): this {
     check(faults)
@@ -86,7 +86,7 @@ export class Faults {
     return this.#changed()
   }
 
-  /** Cuts one direction of a link. An omitted end means every node. */
+  /** Cuts one direction of a link. If `from` or `to` is omitted, it matches every node. */
   cut(from?: NodeId, to?: NodeId): this {
     return this.set(selector(from, to), { cut: true })
   }

@@ -12,7 +12,7 @@ export const endingSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 
 export const isInside = process.env[variable] === '1'
 
-/** Runs the same command line inside, with these variables in its environment. Returns its exit code. */
+/** Runs the same command line inside the namespaces, with these variables in its environment. Returns its exit code. */
 export async function runInside(environment: Readonly<Record<string, string>>): Promise<number> {
   const own = [process.execPath, ...process.execArgv, ...process.argv.slice(1)]
   const namespaces = ['--net', '--mount', '--pid', '--fork', '--kill-child', '--mount-proc']

@@ -78,7 +78,8 @@ export class Load {
   }
 
   /**
-   * It is a violation if a client ends early, because that takes an error that the client's documentation rules out.
+   * It is a violation if a client ends early, because only an error that the client's documentation rules out can cause
+   * that.
    */
   #watched(running: Promise<void>): Promise<void> {
     return running.catch((error: unknown) => void this.history.surprises.push(`a client ended: ${(error as Error).stack ?? String(error)}`))

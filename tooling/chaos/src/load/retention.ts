@@ -1,5 +1,5 @@
 /**
- * A client whose streams do not last: it appends, keeps only the newest events of one stream, and deletes others. So
+ * A client with short-lived streams: it appends, keeps only the newest events of one stream, and deletes others. So
  * events disappear from the log while other clients read it.
  */
 import { randomUUID } from 'node:crypto'

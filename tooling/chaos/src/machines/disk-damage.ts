@@ -5,18 +5,24 @@ import { run } from './run-program.ts'
 
 const data = ['postgres', 'journal']
 
-/** The place of the last record in the write-ahead log of Postgres. */
+/** The location of the last record in the write-ahead log of Postgres. */
 export interface WalEnd {
   readonly file: string
   readonly offset: number
 }
 
-/** Overwrites 64 bytes shortly before the end. Postgres then starts without its last transactions, and without an error. */
+/**
+ * Overwrites 64 bytes shortly before the end of the write-ahead log. Postgres then starts without its last
+ * transactions, and without an error.
+ */
 export function damageWal(folder: string, { file, offset }: WalEnd): void {
   overwrite(join(folder, 'postgres', 'pg_wal', file), Math.max(0, offset - 512), 64)
 }
 
-/** Overwrites 16 bytes of the newest journal file. `at` is the place, from 0 for the beginning to 1 for the end. */
+/**
+ * Overwrites 16 bytes of the newest journal file. `at` is the relative offset in the written data, from 0 (the
+ * beginning) to 1 (the end).
+ */
 export function damageJournal(folder: string, at: number): void {
   const segments = readdirSync(join(folder, 'journal')).filter((name) => name.endsWith('.segment'))
   const paths = segments.map((name) => join(folder, 'journal', name))

@@ -22,7 +22,7 @@ export interface MachineOptions {
   readonly data: string
   /** The disk that is mounted at `data`. Undefined if the machine uses the disk of the host. */
   readonly disk: Disk | undefined
-  /** The beginning of a command line that runs a program on this machine. */
+  /** The command-line prefix that runs a program on this machine. */
   readonly on: readonly string[]
   /** The config of the node, without the databases and the journal. */
   readonly config: object
@@ -207,7 +207,8 @@ export class Machine {
       ...process.env,
       // The network is in a namespace of its own, so nobody else reaches the node.
       SYNOD_INSECURE: 'true',
-      // With `--import` among its arguments, a node of a test would start slowly (vitest.processes.ts).
+      // `--import` goes here, because in tests a node starts slowly if `--import` is among its arguments
+      // (vitest.processes.ts).
       NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} --import=${pathToFileURL(clockModule).href}`,
       [clockVariable]: this.#clock,
       ...(damage !== undefined && { [damageVariable]: damage }),

@@ -1,7 +1,7 @@
 /**
  * The network between the machines of a run. Each machine has its own network namespace with a link to a bridge, so
- * packets can be lost in one direction, as on a real network. The clients are at the bridge. The namespaces end with the
- * process that made them (`private-namespaces.ts`).
+ * packets can be lost in one direction, as on a real network. The clients connect through the bridge. The namespaces
+ * end with the process that made them (`private-namespaces.ts`).
  */
 import { execFileSync } from 'node:child_process'
 import { run } from './run-program.ts'
@@ -39,7 +39,7 @@ export class Network {
     return `10.77.0.${11 + this.#ids.indexOf(id)}`
   }
 
-  /** The beginning of a command line that runs a program on a machine. */
+  /** The command-line prefix that runs a program on a machine. */
   on(id: string): readonly string[] {
     return ['nsenter', `--net=/run/netns/${id}`]
   }

@@ -32,7 +32,9 @@ const entryShape = rightsShape.extend({
     .array(z.string().regex(/^sha256:[0-9a-f]{64}$/, 'must be sha256: and 64 hexadecimal digits, as "synod access" writes them'))
     .max(100)
     .default([]),
-  /** The limits on the requests of this name at each node. By default there are none. */
+  /**
+   * The rate limits for requests made under this name. They apply at each node separately. By default there are none.
+   */
   requestsPerSecond: z.number().positive().optional(),
   bytesPerSecond: z.number().positive().optional(),
 })
@@ -112,7 +114,7 @@ export class AccessFile implements Access {
     return known.caller
   }
 
-  /** Recognises nodes, and whoever has a token of the identity provider. */
+  /** Verifies a token that is either another node's pass or a token from the identity provider. */
   async #verify(token: string, hash: string): Promise<Caller> {
     const isSigned = /^[\w-]+\.[\w-]+\.[\w-]*$/.test(token)
     const node = isSigned ? await this.#with.passes.holderOf(token) : undefined
@@ -125,7 +127,7 @@ export class AccessFile implements Access {
       throw unauthenticated(
         `the token is valid, but the access file has none of its names: ${names.join(', ').slice(0, 256) || 'it has none'}`,
       )
-    // Another request with the same token may have been faster.
+    // A concurrent request may have verified the same token in the meantime.
     const verified = this.#expiring.get(hash)
     if (verified !== undefined) return verified
     const caller = known.caller.as(person === undefined ? name! : `${name}/${person.slice(0, personLengthMax)}`)

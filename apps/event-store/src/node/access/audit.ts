@@ -23,8 +23,9 @@ export class Audit {
   }
 
   /**
-   * A caller who is denied repeatedly is logged every ten seconds, with the number of requests in between. If too many
-   * callers are denied at the same time, the excess callers are not named, and only their number of requests is logged.
+   * A caller who is denied repeatedly is logged every ten seconds, with the number of requests that were denied since
+   * the previous line. If too many callers are denied at the same time, the log does not name the additional callers,
+   * and only counts their requests.
    */
   denied(asked: Asked, why: string): void {
     const who = `${asked.name} ${asked.address}`

@@ -1,4 +1,4 @@
-/** The caller is whoever sends a request, with the rights to do so. */
+/** A caller represents whoever sends a request, together with that sender's rights. */
 import type { RecordedEvent } from '@synod/events'
 import { busy, HttpError } from '../http/http-error.ts'
 import { Allowance } from './allowance.ts'
@@ -9,7 +9,7 @@ export interface CallerOptions {
   readonly name: string
   /** Undefined if there is no access control, so that everybody may do everything. */
   readonly rights: Rights | undefined
-  /** The limits on all requests of this name at this node, in requests and in bytes of events. */
+  /** The rate limits, in requests and in bytes of events. All requests under this name at this node share them. */
   readonly requestsPerSecond?: number | undefined
   readonly bytesPerSecond?: number | undefined
 }
@@ -62,7 +62,7 @@ export class Caller {
     if (this.rights?.[right] === false) throw this.#forbidden(actions[right], `"${right}": true`)
   }
 
-  /** `what` is `stream` or `consumer group`. @throws HttpError 403 `forbidden` */
+  /** Requires a right to the stream or consumer group with this name. @throws HttpError 403 `forbidden` */
   requireName(right: NamedRight, name: string): void {
     if (this.rights === undefined || covers(this.rights[right], name)) return
     const what = right === 'groups' ? 'consumer group' : 'stream'
@@ -92,5 +92,5 @@ export class Caller {
   }
 }
 
-/** Whoever sends a request to a node without access control. */
+/** The caller for every request to a node without access control. */
 export const anyone = new Caller({ name: '', rights: undefined })

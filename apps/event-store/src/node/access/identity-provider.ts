@@ -29,7 +29,7 @@ export type ProviderSettings = z.infer<typeof providerShape>
 
 /** The content of a valid token. */
 export interface Proven {
-  /** In the order in which the token lists them. */
+  /** The names in the token's claim, in the order in which the token lists them. */
   readonly names: readonly string[]
   /** The `sub` of the token, if the names are those of groups. */
   readonly person: string | undefined

@@ -24,7 +24,7 @@ export class NodePasses {
     this.#credentials = credentials
   }
 
-  /** Returns a pass with which this node can ask another one. */
+  /** Returns a pass with which this node can ask the node `to` for its state. */
   async issue(to: NodeId): Promise<string> {
     const { SignJWT } = await jose()
     const { cert, key } = this.#credentials.current()
@@ -39,7 +39,7 @@ export class NodePasses {
       .sign(secret)
   }
 
-  /** Returns the node that has issued a pass for this one. Undefined if the text is not a valid pass. */
+  /** Returns the node that issued the pass. Undefined if the text is not a valid pass for requests to this node. */
   async holderOf(pass: string): Promise<NodeId | undefined> {
     const { decodeProtectedHeader, errors, jwtVerify } = await jose()
     try {
@@ -61,7 +61,7 @@ export class NodePasses {
   }
 }
 
-/** Loaded only when it is needed, because most nodes that somebody just tries out never need it. */
+/** Loads the library on first use, because most nodes that are started just to try Synod never need it. */
 const jose = () => import('jose')
 
 function chainIn(x5c: unknown): readonly X509Certificate[] {

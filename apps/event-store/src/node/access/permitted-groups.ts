@@ -3,8 +3,8 @@ import type { Caller } from './caller.ts'
 import { covers, coversFilter, type Rights } from './rights.ts'
 
 /**
- * Returns the consumer groups as the caller may use them: only groups with permitted names, and only if the caller may
- * read everything that those groups deliver.
+ * Restricts the consumer groups to the caller's rights. The caller may use a group only if its name is permitted and
+ * the caller may read everything that the group delivers.
  */
 export function permittedGroups(groups: ConsumerGroups, caller: Caller, rights: Rights): ConsumerGroups {
   const requireGroup = (group: string): void => {

@@ -1,7 +1,7 @@
 /**
- * The event store as one caller may use it. Every request of a client passes through here before anything is proposed,
- * whether it came over HTTP or over a client connection. So verdicts are the same on every node, and no check can be
- * forgotten.
+ * The event store, restricted to the rights of one caller. Every request of a client passes through here before
+ * anything is proposed, whether it came over HTTP or over a client connection. So a proposed command has the same
+ * outcome on every node, and no check can be forgotten.
  */
 import type {
   AppendRequest,
@@ -107,8 +107,9 @@ function requireAppend(caller: Caller, { writes, checks = [], condition, visible
 }
 
 /**
- * Reads a page of what the caller may read. A step of a filtered read may find nothing although there is more, but an
- * empty page means the end, so this function continues until it finds an event.
+ * Reads a page of what the caller may read. A filtered read searches in steps, and a step may find nothing even though
+ * more events follow. The caller would take an empty page for the end, so this function continues until it finds an
+ * event or reaches the real end.
  */
 async function readPermitted(
   query: (options: QueryOptions) => Promise<QueryPage>,

@@ -37,8 +37,8 @@ export function coversFilter(allowed: readonly string[], { prefixes = [], catego
 }
 
 /**
- * Returns the prefixes of the names that begin with one of `asked` and with one of `allowed`. If `asked` is empty,
- * returns `allowed`. An empty result means that there are no such names.
+ * Intersects two lists of prefixes. The result covers the names that have both a prefix in `asked` and a prefix in
+ * `allowed`. If `asked` is empty, returns `allowed`. An empty result means that there are no such names.
  */
 export function narrowed(allowed: readonly string[], asked: readonly string[] = []): readonly string[] {
   if (asked.length === 0) return allowed

@@ -78,7 +78,7 @@ class FrameAppends implements OpenRequest {
     )
   }
 
-  /** Called after the last append of the frame. */
+  /** Called after the last append of the frame has been started. */
   end(): void {
     if (this.#open.size === 0) return this.#release()
     this.#frames.add(this)

@@ -10,8 +10,9 @@ import { parseJson } from '../http/json-body.ts'
 import { JsonParts } from '../http/json-members.ts'
 
 /**
- * Stops at a malformed record, and at more events or tags than an append may have, because the store will refuse the
- * whole append anyway. @throws HttpError 400 that names the event, counted over all writes, and the field
+ * Stops checking if a record is malformed, or if the append has too many events or tags, because the store will refuse
+ * the whole append anyway.
+ * @throws HttpError 400 that names the event, counted over all writes, and the field
  */
 export function checkJson(writes: readonly StreamWrite[], depthMax: number): void {
   const parts = new JsonParts()

@@ -95,7 +95,7 @@ export class ConnectionServer {
         exposeHeadRoute: false,
         schema: {
           operationId: 'connect',
-          // A request that is answered here is not a handshake, so the answer only says how to make one.
+          // No credential is needed: real handshakes never reach this route, and its answer only says how to make one.
           isOpen: true,
           summary: 'Opens a client connection: a WebSocket with the subprotocol synod.v1 (docs/client-protocol.md)',
           answers: { 101: { description: 'The connection is now a WebSocket.' } },

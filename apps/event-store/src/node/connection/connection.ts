@@ -178,7 +178,7 @@ export class Connection {
     this.#take(messages, frame.length)
   }
 
-  /** Returns the first request number that a new request uses although it is already taken. */
+  /** Checks whether a new request uses a request number that is already taken. Returns the first such number. */
   #numberTaken(messages: readonly ClientMessage[]): RequestNumber | undefined {
     const begun = new Set<RequestNumber>()
     for (const message of messages) {

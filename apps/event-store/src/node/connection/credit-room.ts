@@ -15,8 +15,7 @@ export class CreditRoom {
   readonly #outbox: Outbox
   readonly #signal: AbortSignal
   /**
-   * The bytes of records that the client still accepts. It falls below zero if the last event was larger than the rest
-   * of the credit.
+   * How many more bytes of records the client accepts. Negative if the last event was larger than the remaining credit.
    */
   #credit: number
   #reserved = 0

@@ -61,7 +61,8 @@ export class Outbox {
   }
 
   /**
-   * The time since which the operating system has accepted none of the waiting bytes. Undefined if none are waiting.
+   * When the current stall began: the operating system has accepted none of the waiting bytes since then. Undefined if
+   * no bytes are waiting.
    */
   get stalledSince(): number | undefined {
     return this.#waiting > 0 ? this.#progressAt : undefined

@@ -60,7 +60,7 @@ export interface ListenerOptions {
   readonly port: number
   /** With certificates, the listener uses HTTPS. */
   readonly certificates?: Pick<Credentials, 'current'> | undefined
-  /** Whether clients may show a certificate instead of a token. Defaults to false. */
+  /** Whether clients may present a certificate instead of a token. Defaults to false. */
   readonly clientCertificates?: boolean | undefined
   readonly node: NodeView
   readonly limits: HttpLimits
@@ -143,7 +143,7 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
       ? { http: serverOptions }
       : ({ https: { ...serverOptions, ...shown, handshakeTimeout: handshakeMillisecondsMax } } as object)),
     routerOptions: { maxParamLength: paramLengthMax, querystringParser: (text) => ({ text }) },
-    // Otherwise fastify loads compilers for JSON Schema, which takes a tenth of a node's start-up time.
+    // Without this, fastify loads compilers for JSON Schema, which takes a tenth of a node's start-up time.
     schemaController: { compilersFactory: { buildValidator: unused, buildSerializer: unused } },
     frameworkErrors: (error, _request, reply) => refuse(reply.raw, toHttpError(error) ?? invalidArgument(error.message)),
     clientErrorHandler: onClientError,

@@ -31,7 +31,7 @@ export interface HttpServer extends HttpListener {
 }
 
 export interface HttpServerOptions extends ListenerOptions {
-  /** Defaults to metrics of its own. */
+  /** By default, the server creates its own metrics. */
   readonly metrics?: NodeMetrics
 }
 

@@ -12,7 +12,7 @@ const entriesMax = 131_072
 /** Payloads of events may have lists of any length. */
 const payloadKeys: readonly string[] = ['data', 'metadata']
 
-/** Like `parseJson`, for JSON that is compared with a shape. */
+/** Like `parseJson`, but for JSON that will be validated against a zod shape. */
 export function parseRequest(bytes: Bytes, depthMax: number, refuse: (what: string) => HttpError): unknown {
   const value = parseJson(bytes, depthMax, refuse)
   if (entriesLeft(value, entriesMax) < 0) throw tooLarge(`the lists of the request have more than ${entriesMax} entries in all: split it`)
@@ -33,7 +33,8 @@ function entriesLeft(value: unknown, most: number): number {
 }
 
 /**
- * `refuse` creates the error from what is wrong, such as "is not UTF-8". Pass `parts` if a request has several texts.
+ * `refuse` creates the error from a description of the problem, such as "is not UTF-8". If a request has several JSON
+ * texts, pass the same `parts` for all of them, so that they share the limit on objects and arrays.
  */
 export function parseJson(bytes: Bytes, depthMax: number, refuse: (what: string) => HttpError, parts?: JsonParts): unknown {
   const excess = jsonExcess(bytes, depthMax, parts)

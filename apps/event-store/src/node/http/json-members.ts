@@ -24,8 +24,9 @@ export class JsonParts {
 }
 
 /**
- * Returns what makes a text dangerous for its readers: brackets and braces that are nested more deeply than `depthMax`,
- * too many objects and arrays, or a number with too many digits. Works on any bytes, whether or not they are JSON.
+ * Returns the reason why a text is unsafe to parse, if there is one: brackets and braces that are nested more deeply
+ * than `depthMax`, too many objects and arrays, or a number with too many digits. Works on any bytes, whether or not
+ * they are JSON.
  */
 export function jsonExcess(bytes: Bytes, depthMax: number, parts = new JsonParts()): string | undefined {
   // Each level takes at least one byte, and so does each digit.

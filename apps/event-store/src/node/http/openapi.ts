@@ -14,9 +14,9 @@ declare module 'fastify' {
   interface FastifySchema {
     readonly operationId?: string
     readonly summary?: string
-    /** Only for the document. The route reads the headers itself. */
+    /** Only used for the OpenAPI document. The route reads the headers itself. */
     readonly requestHeaders?: z.ZodObject
-    /** Only for the document. The route parses the body itself, because it needs the original bytes. */
+    /** Only used for the OpenAPI document. The route parses the body itself, because it needs the original bytes. */
     readonly requestBody?: z.ZodType
     readonly answers?: Readonly<Record<number, Answer>>
     /** The status codes of errors, in addition to 403, which every route can return. */

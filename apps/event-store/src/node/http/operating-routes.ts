@@ -28,8 +28,8 @@ import { servingStore } from './serving.ts'
 import { withDeadline } from './with-deadline.ts'
 
 /**
- * How long a change may take until the log is told to stop waiting, and how long the log may then take to report the
- * progress, which is up to a second. Together, these times keep the answer within eight seconds.
+ * After `changeMilliseconds`, the log is told to stop waiting for a change. The log then has `reportMilliseconds` to
+ * report the progress, which takes it up to a second. Together, these times keep the answer within eight seconds.
  */
 const changeMilliseconds = 6_500
 const reportMilliseconds = 1_300

@@ -103,7 +103,7 @@ export function subscriptionRoutes(app: App, node: NodeView, limits: HttpLimits,
   )
 }
 
-/** Returns the place after which to resume, if the client named one. @throws HttpError 400, 409 */
+/** Returns the position after which to resume, if the client named one. @throws HttpError 400, 409 */
 function resumption({ headers }: FastifyRequest, log: string): { readonly afterPosition: number } | undefined {
   const last = headers['last-event-id']
   if (last === undefined || last === '') return undefined

@@ -7,7 +7,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 /** After the answer, the client may send this much more, so that it can read the answer before the connection closes. */
 const unreadBytesMax = 65_536
 const unreadMillisecondsMax = 1_000
-/** Small chunks take as much time as larger ones. */
+/** Each chunk counts as at least this many bytes, because a small chunk takes as long to handle as a larger one. */
 const chunkBytesMin = 1_024
 
 export function hasBody({ headers }: Pick<IncomingMessage, 'headers'>): boolean {

@@ -5,9 +5,8 @@ import { unavailable } from './http-error.ts'
 export const graceMilliseconds = 150
 
 /**
- * Returns by what factor an append of this size may take longer than a small one, because a large append takes a long
- * time on a slow disk. If the client gave up and retried at another node, all nodes would have to write the same bytes
- * again.
+ * Returns the factor by which the deadline is extended for an append of this size. A large append needs more time on a
+ * slow disk. If the client gave up and retried at another node, all nodes would have to write the same bytes again.
  */
 export function deadlineFactor(bytes: number): number {
   return 1 + Math.floor(bytes / (2 * 1024 * 1024))

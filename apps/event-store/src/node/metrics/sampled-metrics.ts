@@ -1,7 +1,7 @@
 /**
- * All metrics that are read when they are scraped. Most of them show a number that a package counts for itself. The numbers
- * that no metric here shows appear as `synod_package_number`. docs/metrics.md has a section for each of these files, and
- * a test compares the two.
+ * All metrics that are read when they are scraped. Most of them show a counter that one of the packages keeps. Counters
+ * without a metric of their own appear as `synod_package_number`. docs/metrics.md has a section for each file of
+ * metrics that is imported below, and a test compares that page with the metrics.
  */
 import { clusterMetrics } from './cluster-metrics.ts'
 import { heldMetrics } from './held-metrics.ts'

@@ -39,7 +39,7 @@ export function tracedStore(store: EventStore, tracer: Tracer, node: Pick<NodeLi
   }
 }
 
-/** Returns the span that appends the events. The client names it in the metadata of each event. */
+/** Returns the trace context of the client's span for this append. The client puts it in each event's metadata. */
 function creationOf({ writes }: AppendRequest): TraceContext | undefined {
   try {
     const { metadata, metadataContentType } = decodeRecord(writes[0]!.records[0]!)
