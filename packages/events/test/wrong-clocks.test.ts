@@ -136,6 +136,16 @@ test('clocks that are ahead after a second outage can be corrected for a whole d
   expect(await cluster.shows('days', 0.4 * day)).toEqual([])
 })
 
+test.each([0, 1, 2])('an outage counts although the clock of node %i is behind after it', async (behind) => {
+  const cluster = await open(0, 0, 0)
+  await cluster.run(hour)
+  cluster.stop()
+  await cluster.run(7 * day)
+  cluster.setWrong(-30 * day, behind)
+  cluster.start()
+  expect(await cluster.shows('days', day + hour)).toEqual([])
+})
+
 test('one node that keeps restarting does not keep an outage from counting', async () => {
   const cluster = await open(0, 0, 0)
   await cluster.run(hour)

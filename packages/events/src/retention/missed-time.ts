@@ -39,6 +39,8 @@ const minuteMs = 60_000
  */
 const missedMsMin = 10 * minuteMs
 const trialMs = 24 * 60 * minuteMs
+/** How long a majority waits for the other voters after its trial. Their clocks may outvote one that is behind. */
+const lateMsMax = 10 * minuteMs
 const missedMsMax = 366 * trialMs
 
 /** The time that passed after the event at this position and before the next one. */
@@ -114,12 +116,14 @@ export class MissedTime {
 
   #takeClaims(voters: readonly NodeId[], now: Moment): Missed | undefined {
     if (this.#absence === undefined) return undefined
-    const end = this.#absence.time + trialMs
-    // A node's clock only counts if the node has reported it again after the one-day wait (`trialMs`).
-    const isTried = (witness: Witness | undefined): boolean =>
-      witness !== undefined && witness.time >= end && (witness.aheadBefore === undefined || witness.clock - witness.firstClock >= trialMs)
-    if (voters.filter((voter) => isTried(this.#witnesses.get(voter))).length <= voters.length / 2) return undefined
-    const missed = this.#missing(voters, now, (witness) => (isTried(witness) ? claimOf(witness) : 0))
+    const { time } = this.#absence
+    // A clock only counts if it was reported again after the end of the trial.
+    const hasRun = ({ aheadBefore, clock, firstClock, ...witness }: Witness, ms: number): boolean =>
+      witness.time >= time + ms && (aheadBefore === undefined || clock - firstClock >= ms)
+    const known = voters.flatMap((voter) => this.#witnesses.get(voter) ?? [])
+    const countAfter = (ms: number): number => known.filter((witness) => hasRun(witness, ms)).length
+    if (countAfter(trialMs) < voters.length && countAfter(trialMs + lateMsMax) <= voters.length / 2) return undefined
+    const missed = this.#missing(voters, now, (witness) => (hasRun(witness, trialMs) ? claimOf(witness) : 0))
     this.#endAbsence(missed?.ms ?? 0)
     return missed
   }
