@@ -92,7 +92,7 @@ function recorded(events: readonly GivenEvent[]): readonly RecordedEvent[] {
 function comparable(decision: Decision): object {
   if ('events' in decision) return { ...decision, events: [decision.events].flat().map((event) => comparable(event as NewEvent)) }
   const [event] = recorded([decision])
-  const { type, data, metadata, tags, contentType, metadataContentType } = event!
-  const given = { metadata, tags: tags.length === 0 ? undefined : tags, contentType, metadataContentType }
+  const { type, data, metadata, tags, subject, contentType, metadataContentType } = event!
+  const given = { metadata, tags: tags.length === 0 ? undefined : tags, subject, contentType, metadataContentType }
   return { type, data, ...Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined)) }
 }

@@ -56,6 +56,13 @@ describe('given events,', () => {
     expect(() => given<CourseEvent>().when(enrolling('ada')).thenAppends(enrolled('ada'))).toThrow(CourseFull)
   })
 
+  test('the subject of an event is compared, because data without it cannot be forgotten', () => {
+    const registered = { type: 'Registered', data: { name: 'Ada' }, tags: ['customer-7'] }
+    const outcome = given().when({ initialState: () => 0, evolve: () => 0, decide: () => registered })
+    outcome.thenAppends(registered)
+    expect(() => outcome.thenAppends({ ...registered, subject: 'customer-7' })).toThrow(AssertionError)
+  })
+
   test('a decision on a query leads to writes', () => {
     const decider = {
       initialState: () => '',
