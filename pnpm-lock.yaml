@@ -98,6 +98,9 @@ importers:
       '@synod/client':
         specifier: workspace:*
         version: link:../../packages/client
+      '@synod/codec':
+        specifier: workspace:*
+        version: link:../../packages/codec
       '@synod/tsconfig':
         specifier: workspace:*
         version: link:../../tooling/tsconfig
@@ -1194,6 +1197,9 @@ importers:
       '@synod/certificates':
         specifier: workspace:*
         version: link:../certificates
+      '@synod/local-servers':
+        specifier: workspace:*
+        version: link:../local-servers
       '@synod/tsconfig':
         specifier: workspace:*
         version: link:../../tooling/tsconfig

@@ -9,7 +9,7 @@ import type { Cluster } from '@synod/example-replicated-sqlite'
 export async function freeNodes(): Promise<Cluster['nodes']> {
   const ports = new Set<number>()
   while (ports.size < 6) {
-    const port = 15_000 + Math.floor(Math.random() * 3_000)
+    const port = 11_000 + Math.floor(Math.random() * 1_000)
     if (await isFree(port)) ports.add(port)
   }
   const [one, two, three, ...http] = ports

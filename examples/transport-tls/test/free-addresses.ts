@@ -7,7 +7,7 @@ import { createServer } from 'node:net'
 export async function freeAddresses(count: number): Promise<string[]> {
   const ports = new Set<number>()
   while (ports.size < count) {
-    const port = 12_000 + Math.floor(Math.random() * 3_000)
+    const port = 10_000 + Math.floor(Math.random() * 1_000)
     if (await isFree(port)) ports.add(port)
   }
   return [...ports].map((port) => `127.0.0.1:${port}`)

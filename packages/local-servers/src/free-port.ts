@@ -22,9 +22,18 @@ const singlePorts = { first: 20_000, size: 1, count: 12_768 }
 const host = '127.0.0.1'
 const attemptsMax = 200
 
-/** Returns a free port, which stays reserved until this process ends. */
-export async function freePort(): Promise<number> {
-  return (await reserveIn(singlePorts)).port
+/** The ports that `freePort` has returned in this process. */
+const ownPorts = new Set<number>()
+
+/** Returns `wanted` if it is free, and otherwise another free port. The port stays reserved until this process ends. */
+export async function freePort(wanted?: number): Promise<number> {
+  if (wanted !== undefined) {
+    if (!ownPorts.has(wanted) && (await reservePort(wanted)) !== undefined) ownPorts.add(wanted)
+    if (ownPorts.has(wanted) && (await tryListen(wanted)) === undefined) return wanted
+  }
+  const { port } = await reserveIn(singlePorts)
+  ownPorts.add(port)
+  return port
 }
 
 /** Reserves 125 free ports in a row, for one cluster of `synod start`. `port` is the first of them. */

@@ -139,7 +139,8 @@ function giveToServer(path: string, folder: string): void {
   if (user !== undefined) chownSync(path, user.uid, user.gid)
 }
 
-function syncFolder(folder: string): void {
+/** Makes the creation and renaming of files in the folder durable. */
+export function syncFolder(folder: string): void {
   if (process.platform === 'win32') return // Windows cannot open a folder
   const descriptor = openSync(folder, 'r')
   fsyncSync(descriptor)

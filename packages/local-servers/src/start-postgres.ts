@@ -5,7 +5,7 @@ import { dirname, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { lockFolder } from './folder-lock.ts'
 import { findPostgres, type PostgresPrograms } from './find-postgres.ts'
-import { freePort, reservePort, tryListen } from './free-port.ts'
+import { freePort } from './free-port.ts'
 import { ensureCluster, openForServer, serverEnvironment, superuser, writeRecord } from './postgres-cluster.ts'
 import { postgresSettings } from './postgres-settings.ts'
 import { readPostmasterFile, stopLeftover } from './postmaster-file.ts'
@@ -79,9 +79,8 @@ async function startIn(folder: string, options: PostgresOptions): Promise<Postgr
     const settings = { ...postgresSettings, ...options.settings }
     let record = await ensureCluster(folder, programs, settings.fsync !== 'off')
     await stopLeftover(folder)
-    await reservePort(record.port)
     for (let attempt = 1; ; attempt++) {
-      const port = (await tryListen(record.port)) === undefined ? record.port : await freePort()
+      const port = await freePort(record.port)
       if (port !== record.port) writeRecord(folder, (record = { ...record, port }))
       const started = await spawnPostgres(folder, programs, { ...settings, port: String(port) })
       if (started.child !== undefined) return handle(folder, started.child, record.password, port, lock)

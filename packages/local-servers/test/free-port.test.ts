@@ -21,6 +21,17 @@ test('a server can listen on a reserved port, but another process cannot reserve
   expect(await tryListen(port)).toBe('EADDRINUSE')
 })
 
+test('a wanted port is kept, unless it is in use or reserved for something else', async () => {
+  const own = await freePort()
+  expect(await freePort(own)).toBe(own)
+  await using server = createServer().listen(own, '127.0.0.1')
+  await once(server, 'listening')
+  expect(await freePort(own)).not.toBe(own)
+  const block = await reservePortBlock()
+  expect(await freePort(block.port)).not.toBe(block.port)
+  block.release()
+})
+
 test('blocks do not overlap, and a port can be reserved again after its release', async () => {
   const blocks = await Promise.all(Array.from({ length: 20 }, reservePortBlock))
   const firsts = blocks.map(({ port }) => port).toSorted((one, other) => one - other)

@@ -4,7 +4,8 @@
  * store that was wiped stays wiped, and a node that has forgotten its promises never votes.
  */
 import { closeSync, existsSync, fsyncSync, openSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { join } from 'node:path'
+import { syncFolder } from '@synod/local-servers'
 import { z } from 'zod'
 import { drawId } from '../config/drawn-id.ts'
 import { StartError } from './start-error.ts'
@@ -75,10 +76,7 @@ export function writeClusterFile(data: string, file: ClusterFile): void {
   fsyncSync(descriptor)
   closeSync(descriptor)
   renameSync(aside, path)
-  if (process.platform === 'win32') return // Windows cannot open a folder
-  const folder = openSync(dirname(path), 'r')
-  fsyncSync(folder)
-  closeSync(folder)
+  syncFolder(data)
 }
 
 function parse(path: string): ClusterFile {
