@@ -1,7 +1,7 @@
+import { parseJsonExactly } from '@synod/codec'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { formatJson } from '../src/parts/json-text.ts'
-import { parseJsonExactly } from '../src/parts/parse-json-exactly.ts'
 
 const shown = (text: string): string =>
   formatJson(text)

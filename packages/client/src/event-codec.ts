@@ -28,7 +28,7 @@ interface GivenEvent {
   readonly subject?: unknown
 }
 
-/** An event in the JSON form of the HTTP API, parsed without rounding its numbers (see `parseExactly`). */
+/** An event in the JSON form of the HTTP API, parsed without rounding its numbers (see `parseJsonExactly`). */
 export interface EventJson {
   readonly stream: string
   readonly revision: number

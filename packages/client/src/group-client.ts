@@ -2,6 +2,7 @@
  * Consumer groups on the client: one call for each administrative method, and a membership for each consumer. Nodes
  * answer with JSON numbers, which become bigints here.
  */
+import { parseJsonExactly } from '@synod/codec'
 import type * as shared from '@synod/event-record'
 import type { AskCall } from './call-request.ts'
 import { InvalidArgumentError, ProtocolViolationError } from './client-error.ts'
@@ -24,7 +25,6 @@ import type { RecordedEvent } from './event-types.ts'
 import { GroupHandling } from './group-handling.ts'
 import { GroupIteration } from './group-iteration.ts'
 import type { WaitingDelivery } from './group-membership.ts'
-import { parseExactly } from './json.ts'
 import { toArray, toFilter, toPlace, toLimit, toName, toObject } from './arguments.ts'
 import type { EventFilter } from './vocabulary.ts'
 
@@ -131,7 +131,7 @@ export class GroupClient implements ConsumerGroups {
     let behind = after
     for (let left = limit; left > 0;) {
       const argument = { ...(behind !== undefined && { after: behind }), limit: Math.min(left, parkedPageEvents) }
-      const page = parseExactly(
+      const page = parseJsonExactly(
         await this.#askGroup('parkedEvents', group, argument, true, signal),
       ) as readonly shared.ParkedEvent<EventJson>[]
       if (page.length === 0) return undefined

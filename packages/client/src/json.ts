@@ -10,23 +10,6 @@ export function toJson(value: unknown): string {
   return text
 }
 
-interface RawJson {
-  readonly rawJSON?: (text: string) => unknown
-}
-
-/**
- * Parses JSON like JSON.parse, but keeps the source text of numbers that would lose digits, so that JSON.stringify
- * writes them back in full. Platforms without JSON.rawJSON (added between 2023 and 2025) round such numbers.
- */
-export function parseExactly(text: string): unknown {
-  const { rawJSON } = JSON as RawJson
-  if (rawJSON === undefined) return JSON.parse(text)
-  return JSON.parse(text, ((_key: string, value: unknown, context?: { readonly source?: string }) => {
-    const source = context?.source
-    return typeof value === 'number' && source !== undefined && String(value) !== source ? rawJSON(source) : value
-  }) as (key: string, value: unknown) => unknown)
-}
-
 /**
  * `key` is the value's index in a list or its key in an object. It is undefined for the top-level value. `isConverted`
  * is true if `toJSON` returned the value: JSON.stringify does not call `toJSON` on such a value again.

@@ -2,12 +2,12 @@
  * The client's rarely used stream methods. Each makes one call. Nodes answer with JSON numbers, which become bigints
  * here.
  */
+import { parseJsonExactly } from '@synod/codec'
 import { streamOrders } from '@synod/event-record'
 import type * as shared from '@synod/event-record'
 import type { Call } from './call-request.ts'
 import { InvalidArgumentError } from './client-error.ts'
 import type { EventCodec, EventJson } from './event-codec.ts'
-import { parseExactly } from './json.ts'
 import { requireNothingElse, toChoice, toExpected, toLimit, toObject, toPlace, toStream, toText } from './arguments.ts'
 import type {
   DeleteStreamOptions,
@@ -39,7 +39,7 @@ export abstract class StreamCalls {
     const atLeast = toPlace(options.atLeast, 'atLeast')
     const argument = { stream, consistency, ...(atLeast !== undefined && { atLeast }) }
     const call = { method: 'streamInfo', argument, subject: { stream }, isRepeatable: true, isLocal: consistency === 'local' }
-    const { lastEvent, ...json } = parseExactly(await this.ask(call, options.signal)) as shared.StreamInfo<EventJson | null>
+    const { lastEvent, ...json } = parseJsonExactly(await this.ask(call, options.signal)) as shared.StreamInfo<EventJson | null>
     return {
       stream,
       firstRevision: BigInt(json.firstRevision),

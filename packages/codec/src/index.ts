@@ -4,6 +4,7 @@ export { decodeText } from './decode-text.ts'
 export { firstWhere } from './first-where.ts'
 export { isNodeId, nodeIdBytesMax, type NodeId } from './node-id.ts'
 export { MalformedError, unlessMalformed } from './malformed-error.ts'
+export { parseJsonExactly } from './parse-json-exactly.ts'
 export { bytesEqual, bytesToHex, hasAt, hexToBytes, type Bytes } from './bytes.ts'
 export { drawRandom, seededDice, seededRandom, type RandomState } from './random.ts'
 export {

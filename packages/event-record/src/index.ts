@@ -16,7 +16,7 @@ export {
   type RecordBody,
 } from './event-record.ts'
 export { categoryOf, contentMatches, streamMatches, type TypeAndTags } from './filter-matching.ts'
-export { openData, sealData, sealedData, subjectFormOf, subjectOf, withoutData, type SealedData } from './sealed-data.ts'
+export { hasSubject, openData, sealData, sealedData, subjectFormOf, subjectOf, withoutData, type SealedData } from './sealed-data.ts'
 export { readTraceparent, toTraceparent, type TraceContext } from './traceparent.ts'
 export { drawUuid, formatUuid, parseUuid } from './uuid.ts'
 export type * from './consumer-group.ts'

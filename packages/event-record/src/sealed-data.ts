@@ -19,6 +19,11 @@ const generationBytes = 4
 const formMask = 3 << subjectShift
 const nothing: Bytes = new Uint8Array(0)
 
+/** The record must be valid. */
+export function hasSubject(record: Bytes): boolean {
+  return subjectFormOf(record) !== 'none'
+}
+
 /** Returns `none` for a record without a subject. The record must be valid. */
 export function subjectFormOf(record: Bytes): keyof typeof subjectForms {
   const form = (record[contentOffset]! & formMask) >> subjectShift

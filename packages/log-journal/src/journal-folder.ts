@@ -176,6 +176,7 @@ async function fill(path: string, bytes: number, demand: () => Demand): Promise<
 
 /** A new file name is only durable once its folder is synced. */
 function syncFolder(path: string): void {
+  if (process.platform === 'win32') return // Windows cannot open a folder
   const folder = openSync(path, 'r')
   try {
     fsyncSync(folder)

@@ -311,8 +311,8 @@ export class Epochs {
   }
 
   /**
-   * Returns the loglet's factory, or the reason why this node only learns from its peers. Specified: Epochs.tla,
-   * TakesPart.
+   * Returns the loglet's factory, or the reason why this node only learns from its peers.
+   * Specified: Epochs.tla, TakesPart.
    */
   async #load({ epoch, protocol, protocolOptions, voters }: Configuration): Promise<LogletFactory | string> {
     const { self, incarnation, setBack, halted, loadLoglet } = this.#options

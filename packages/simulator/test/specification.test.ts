@@ -1,16 +1,15 @@
 import { hostProtocol, majority, type Quorums } from '@synod/consensus'
 import { protocol } from '@synod/consensus-paxos'
 import { LogletCluster } from '@synod/log/loglet-conformance'
-import {
-  eventText,
-  majorityModel,
-  modelStates,
-  PaxosModel,
-  replay,
-  TraceRecorder,
-  type SpecificationEvent,
-} from '@synod/simulator/specification'
+import { eventText, modelStates, PaxosModel, replay, TraceRecorder, type SpecificationEvent } from '@synod/simulator/specification'
 import { describe, expect, it } from 'vitest'
+import { countOf } from '../src/specification/paxos-model.ts'
+
+/** Returns a model in which any majority of the acceptors is a quorum in both phases. */
+function majorityModel(acceptors: number, ballots: number, values: number): PaxosModel {
+  const isQuorum = (set: number): boolean => countOf(set) * 2 > acceptors
+  return new PaxosModel({ acceptors, ballots, values, isPhase1Quorum: isQuorum, isPhase2Quorum: isQuorum })
+}
 
 const entry = (text: string): Uint8Array => new TextEncoder().encode(text)
 

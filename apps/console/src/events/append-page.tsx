@@ -1,10 +1,10 @@
 /** Appends one event. */
 import type { Appended, Expected, NewEvent } from '@synod/client'
+import { parseJsonExactly } from '@synod/codec'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { formatCount } from '../parts/count.ts'
 import { formText } from '../parts/form-text.ts'
-import { parseJsonExactly } from '../parts/parse-json-exactly.ts'
 import type { Place } from '../place.ts'
 import { client, explain } from '../store.ts'
 import { linkToEvents, parseList } from './event-query.ts'

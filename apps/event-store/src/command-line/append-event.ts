@@ -1,7 +1,8 @@
 import type { Expected } from '@synod/client'
+import { parseJsonExactly } from '@synod/codec'
 import { UsageError } from './command-errors.ts'
 import { readInputBytes, readInputText } from './input.ts'
-import { parseJsonText, toJsonText } from './json-text.ts'
+import { toJsonText } from './json-text.ts'
 import { runCommand, type ClusterOptions } from './run-command.ts'
 
 export interface AppendEventOptions extends ClusterOptions {
@@ -47,7 +48,7 @@ async function byteData(data = ''): Promise<Uint8Array> {
 
 function toJson(what: string, given: string): unknown {
   try {
-    return parseJsonText(given)
+    return parseJsonExactly(given)
   } catch (error) {
     throw new UsageError(`${what} is not JSON (${(error as Error).message}): a string needs double quotes as well, such as '"hello"'`)
   }

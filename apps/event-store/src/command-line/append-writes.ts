@@ -3,12 +3,13 @@
  * input.
  */
 import type { AppendCondition, AppendRequest, EventPlace } from '@synod/client'
+import { parseJsonExactly } from '@synod/codec'
 import type { AppendCondition as ConditionJson, EventPlace as PlaceJson } from '@synod/event-record'
 import { appendShape } from '../node/http/parse-append.ts'
 import { InputError } from './command-errors.ts'
 import { toExpected, toNewEvent } from './event-line.ts'
 import { readInputText } from './input.ts'
-import { parseJsonText, toJsonText } from './json-text.ts'
+import { toJsonText } from './json-text.ts'
 import { runCommand, type ClusterOptions } from './run-command.ts'
 
 export function appendWrites(file: string, options: ClusterOptions): Promise<number> {
@@ -26,7 +27,7 @@ function parseRequest(text: string, file: string): AppendRequest {
   const name = file === '-' ? 'standard input' : file
   let document: unknown
   try {
-    document = parseJsonText(text)
+    document = parseJsonExactly(text)
   } catch (error) {
     throw new InputError(`${name} is not JSON (${(error as Error).message.slice(0, 200)})`)
   }

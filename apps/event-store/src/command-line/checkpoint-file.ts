@@ -97,6 +97,7 @@ async function readCheckpoint(file: string): Promise<z.infer<typeof content> | u
 }
 
 async function syncFolder(folder: string): Promise<void> {
+  if (process.platform === 'win32') return // Windows cannot open a folder
   const handle = await open(folder, 'r')
   try {
     await handle.sync()

@@ -1,13 +1,13 @@
 /** One line of the input of `append`: a JSON object without unknown keys, so that a misspelt key is noticed. */
 import { createHash } from 'node:crypto'
 import type { Expected, NewEvent } from '@synod/client'
+import { parseJsonExactly } from '@synod/codec'
 import type { Expected as ExpectedJson } from '@synod/event-record'
 import { z } from 'zod'
 import { hintOf } from '../config/nearest-name.ts'
 import { proposedEventShape, type ProposedEvent } from '../node/http/event-shapes.ts'
 import { bytesOf } from '../node/http/payload-fields.ts'
 import { expectedShape } from '../node/http/json-shapes.ts'
-import { parseJsonText } from './json-text.ts'
 
 export interface EventLine {
   /** The line's number in the input, from 1. */
@@ -42,7 +42,7 @@ const keys = Object.keys(lineShape.shape)
 export function parseEventLine(text: string, number: number, source: string): EventLine {
   let line: unknown
   try {
-    line = parseJsonText(text)
+    line = parseJsonExactly(text)
   } catch (error) {
     throw new LineError(`it is not JSON: ${(error as Error).message.slice(0, 200)}`)
   }

@@ -1,8 +1,9 @@
 /** The commands `streams info`, `streams metadata` and `streams delete`. */
 import type { Expected, StreamMetadata, StreamMetadataState } from '@synod/client'
+import { parseJsonExactly } from '@synod/codec'
 import { UsageError } from './command-errors.ts'
 import { EventColumns, eventJson } from './event-lines.ts'
-import { parseJsonText, toJsonText } from './json-text.ts'
+import { toJsonText } from './json-text.ts'
 import { printable } from './printable.ts'
 import { runCommand, type ClusterOptions } from './run-command.ts'
 
@@ -82,7 +83,7 @@ function toMetadata({ maxCount, maxAge, truncateBefore, custom, clear, local }: 
 function toCustom(text: string): Readonly<Record<string, unknown>> {
   let custom: unknown
   try {
-    custom = parseJsonText(text)
+    custom = parseJsonExactly(text)
   } catch (error) {
     throw new UsageError(`--custom is not JSON (${(error as Error).message.slice(0, 200)})`)
   }

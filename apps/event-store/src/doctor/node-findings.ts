@@ -171,7 +171,7 @@ function versions({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
   const formats = nodes.flatMap(({ checkup }) => checkup?.formats ?? [])
   const [log, commands] = [Math.max(...formats.map((known) => known.log)), Math.max(...formats.map((known) => known.commands))]
   return nodes.flatMap(({ id, version, state, checkup }) => {
-    if (newest === undefined || state === 'unreachable') return []
+    if (newest === undefined || version === undefined || state === 'unreachable') return []
     const known = checkup?.formats
     const holdsBack = known !== undefined && (known.log < log || known.commands < commands)
     if (version === newest && !holdsBack) return []
@@ -179,7 +179,7 @@ function versions({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
       {
         name: 'oldVersion',
         about: id,
-        what: `${id} runs an older version of Synod than others: ${version ?? 'one without a number'}.`,
+        what: `${id} runs an older version of Synod than others: ${version}.`,
         meaning: `An upgrade was not finished.${holdsBack ? ' The cluster cannot use its new formats until every member knows them.' : ''} Finish it before you begin the next one.`,
         steps: [
           site.on(

@@ -8,7 +8,7 @@ import { groupsShape } from '../node/http/group-json.ts'
 
 /** A node as the others see it, and what it says about itself. */
 export interface ObservedNode extends ClusterNode {
-  /** Absent if the node does not answer this machine, or if its version is too old to support the request. */
+  /** Absent if the node does not answer this machine. */
   readonly checkup?: Checkup
   /** How far the node's clock is ahead of this machine's clock, and the margin of error. Both are in milliseconds. */
   readonly clock?: { readonly ahead: number; readonly uncertainty: number }

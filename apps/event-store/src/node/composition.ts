@@ -5,7 +5,7 @@
  */
 import { LogError } from '@synod/log'
 import type { OpenNode } from './open-node.ts'
-import { pause } from '../supervisor/pause.ts'
+import { pause } from '../pause.ts'
 
 export interface CompositionOptions {
   /** Opens the node. The signal aborts if the composition is closed before the node is open. */

@@ -5,7 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseNatsUrl, type NatsServers } from '@synod/nats-dial/nats-url'
 import { natsNameAt, startNats, type NatsServer } from '@synod/local-servers'
-import { RestartPause } from './pause.ts'
+import { RestartPause } from './restart-pause.ts'
 import { StartError } from './start-error.ts'
 
 export interface SupervisedNatsOptions {

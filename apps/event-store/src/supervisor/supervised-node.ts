@@ -12,7 +12,7 @@ import { startPostgres, type PostgresServer } from '@synod/local-servers'
 import { configVariables } from '../config/read-node-config.ts'
 import { exitCodes } from '../exit-codes.ts'
 import type { OptionsAnswer, OptionsQuestion } from '../node/complete-change.ts'
-import { RestartPause } from './pause.ts'
+import { RestartPause } from './restart-pause.ts'
 
 export interface SupervisedNodeOptions {
   readonly id: string

@@ -5,7 +5,7 @@
  */
 import type { NodePasses } from '../node/access/node-passes.ts'
 import { describeNode } from '../node/ask-node.ts'
-import { pause } from './pause.ts'
+import { pause } from '../pause.ts'
 
 export interface AwaitedNode {
   readonly id: string

@@ -15,7 +15,7 @@
  * 9. Did the lookup of the condition end at its limit, without a definite result?
  */
 import { unlessMalformed, type ByteReader, type Bytes } from '@synod/codec'
-import { recordIdOffset, recordTagsAt, sealedData, subjectFormOf, type SealedData } from '@synod/event-record'
+import { hasSubject, recordIdOffset, recordTagsAt, sealedData, type SealedData } from '@synod/event-record'
 import type { Envelope } from '@synod/log'
 import { readAppendCommand, type AppendCommand, type CommandWrite } from './append-command.ts'
 import type { CommandPart } from '../machine/command-part.ts'
@@ -141,7 +141,7 @@ export class AppendJudge implements CommandPart<AppendCommand> {
   #sealed(blobs: readonly Bytes[]): readonly SealedData[] | undefined {
     let sealed: readonly SealedData[] = none
     for (let event = 0; event < blobs.length; event++) {
-      if (subjectFormOf(blobs[event]!) === 'none') continue
+      if (!hasSubject(blobs[event]!)) continue
       const data = unlessMalformed(() => sealedData(blobs[event]!, this.#tagsAt[event]!))
       if (data === undefined) return undefined
       sealed = sealed.concat(data)

@@ -8,6 +8,7 @@ import {
   decodeRecordBody,
   recordIdOffset,
   stampRecord,
+  hasSubject,
   subjectFormOf,
   withoutData,
   withPrincipal,
@@ -170,7 +171,7 @@ function bodyOf(record: Bytes, at: number): RecordBody {
  */
 function digest(command: AppendCommand, records: readonly Bytes[]): Bytes {
   const hash = createHash('sha256').update(encodeAppendCommand(command))
-  for (const record of records) hash.update((subjectFormOf(record) === 'none' ? record : withoutData(record)).subarray(recordIdOffset))
+  for (const record of records) hash.update((hasSubject(record) ? withoutData(record) : record).subarray(recordIdOffset))
   return hash.digest().subarray(0, digestBytes)
 }
 

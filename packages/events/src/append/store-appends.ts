@@ -1,6 +1,6 @@
 /** Validates appends, looks up their conditions, proposes them, and translates the verdicts. */
 import type { Bytes } from '@synod/codec'
-import { subjectFormOf } from '@synod/event-record'
+import { hasSubject } from '@synod/event-record'
 import { appendAnswer } from './append-answer.ts'
 import { checkAppend, envelopeOf, type CheckedAppend } from './append-request.ts'
 import type { Condition } from './condition.ts'
@@ -18,8 +18,6 @@ const attemptsMax = 5
 interface Signalled {
   readonly signal?: AbortSignal
 }
-
-const hasSubject = (record: Bytes): boolean => subjectFormOf(record) !== 'none'
 
 export class StoreAppends {
   readonly #parts: StoreParts

@@ -21,7 +21,7 @@
  *   node = first leaf u64 · level u8 · secret 32 bytes
  */
 import { hash } from 'node:crypto'
-import type { Bytes } from '@synod/codec'
+import { firstWhere, type Bytes } from '@synod/codec'
 import type { SavedKeys } from './key-store.ts'
 
 const levels = 64
@@ -142,14 +142,9 @@ interface FoundNode {
 
 /** Returns the stored node whose subtree contains the leaf, with the node's offset, or undefined if there is none. */
 function nodeAbove(nodes: SavedKeys, leaf: bigint): FoundNode | undefined {
-  let [low, high] = [0, nodes.length / nodeBytes]
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (nodeAt(nodes, middle * nodeBytes).readBigUInt64BE() <= leaf) low = middle + 1
-    else high = middle
-  }
-  if (low === 0) return undefined
-  const at = (low - 1) * nodeBytes
+  const next = firstWhere(0, nodes.length / nodeBytes, (index) => nodeAt(nodes, index * nodeBytes).readBigUInt64BE() > leaf)
+  if (next === 0) return undefined
+  const at = (next - 1) * nodeBytes
   const node = nodeAt(nodes, at)
   const level = node[secretAt - 1]!
   return firstLeaf(leaf, level) === node.readBigUInt64BE() ? { at, level, secret: node.subarray(secretAt) } : undefined

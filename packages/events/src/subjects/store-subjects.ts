@@ -9,7 +9,7 @@
  */
 import { createCipheriv, createDecipheriv } from 'node:crypto'
 import type { Bytes } from '@synod/codec'
-import { openData, recordIdOffset, recordTagsAt, sealData, sealedData, subjectFormOf, subjectOf } from '@synod/event-record'
+import { hasSubject, openData, recordIdOffset, recordTagsAt, sealData, sealedData, subjectOf } from '@synod/event-record'
 import { checkPrincipal, checkText, invalid } from '../check-arguments.ts'
 import type { RecordedEvent } from '../event-store.ts'
 import { EventStoreError } from '../event-store-error.ts'
@@ -67,7 +67,7 @@ export class StoreSubjects implements Subjects {
     if (!this.#parts.machine.index.subjects.hasKeys) await (this.#founding ??= this.#found().finally(() => (this.#founding = undefined)))
     const sealed: Bytes[] = []
     for (const record of records) {
-      sealed.push(subjectFormOf(record) === 'none' ? record : await this.#seal(record, options))
+      sealed.push(hasSubject(record) ? await this.#seal(record, options) : record)
       if (sealed.length % eventsPerTurn === 0) await this.#nextTurn()
     }
     return sealed
@@ -75,13 +75,13 @@ export class StoreSubjects implements Subjects {
 
   /** Decrypts the data of events. Events of forgotten subjects have no data. */
   open<E extends RecordedEvent>(events: readonly E[]): readonly E[] {
-    if (events.every(({ record }) => subjectFormOf(record) === 'none')) return events
-    return events.map((event) => (subjectFormOf(event.record) === 'none' ? event : { ...event, record: this.#open(event.record) }))
+    if (!events.some(({ record }) => hasSubject(record))) return events
+    return events.map((event) => (hasSubject(event.record) ? { ...event, record: this.#open(event.record) } : event))
   }
 
   /** Like `open`, but yields to other requests while it decrypts a large page. */
   openPage<E extends RecordedEvent>(events: readonly E[]): readonly E[] | Promise<readonly E[]> {
-    if (events.length <= eventsPerTurn || events.every(({ record }) => subjectFormOf(record) === 'none')) return this.open(events)
+    if (events.length <= eventsPerTurn || !events.some(({ record }) => hasSubject(record))) return this.open(events)
     return this.#openInTurns(events)
   }
 

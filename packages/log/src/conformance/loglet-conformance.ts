@@ -2,7 +2,7 @@
  * The conformance suite for every loglet, whether it is a protocol core in its runtime or an external sequencer. The
  * declared capabilities decide which cases apply.
  */
-import { bytesEqual, type Bytes } from '@synod/codec'
+import { bytesEqual, seededDice, type Bytes } from '@synod/codec'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
 import { afterEach, describe, expect, it } from 'vitest'
 import { noopEntry } from '../entry-codec.ts'
@@ -357,9 +357,6 @@ function range(count: number): string[] {
 
 /** Returns bytes that look random but depend only on the seed. */
 function noise(seed: number): Bytes {
-  let state = seed + 1
-  return Uint8Array.from({ length: (seed * 37) % 300 }, () => {
-    state = (state * 1103515245 + 12345) % 2147483648
-    return state >> 8
-  })
+  const roll = seededDice(seed)
+  return Uint8Array.from({ length: (seed * 37) % 300 }, () => roll(256))
 }

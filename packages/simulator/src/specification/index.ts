@@ -1,6 +1,6 @@
 export { eventText } from './event-text.ts'
 export { modelStates } from './model-states.ts'
-export { majorityModel, PaxosModel } from './paxos-model.ts'
+export { PaxosModel } from './paxos-model.ts'
 export { replay, SpecificationError } from './replay.ts'
 export type { SpecificationEvent } from './specification-event.ts'
 export { TraceRecorder } from './trace-recorder.ts'

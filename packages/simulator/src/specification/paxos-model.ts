@@ -235,12 +235,6 @@ export class PaxosModel {
   }
 }
 
-/** Returns a model in which any majority of the acceptors is a quorum in both phases. */
-export function majorityModel(acceptors: number, ballots: number, values: number): PaxosModel {
-  const isQuorum = (set: AcceptorSet): boolean => countOf(set) * 2 > acceptors
-  return new PaxosModel({ acceptors, ballots, values, isPhase1Quorum: isQuorum, isPhase2Quorum: isQuorum })
-}
-
 export function countOf(set: AcceptorSet): number {
   let count = 0
   for (let rest = set; rest !== 0; rest &= rest - 1) count++

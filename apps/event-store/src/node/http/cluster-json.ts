@@ -7,8 +7,7 @@ import { nodeStates } from '../node-view.ts'
 import { integerFrom, positionShape } from './json-shapes.ts'
 
 const slot = integerFrom(0)
-// Optional when an answer is read, because nodes that run one of the first development versions do not send it.
-const version = z.string().exactOptional().describe('The version of Synod that the node runs.')
+const version = z.string().describe('The version of Synod that the node runs.')
 const appended = integerFrom(0).describe('The number of appends that this process has acknowledged.')
 
 // States, roles and URLs are described, but not checked when an answer is read, because a newer node may report other
@@ -58,7 +57,7 @@ export const clusterShape = z
         .object({
           id: z.string(),
           url: z.string(),
-          version,
+          version: version.exactOptional(),
           operating: z.string().nullable().describe('The operating address of the node.'),
           pid: z.int().nullable(),
           state: z.string().meta({ enum: [...nodeStates, 'unreachable'] }),

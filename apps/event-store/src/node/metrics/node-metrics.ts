@@ -60,7 +60,7 @@ export class NodeMetrics {
   })
   readonly #commits = new Histogram({
     name: 'synod_store_commit_seconds',
-    help: 'Seconds that the database takes to make a log transaction durable, including the fsync.',
+    help: 'Seconds that the store (the journal, by default) takes to make a write durable, including the fsync.',
     buckets: commitSeconds,
     registers: [this.#registry],
   })
