@@ -126,7 +126,7 @@ export type SubscriptionMessage<E extends EventType = EventType> = {
   readonly checkpoint: string
   /**
    * All events up to this position have been delivered. A stored event may be upcast to several events. For all but the
-   * last of them, this is less than the event's own position.
+   * last one that passes the filter, this is less than the event's own position.
    */
   readonly position: bigint
 } & ({ readonly kind: 'event'; readonly event: RecordedEvent<E> } | SubscriptionNotice<bigint>)

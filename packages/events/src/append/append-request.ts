@@ -201,8 +201,8 @@ function checkEvent(body: RecordBody, at: number, limits: EventLimits): number {
 }
 
 /**
- * Refuses JSON media types: JSON is declared in only one way, by leaving out the content type. `field` is the field
- * name to use in error messages.
+ * Refuses anything that is not a media type. Also refuses `application/json`, because JSON is declared by leaving out
+ * the content type. `field` is the field name to use in error messages.
  */
 function checkContentType(field: string, contentType: string | undefined): void {
   if (contentType === undefined) return

@@ -1,5 +1,5 @@
 /**
- * All metrics that are read when they are scraped. Most of them show a counter that one of the packages keeps. Counters
+ * All metrics that are read when they are scraped. Most of them show a number that one of the packages keeps. Numbers
  * without a metric of their own appear as `synod_package_number`. docs/metrics.md has a section for each file of
  * metrics that is imported below, and a test compares that page with the metrics.
  */
