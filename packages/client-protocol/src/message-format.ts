@@ -12,7 +12,8 @@ export interface MessageFormat<M> {
   readonly write: (writer: ByteWriter, message: M) => void
   /**
    * Reads all messages of a frame. If one of them cannot be decoded, none is returned. The byte arrays in the messages
-   * are views into the frame, not copies. @throws MalformedError
+   * are views into the frame, not copies.
+   * @throws MalformedError
    */
   readonly read: (frame: Bytes) => M[]
 }

@@ -175,7 +175,8 @@ function toItems(items: unknown): readonly QueryItem[] | undefined {
 
 /**
  * Throws if the lists together have more entries than a message can hold, because a node would close the connection at
- * every attempt. @throws TooLargeError
+ * every attempt.
+ * @throws TooLargeError
  */
 export function requireFewEntries(
   what: 'query' | 'filter' | 'append',

@@ -180,8 +180,8 @@ export interface Client<In extends EventType = EventType, Out extends EventType 
   /** Returns the events that pass the filter as a list, and the position up to which the query covers all events. */
   query<const F extends EventFilter>(filter: F & OnlyTypes<F, Out['type']>, options?: QueryOptions): Promise<QueryResult<Selected<Out, F>>>
   /**
-   * A cheap way to find out whether a stream exists, how long it is and what its last event is. @throws
-   * StreamNotFoundError and everything that reads throw
+   * A cheap way to find out whether a stream exists, how long it is and what its last event is.
+   * @throws StreamNotFoundError and everything that reads throw
    */
   streamInfo(stream: string, options?: StreamInfoOptions): Promise<StreamInfo<Out>>
   /**

@@ -41,8 +41,8 @@ export interface ClusterConnectionsOptions {
   readonly counters: ClientCounters
   readonly needs: () => ConnectionNeeds
   /**
-   * Called when it may have become possible to send the waiting requests. `servesAgain` is true if a node has begun to
-   * serve, so requests that wait after a refusal can be retried at once.
+   * Called when it may have become possible to send the waiting requests. `servesAgain` is true if a node has started
+   * serving requests. In that case, refused requests can be retried at once.
    */
   readonly onChange: (servesAgain: boolean) => void
   /** Called when no node accepts the client's token. The message says what to do. */

@@ -83,8 +83,8 @@ export class EventCodec {
 
   /**
    * Returns the events that the caller gets for a stored event, usually just one. Events that do not pass the filter
-   * are left out. So are events whose type is not declared, if the client skips them. @throws SchemaError,
-   * ProtocolViolationError, or rejects with them
+   * are left out. So are events whose type is not declared, if the client skips them.
+   * @throws SchemaError, ProtocolViolationError, or rejects with them
    */
   decode(stored: StoredRecord, filter?: EventFilter): Decoded {
     return this.#toEvents(decoded(stored, this.#parseJson), filter)

@@ -54,8 +54,8 @@ export class EventUpcasting {
 
   /**
    * Throws an error if a filter names a type that has been replaced. A consumer group with such a filter would
-   * acknowledge the stored events without handling them, and would never get the events that replace them. @throws
-   * InvalidArgumentError
+   * acknowledge the stored events without handling them, and would never get the events that replace them.
+   * @throws InvalidArgumentError
    */
   requireToday({ items = [] }: EventFilter): void {
     for (const type of items.flatMap(({ types = [] }) => types)) {
@@ -67,8 +67,8 @@ export class EventUpcasting {
   }
 
   /**
-   * Returns the current events that a stored event is upcast to, without those that do not pass the filter. @throws
-   * SchemaError
+   * Upcasts a stored event, and returns the resulting events that pass the filter.
+   * @throws SchemaError
    */
   apply(stored: RecordedEvent, filter: EventFilter = {}): readonly RecordedEvent[] {
     const parts = this.#upcasters.get(stored.type)

@@ -1,6 +1,7 @@
 /**
  * Returns a value as JSON text. As with JSON.stringify, `toJSON` is called, and a key whose value is undefined is
- * left out. @throws TypeError for everything else that JSON would leave out or change: functions, symbols, bigints, NaN,
+ * left out.
+ * @throws TypeError for everything else that JSON would leave out or change: functions, symbols, bigints, NaN,
  * infinities, cycles, invalid dates, and objects such as a Map, whose content is not in their properties.
  */
 export function toJson(value: unknown): string {

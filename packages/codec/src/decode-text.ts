@@ -21,7 +21,8 @@ export function decodeText(bytes: Bytes): string {
  * Decodes the bytes from `from` up to `end`, exclusive, and caches short ASCII texts. Returning the same string is faster
  * than decoding the bytes again. The string is also faster to look up in a map, because its hash is already known. Each
  * text has only one possible place in the cache, and replaces the text that was there. So the cache has a fixed size, and
- * does not have to track when each text was last used. @throws MalformedError
+ * does not have to track when each text was last used.
+ * @throws MalformedError
  */
 export function decodeName(bytes: Bytes, from: number, end: number): string {
   if (from === end) return ''

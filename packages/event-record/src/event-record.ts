@@ -150,8 +150,8 @@ export function stampRecord(record: Bytes, recordedAt: number): void {
 }
 
 /**
- * Returns a copy of the record that also names the principal who appends it. @throws MalformedError if the bytes are
- * not a record, or already name somebody
+ * Returns a copy of the record that also names the principal who appends it.
+ * @throws MalformedError if the bytes are not a record, or already name somebody
  */
 export function withPrincipal(record: Bytes, principal: string): Bytes {
   const tagsAt = recordTagsAt(record)
@@ -187,7 +187,8 @@ export function decodeRecord(bytes: Bytes): EventContent {
 }
 
 /**
- * Like `decodeRecord`, but without id and time. Nodes use it to check the records of clients. @throws MalformedError
+ * Like `decodeRecord`, but without id and time. Nodes use it to check the records of clients.
+ * @throws MalformedError
  */
 export function decodeRecordBody(bytes: Bytes): RecordBody {
   const reader = new ByteReader(bytes, tagsMax)

@@ -33,9 +33,9 @@ export interface ClusterRecord {
 const recordName = 'synod-server.json'
 
 /**
- * Makes a folder accessible to the user who runs the server. If that user may not enter one of the parent folders (for
- * example a 0700 folder of root), the server inherits an open descriptor of the folder and uses it as the path. This
- * needs no permissions on the parent folders.
+ * Makes a folder accessible to the user who runs the server. That user may be unable to enter a parent folder, for
+ * example one that root owns with mode 0700. In that case, the server inherits an open descriptor for `folder` and
+ * reaches it through `/proc/self/fd`, which needs no permissions on the parents.
  */
 export function openForServer(folder: string): {
   readonly name: string

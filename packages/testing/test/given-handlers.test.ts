@@ -36,7 +36,7 @@ test('an enrolled student takes a seat', async () => {
   expect(db.prepare(`select * from ${table}`).all()).toEqual([{ course: 'course-1', free: 1 }])
 })
 
-/** The part of a connection of `pg` that the handlers need. PGlite has it too. */
+/** The only method of a `pg` connection that the handlers need. PGlite has the same method. */
 interface Db {
   query(text: string, values?: unknown[]): Promise<{ readonly rows: unknown[] }>
 }

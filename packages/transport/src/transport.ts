@@ -67,7 +67,7 @@ export interface Credentials {
    * of a running cluster can get their certificates one by one.
    */
   readonly isRequired: boolean
-  /** The name in the certificate of a node, which is a URI. */
+  /** Returns the URI that names the node in its certificate. */
   nameOf(node: NodeId): string
   /** Returns the same object until the certificates are renewed. Call it for every new connection. */
   current(): Certificates

@@ -54,7 +54,8 @@ type Figures = Pick<BenchResult, 'idleCores' | 'append' | 'conditional' | 'repla
 const noFigures: Figures = { append: [], conditional: [], replay: [], live: [], memory: [], protocols: [] }
 
 /**
- * Starts the stores, measures them, and cleans everything up. @throws BenchError, ServerError, or the signal's reason
+ * Starts the stores, measures them, and cleans everything up.
+ * @throws BenchError, ServerError, or the signal's reason
  */
 export async function bench(options: BenchOptions): Promise<BenchResult> {
   const { plan, works, signal } = options

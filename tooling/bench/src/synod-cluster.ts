@@ -14,7 +14,8 @@ const leaderMillisecondsMax = 20_000
 
 /**
  * Returns the first node's view of the cluster, as soon as there is a leader (if the protocol has one) and every node
- * serves. @throws BenchError
+ * serves.
+ * @throws BenchError
  */
 export async function synodCluster({ urls, token }: Pick<SynodProcess, 'urls' | 'token'>, signal: AbortSignal): Promise<ClusterView> {
   const headers = token === undefined ? {} : { authorization: `Bearer ${token}` }

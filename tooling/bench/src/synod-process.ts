@@ -36,8 +36,8 @@ const stopMillisecondsMax = 45_000
 const messageCharactersMax = 4_000
 
 /**
- * Runs `start` as a new user would, on free ports and with data in a temporary folder. @throws BenchError with its
- * output, if it ends or is not ready within two minutes
+ * Runs `start` as a new user would, on free ports and with data in a temporary folder.
+ * @throws BenchError with its output, if it ends or is not ready within two minutes
  */
 export async function startSynod(
   { root, transport, arguments: more, environment }: SynodStart,

@@ -14,8 +14,8 @@ export function askWith(token: string | undefined): Ask {
 }
 
 /**
- * Sends `GET /cluster` to every node, and returns the first answer. @throws NoNodeError, and what `ask` throws if a
- * node refuses
+ * Sends `GET /cluster` to every node, and returns the first answer.
+ * @throws NoNodeError, and what `ask` throws if a node refuses
  */
 export async function describeCluster(urls: readonly string[], signal: AbortSignal, ask: Ask = fetch): Promise<ClusterAnswer> {
   return (await findNode(urls, signal, ask)).answer

@@ -12,8 +12,8 @@ export class DemoError extends Error {
 const pollMilliseconds = 25
 
 /**
- * Polls until `look` returns a value. @throws DemoError with the message from `late` if that takes too long, or the
- * reason of the signal
+ * Polls until `look` returns a value.
+ * @throws DemoError with the message from `late` if that takes too long, or the reason of the signal
  */
 export async function until<T>(
   look: () => Promise<T | undefined>,

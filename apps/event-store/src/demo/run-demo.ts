@@ -23,8 +23,8 @@ const appendMilliseconds = 60_000
 const followMillisecondsMax = 60_000
 
 /**
- * Runs the demo and returns the differences that it found, or an empty list if all is well. @throws DemoError if it
- * cannot continue
+ * Runs the demo and returns the differences that it found, or an empty list if all is well.
+ * @throws DemoError if it cannot continue
  */
 export async function runDemo({ cluster, flights, screen, signal }: DemoRun): Promise<string[]> {
   const input = flightStreams(loadFlights(flights))

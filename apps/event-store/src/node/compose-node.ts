@@ -147,7 +147,8 @@ export interface RestoreStoreOptions extends Pick<Parameters<typeof restoreBacku
 
 /**
  * Founds the store of one node with the events of a backup. Can be repeated if it was interrupted. Returns the position
- * of the last event. @throws ConfigError, StoreError, SnapshotError, ReadSideError, RestorePointError
+ * of the last event.
+ * @throws ConfigError, StoreError, SnapshotError, ReadSideError, RestorePointError
  */
 export async function restoreStore(
   config: NodeConfig,

@@ -61,7 +61,8 @@ function refuseMadeUp(ids: readonly string[], configFile: string): void {
 
 /**
  * Returns the protocol of a new cluster. Checks that its package loads and accepts the options, because otherwise the
- * nodes would fail only after they were founded. @throws ConfigError
+ * nodes would fail only after they were founded.
+ * @throws ConfigError
  */
 export async function foundingProtocol({ cluster, consensus }: NodeConfig, configFile: string): Promise<Founding> {
   refuseMadeUp([cluster], configFile)
@@ -72,7 +73,8 @@ export async function foundingProtocol({ cluster, consensus }: NodeConfig, confi
 
 /**
  * Checks that the packages load and that the protocol accepts its options. `founding` is the protocol of a new cluster,
- * and absent if the cluster already exists. `allowed` lists consensus packages. @throws ConfigError
+ * and absent if the cluster already exists. `allowed` lists consensus packages.
+ * @throws ConfigError
  */
 export async function checkPackages(
   founding: { readonly protocol: string; readonly protocolOptions: object } | undefined,

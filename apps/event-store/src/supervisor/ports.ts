@@ -25,7 +25,8 @@ export function transportPort(httpPort: number): number {
 
 /**
  * Checks that the ports of the nodes are free, and reserves them, so that no database chooses one of them before the
- * node listens. @throws StartError naming the first port that is taken, and the option to change it
+ * node listens.
+ * @throws StartError naming the first port that is taken, and the option to change it
  */
 export async function reserveNodePorts(host: string, first: number, nodes: readonly string[]): Promise<PortReservation[]> {
   const wanted = nodes.flatMap((id, index) => [

@@ -43,7 +43,8 @@ export interface StartSequencerOptions {
 
 /**
  * Starts the server if the cluster needs it. Returns undefined if the cluster does not use JetStream, or uses the
- * servers in `NATS_URL`. @throws ServerError
+ * servers in `NATS_URL`.
+ * @throws ServerError
  */
 export async function startSequencer(options: StartSequencerOptions): Promise<SupervisedNats | undefined> {
   const { file, data, restarts, report, environment } = options

@@ -162,7 +162,8 @@ export class Supervisor {
 
   /**
    * Called when an operator switches the running cluster to a consensus package without giving options. Returns the
-   * options that the package should get. Starts JetStream if the package needs it. @throws StartError, ServerError
+   * options that the package should get. Starts JetStream if the package needs it.
+   * @throws StartError, ServerError
    */
   async #optionsOf(name: string): Promise<Readonly<Record<string, unknown>> | undefined> {
     if (name !== jetstreamPackage) return undefined

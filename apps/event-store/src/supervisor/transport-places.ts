@@ -35,7 +35,8 @@ export interface OpenPlacesOptions {
 const natsPackage = '@synod/transport-nats'
 
 /**
- * Prepares the transport. For NATS, starts a server or checks the one in `NATS_URL`. @throws StartError, ServerError
+ * Prepares the transport. For NATS, starts a server or checks the one in `NATS_URL`.
+ * @throws StartError, ServerError
  */
 export async function openTransportPlaces(options: OpenPlacesOptions): Promise<TransportPlaces> {
   const { transport, file, host, environment } = options

@@ -28,7 +28,18 @@ const cluster = {
   ],
 }
 let described = cluster
-const part = { cluster: '00', id: 'n1', pid: 1, operating: '', state: 'serving', decidedSlot: 0, appliedSlot: 0, position: 0, appended: 0 }
+const part = {
+  cluster: '00',
+  id: 'n1',
+  version: '0.1.0',
+  pid: 1,
+  operating: '',
+  state: 'serving',
+  decidedSlot: 0,
+  appliedSlot: 0,
+  position: 0,
+  appended: 0,
+}
 const server = createServer(({ method, url: path }, response) => {
   if (method === 'GET') response.end(JSON.stringify(path === '/node' ? part : described))
   else response.writeHead(409).end(JSON.stringify({ code: 'change_refused', message: 'nobody would be left' }))

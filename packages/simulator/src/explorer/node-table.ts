@@ -12,7 +12,7 @@ import { sorted, type Item, type SentMessages } from './sent-messages.ts'
 
 export interface Transition {
   readonly to: number
-  /** Everything that the node sent and decided, as the numbers of items (`SentSet`). */
+  /** Everything that the node sent and decided. As in `SentSet`, each character stands for one item. */
   readonly items: string
   readonly events: readonly SpecificationEvent[]
   /** True if the node exceeded the bounds, so the search does not continue from this step. */
@@ -190,8 +190,8 @@ export class NodeTable {
   }
 
   /**
-   * Renames members in a message or an event according to the permutation. Both are plain data, and any string that
-   * equals a member's name is taken to refer to that member.
+   * Applies the permutation to the members' names in a message or an event. Messages and events are plain data, and any
+   * string that equals a member's name is taken to refer to that member.
    */
   #renamed(message: unknown, exchange: number): unknown {
     const rename = this.#renaming(exchange)

@@ -1,6 +1,6 @@
 /**
- * A client with short-lived streams: it appends, keeps only the newest events of one stream, and deletes others. So
- * events disappear from the log while other clients read it.
+ * A client with short-lived streams. It appends to them, and occasionally deletes a stream or limits it to its newest
+ * events. So events disappear from the log while other clients read it.
  */
 import { randomUUID } from 'node:crypto'
 import { StreamNotFoundError, UnavailableError } from '@synod/client'

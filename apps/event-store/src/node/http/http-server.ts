@@ -115,7 +115,8 @@ function connectionsOf(server: Server): Promise<number> {
 
 /**
  * Opens the listener for operating the cluster. It is separate from the one for clients and listens on loopback by
- * default, because a node without an access file does not authenticate anyone. @throws what `listen` throws
+ * default, because a node without an access file does not authenticate anyone.
+ * @throws what `listen` throws
  */
 export function openOperatingServer(options: ListenerOptions & { readonly metrics: NodeMetrics }): Promise<HttpListener> {
   const { node, limits, metrics } = options

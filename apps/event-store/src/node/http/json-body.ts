@@ -67,7 +67,8 @@ export function objectBody<T>(body: Bytes, jsonDepthMax: number, schema: z.ZodTy
 
 /**
  * Returns the values as JSON text, by key. Duplicate keys are refused, because different parsers would read different
- * values. @throws HttpError 400, which `refuse` creates
+ * values.
+ * @throws HttpError 400, which `refuse` creates
  */
 export function textsOf(
   members: readonly JsonMember[],
@@ -84,7 +85,8 @@ export function textsOf(
 }
 
 /**
- * Checks a value against a schema. Errors name the path of the wrong value, starting with `what`. @throws HttpError 400
+ * Checks a value against a schema. Errors name the path of the wrong value, starting with `what`.
+ * @throws HttpError 400
  */
 export function shapedAs<T>(schema: z.ZodType<T>, value: unknown, what: string): T {
   const parsed = schema.safeParse(value)

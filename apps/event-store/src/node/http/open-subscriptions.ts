@@ -15,8 +15,8 @@ export class OpenSubscriptions {
   }
 
   /**
-   * Opens a subscription. The caller must close it, even if its signal was aborted. @throws HttpError 503
-   * `unavailable`, `busy`
+   * Opens a subscription. The caller must close it, even if its signal was aborted.
+   * @throws HttpError 503 `unavailable`, `busy`
    */
   open(): AbortController {
     if (this.#stopping) throw unavailable('this node is stopping: subscribe at another one')

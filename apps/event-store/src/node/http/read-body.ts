@@ -27,8 +27,8 @@ export class BodyReader {
   }
 
   /**
-   * Calls `use` with the body. Its bytes count as in flight until `use` is done. @throws HttpError 413, 503 `busy`,
-   * 415, 408, 400
+   * Calls `use` with the body. Its bytes count as in flight until `use` is done.
+   * @throws HttpError 413, 503 `busy`, 415, 408, 400
    */
   async withBody<T>(request: IncomingMessage, use: (body: Bytes) => Promise<T>): Promise<T> {
     const { bodyBytesMax, bodyStallMillisecondsMax } = this.#limits
