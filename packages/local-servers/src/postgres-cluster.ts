@@ -20,6 +20,7 @@ import { promisify } from 'node:util'
 import type { PostgresPrograms } from './find-postgres.ts'
 import { freePort } from './free-port.ts'
 import { ServerError } from './server-error.ts'
+import { syncFolder } from './sync-folder.ts'
 import { blockedFolder, unprivilegedUser } from './unprivileged-user.ts'
 
 export const superuser = 'synod'
@@ -137,14 +138,6 @@ export function writeRecord(folder: string, record: ClusterRecord): void {
 function giveToServer(path: string, folder: string): void {
   const user = unprivilegedUser(folder)
   if (user !== undefined) chownSync(path, user.uid, user.gid)
-}
-
-/** Makes the creation and renaming of files in the folder durable. */
-export function syncFolder(folder: string): void {
-  if (process.platform === 'win32') return // Windows cannot open a folder
-  const descriptor = openSync(folder, 'r')
-  fsyncSync(descriptor)
-  closeSync(descriptor)
 }
 
 /**

@@ -1,7 +1,7 @@
 /**
  * Accepted slots that are not decided yet are votes of this node. If they cannot be read when the store is opened, the
  * store continues without them. Until something is written, every call of `open` reports that the store was set back.
- * So the node learns of the loss, and the first value that it writes is a new incarnation.
+ * The node learns of the loss in this way, and the first value that it writes is a new incarnation.
  */
 import { type Epoch, type Index, type StoredSlot, StoreError } from '@synod/log'
 import type { ClientBase } from 'pg'

@@ -61,7 +61,7 @@ interface Question extends Claim {
   readonly tail: Bytes
 }
 
-/** What this node has learned about a member since that member last opened its storage. */
+/** This node's knowledge of a member, gathered since that member last opened its storage. */
 interface Member {
   readonly opening: Opening | undefined
   /** Whether the member has answered and no difference in its history was found. */

@@ -1,4 +1,4 @@
-/** What Paxos and Fast Paxos have in common: ballots, the store rows that contain ballots, and messages. */
+/** Paxos and Fast Paxos share this code for ballots, for the store rows that contain ballots, and for messages. */
 import { ByteReader, type Bytes, type NodeId } from '@synod/codec'
 import { anyBallot, decodeSlotHeader, type Ballot } from '@synod/consensus/core-parts'
 import type { StoredSlot } from '@synod/log'

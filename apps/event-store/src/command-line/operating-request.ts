@@ -3,11 +3,11 @@
  * seconds: with the result, or with the progress of the change, which continues on its own. The request can be repeated
  * at any node, so a command can be interrupted and run again at any time.
  */
-import { setTimeout as sleep } from 'node:timers/promises'
 import { z } from 'zod'
 import { exitCodes } from '../exit-codes.ts'
 import type { ClusterNode } from '../node/http/cluster-json.ts'
 import { askNode } from '../node/ask-node.ts'
+import { pause } from '../pause.ts'
 import { CommandError, NoNodeError } from './command-errors.ts'
 import type { Ask } from './credentials.ts'
 import { describeCluster } from './describe-cluster.ts'
@@ -91,7 +91,7 @@ export async function requestOperation(
       if (!(error instanceof NoNodeError) || performance.now() - heardAt > timeout * 1000) throw error
     }
     // If the signal has aborted, the next iteration of the loop reports it.
-    await sleep(pauseMilliseconds, undefined, { signal: over }).catch(() => undefined)
+    await pause(pauseMilliseconds, over)
   }
 }
 

@@ -27,7 +27,8 @@ test.each([
 test('a database cannot choose the port of a node that does not listen yet', async () => {
   const first = await firstPort()
   const reserved = await reserveNodePorts(host, first, nodes)
-  for (const above of [0, 2, 50, 52, 100, 102]) expect(await reservePort(first + above)).toBeUndefined()
+  // The block itself holds the first port, so only the others show the reservation of the nodes.
+  for (const above of [0, 1, 2, 50, 52, 100, 102]) expect(await reservePort(first + above)).toBeUndefined()
   for (const port of reserved) port.release()
 })
 

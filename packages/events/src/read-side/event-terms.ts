@@ -2,7 +2,7 @@
  * A cache of the terms of types, categories and tags. A term is found by the bytes of its text as they are in a record,
  * without decoding them or computing their SHA-256 again. The cache is direct-mapped: each text maps to exactly one
  * cache entry, and replaces any text that is already there. The replaced text is hashed again the next time it occurs.
- * So the cache is bounded, and it affects nothing but speed. It starts small and grows with the number of cache misses.
+ * The cache is therefore bounded, and affects only speed. It starts small and grows with the number of cache misses.
  */
 import type { Bytes } from '@synod/codec'
 import { markOf } from '../append/condition-window.ts'

@@ -114,13 +114,17 @@ export class MissedTime {
     this.#absence = reader.bool() ? readMoment(reader) : undefined
   }
 
+  #witnessesOf(voters: readonly NodeId[]): readonly Witness[] {
+    return voters.flatMap((voter) => this.#witnesses.get(voter) ?? [])
+  }
+
   #takeClaims(voters: readonly NodeId[], now: Moment): Missed | undefined {
     if (this.#absence === undefined) return undefined
-    const { time } = this.#absence
+    const began = this.#absence.time
     // A clock only counts if it was reported again after the end of the trial.
-    const hasRun = ({ aheadBefore, clock, firstClock, ...witness }: Witness, ms: number): boolean =>
-      witness.time >= time + ms && (aheadBefore === undefined || clock - firstClock >= ms)
-    const known = voters.flatMap((voter) => this.#witnesses.get(voter) ?? [])
+    const hasRun = ({ aheadBefore, clock, firstClock, time }: Witness, ms: number): boolean =>
+      time >= began + ms && (aheadBefore === undefined || clock - firstClock >= ms)
+    const known = this.#witnessesOf(voters)
     const countAfter = (ms: number): number => known.filter((witness) => hasRun(witness, ms)).length
     if (countAfter(trialMs) < voters.length && countAfter(trialMs + lateMsMax) <= voters.length / 2) return undefined
     const missed = this.#missing(voters, now, (witness) => (hasRun(witness, trialMs) ? claimOf(witness) : 0))
@@ -134,7 +138,7 @@ export class MissedTime {
    * add.
    */
   #missing(voters: readonly NodeId[], { time }: Moment, claimed: (witness: Witness) => number): Missed | undefined {
-    const known = voters.flatMap((voter) => this.#witnesses.get(voter) ?? [])
+    const known = this.#witnessesOf(voters)
     const ahead = known.map((witness) => ({ witness, ms: witness.time + claimed(witness) - time }))
     const absent = Array.from({ length: voters.length - known.length }, () => 0)
     const ms = agreed([...absent, ...ahead.map((one) => one.ms)])

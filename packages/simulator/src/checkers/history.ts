@@ -69,7 +69,7 @@ export interface AppendOperation extends Operation {
 export interface AllRead extends Operation {
   readonly kind: 'readAll'
   readonly consistency: Consistency
-  /** What is known about the last position: its exact value (0 if there were no events), or bounds on it. */
+  /** The last position (0 if there were no events), or bounds on it if the exact value is not known. */
   readonly head: { readonly is: number } | { readonly atLeast: number; readonly below?: number } | { readonly below: number }
   readonly events?: readonly SeenEvent[]
   /**

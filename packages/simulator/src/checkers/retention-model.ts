@@ -55,11 +55,11 @@ interface Moment {
   readonly head: number
 }
 
-/** What a voter's process reported in its last tick. */
+/** The values from the last tick of a voter's process. */
 interface Told extends Moment {
   readonly nonce: number
   /**
-   * What the process's clock showed when retention time last advanced, or at the process's first tick after that.
+   * The reading of the process's clock when retention time last advanced, or at the process's first tick after that.
    * Undefined if the process has not ticked since.
    */
   from: number | undefined

@@ -13,8 +13,8 @@ export interface ReadDrawn {
    */
   readonly operation: (events: readonly RecordedEvent[] | undefined) => Revealed | string
   /**
-   * What it reveals if the node refuses the start position: the log or the stream has not yet reached the position just
-   * before the start.
+   * If the node refuses the start position, the read reveals that the log or the stream has not yet reached the
+   * position just before the start.
    */
   readonly refused: Revealed
 }
