@@ -6,9 +6,10 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { loadJoinedModules } from './vitest.processes.ts'
 
 /**
- * Returns when a file begins. The seeds keep every core busy for minutes, with a low priority, and the installation
- * mostly waits for minutes. Then come clusters, which also take long. All other files are short, and fill the gaps at
- * the end.
+ * Returns the rank of a test file in the start order. The simulation seeds and the installation test start first,
+ * because both take minutes. The seeds keep every core busy at a low priority, while the installation test mostly
+ * waits. Next come the cluster tests, which also take a long time. All other files are short, and fill the gaps at the
+ * end.
  */
 function placeOf({ moduleId }: TestSpecification): number {
   if (/\/(simulation|install)\.long\.test\.ts$/.test(moduleId)) return 0
@@ -24,15 +25,17 @@ class LongestFirst extends BaseSequencer {
 const postgresTemplates = { SYNOD_POSTGRES_TEMPLATES: join(homedir(), '.cache', 'synod', 'postgres-templates') }
 
 /**
- * There is one project for each environment, not for each package, because every project transforms the sources again
- * and starts its own workers. A test file belongs to the first environment that matches its path.
+ * There is one vitest project per environment rather than per package, because each project transforms the sources
+ * again and starts its own workers. A test file belongs to the first environment that matches its path.
  */
 const environments = [
-  // The tests of initdb itself use no template (see templateOf in packages/local-servers/src/postgres-cluster.ts).
+  // These tests cover initdb itself, so they do not copy a template cluster (see templateOf in
+  // packages/local-servers/src/postgres-cluster.ts).
   { path: /^packages\/local-servers\//, name: 'servers', options: {} },
-  // The tests of an installation have to load what was installed.
+  // These tests do not use the bundled modules (see vitest.processes.ts), because the installation tests have to load
+  // the code that was actually installed.
   { path: /^(packages\/(?!testing\/)|tooling\/release\/)/, name: 'libraries', options: { env: postgresTemplates } },
-  // All other tests may start nodes or commands.
+  // This environment takes all remaining tests. They may start nodes or run commands.
   {
     path: /^/,
     name: 'programs',
@@ -49,8 +52,9 @@ function projectsOf(mode: string): TestProjectInlineConfiguration[] {
   const files = globSync('{apps,examples,packages,tooling}/*/test/**/*.test.ts', { cwd: import.meta.dirname })
     .map((file) => file.replaceAll(sep, '/'))
     .filter((file) => file.endsWith('.long.test.ts') === isLong)
-  // The files of a worker share their modules, because loading them again for each file took minutes in total. A file
-  // gets its own process if it is long, or if it measures memory, which the garbage of other files would disturb.
+  // Test files in the same worker share their loaded modules, because reloading them for each file took minutes in
+  // total. A file gets its own process if it is a long test, or if it measures memory (garbage from other files would
+  // distort the measurement).
   const isAlone = (file: string): boolean => isLong || readFileSync(join(import.meta.dirname, file), 'utf8').includes('process.memoryUsage')
   const groups = Map.groupBy(files, (file) => environments.find(({ path }) => path.test(file))!)
   return [...groups].flatMap(([{ name, options }, ofEnvironment]) =>
@@ -71,10 +75,10 @@ export default defineConfig(({ mode }) => ({
     // On a busy machine, the condition that a test waits for may take longer.
     expect: { poll: { timeout: 30_000 } },
     sequence: { sequencer: LongestFirst },
-    // Tests start thousands of processes, so keep compiled code for the next ones.
+    // Tests start thousands of processes, so cache the compiled code for later processes.
     env: { NODE_COMPILE_CACHE: join(tmpdir(), 'node-compile-cache') },
-    // This may be more than the number of cores, because clusters spend most of their time waiting, and one worker runs
-    // the seeds.
+    // This number may exceed the number of cores. That is fine, because cluster tests spend most of their time waiting,
+    // and one worker is occupied with the simulation seeds.
     maxWorkers: 3,
     projects: projectsOf(mode),
   },

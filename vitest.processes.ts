@@ -1,7 +1,7 @@
 /**
  * Tests start thousands of Node processes, and most of their processor time went into loading some 900 small modules.
- * This global set-up joins the modules of the app and of the packages that it uses in a few files. The processes that
- * tests start load these files instead, because `loadJoinedModules` is in their `NODE_OPTIONS`.
+ * This global set-up bundles the modules of the app and its packages into a few files. The processes that tests start
+ * load these files instead, because `loadJoinedModules` is in their `NODE_OPTIONS`.
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
@@ -16,7 +16,7 @@ const keptMilliseconds = 24 * 60 * 60 * 1000
 
 export const loadJoinedModules = `--import=${pathToFileURL(register).href}`
 
-/** Several projects have this set-up, and one run of vitest needs it once. */
+/** Several vitest projects use this set-up, but it only needs to run once per test run. */
 const shared = globalThis as { synodProcesses?: Promise<void> }
 
 export function setup(project: TestProject): Promise<void> {
@@ -29,11 +29,13 @@ async function joinModules(): Promise<void> {
     input: entries(),
     platform: 'node',
     plugins: [keepPlaces],
-    // The conformance suites import these. Processes do not.
+    // The processes that tests start never load these modules. The first two are imported by the conformance suites,
+    // and `pg-native` is an optional dependency of `pg`.
     external: ['vitest', 'fast-check', 'pg-native'],
     logLevel: 'silent',
   })
-  // The names contain a hash of the content. So a run that is still going on keeps its files.
+  // The file names contain a content hash. This avoids overwriting the files of another test run that is still in
+  // progress.
   const { output } = await bundle.generate({ entryFileNames: '[name]-[hash].mjs', chunkFileNames: '[name]-[hash].mjs' })
   await bundle.close()
   const chunks = output.filter((file): file is OutputChunk => file.type === 'chunk')
@@ -63,7 +65,9 @@ function manifestOf(packageRoot: string): { dependencies: Record<string, string>
   return JSON.parse(readFileSync(join(packageRoot, 'package.json'), 'utf8')) as ReturnType<typeof manifestOf>
 }
 
-/** Our modules find other files beside their own, so `import.meta` has to say where the source is. */
+/**
+ * Our modules locate other files relative to their own path, so `import.meta` has to keep pointing to the source file.
+ */
 const keepPlaces: Plugin = {
   name: 'keep-places',
   transform(code, id) {
@@ -74,8 +78,9 @@ const keepPlaces: Plugin = {
 }
 
 /**
- * Two kinds of processes load the sources as usual: those with `--import` among their own arguments, which may patch
- * the sources, and the workers of vitest, which get the same `NODE_OPTIONS`.
+ * Returns the source of a module that redirects imports to the bundled modules. Two kinds of processes are not
+ * redirected, and load the sources as usual. The first kind is any process with `--import` among its own arguments,
+ * because it may patch the sources. The second kind is the vitest workers, which get the same `NODE_OPTIONS`.
  */
 function registration(places: readonly (readonly string[])[]): string {
   return `import { registerHooks } from 'node:module'

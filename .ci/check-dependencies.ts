@@ -1,16 +1,19 @@
-// Checks what users get together with Synod: the dependencies of its packages, and what is bundled into the pages of the
-// console. It fails if one of them has a licence that is not listed here, or a serious vulnerability that is known. If the
-// registry does not answer questions about vulnerabilities, it says so and does not fail.
+// Checks the third-party code that ships with Synod: the dependencies of its packages, and what is bundled into the
+// pages of the console. The check fails if a dependency has a licence that is not listed here, or a known serious
+// vulnerability. If the registry does not answer the query for vulnerabilities, the check says so and does not fail.
 import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
-/** Licences under which Synod may pass on other people's work without changing its own licence, Apache-2.0. */
+/** Licences under which Synod may redistribute third-party code without changing its own licence, Apache-2.0. */
 const allowedLicences = ['0BSD', 'Apache-2.0', 'BlueOak-1.0.0', 'BSD-2-Clause', 'BSD-3-Clause', 'ISC', 'MIT', 'Unlicense']
 /** Vulnerabilities of this severity, and more severe ones, make the check fail. */
 const severityMin = 'high'
 
-/** Vite writes this file, with the texts of the licences, because the pages contain these packages. */
+/**
+ * A package that is bundled into one of the pages. Vite lists these packages in `licences.json`, with the texts of
+ * their licences.
+ */
 interface Bundled {
   readonly name: string
   readonly version: string
@@ -40,7 +43,7 @@ const bundled = ['.', 'consensus'].flatMap(
   (page) => JSON.parse(readFileSync(join(root, 'apps/console/dist', page, 'licences.json'), 'utf8')) as readonly Bundled[],
 )
 
-/** Runs a command of pnpm for all packages and apps, but not for tools and examples. */
+/** Runs a pnpm command for all packages and apps, but not for tools and examples. */
 function pnpm(...command: readonly string[]): unknown {
   const given = ['-y', 'pnpm@12', '--config.fetch-retries=1', '--filter', './packages/*', '--filter', './apps/*', ...command, '--json']
   const { stdout, stderr } = spawnSync('npx', given, { cwd: root, encoding: 'utf8', maxBuffer: 64 * 1024 * 1024 })
@@ -48,7 +51,7 @@ function pnpm(...command: readonly string[]): unknown {
   return JSON.parse(stdout)
 }
 
-/** Returns one line for each package that may not be passed on. */
+/** Returns one line for each package whose licence is not allowed. */
 function licenceProblems(): readonly string[] {
   const installed = Object.entries(pnpm('licenses', 'list', '--prod') as Licences).flatMap(([licence, packages]) =>
     packages.map(({ name, versions }) => ({ what: `${name} ${versions.join(', ')}`, licence })),
@@ -61,7 +64,7 @@ function licenceProblems(): readonly string[] {
     .map(({ what, licence }) => `${what} has the licence ${licence}: use another package, or add the licence to .ci/check-dependencies.ts`)
 }
 
-/** Returns one line for each serious vulnerability in what users get. */
+/** Returns one line for each serious vulnerability in the dependencies that ship to users. */
 function vulnerabilities(): readonly string[] {
   const audit = pnpm('audit', '--audit-level', severityMin) as Audit
   if ('error' in audit) {

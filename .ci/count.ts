@@ -1,5 +1,5 @@
-// Adds up the JSON reports of vitest. It names every test that failed, and prints `N passed, N failed` as the last line of
-// `.ci/run`.
+// Adds up vitest's JSON reports. Lists every test that failed, and prints `N passed, N failed` as the last line of the
+// output of `.ci/run`.
 import { readFileSync } from 'node:fs'
 import { relative } from 'node:path'
 
@@ -13,7 +13,7 @@ interface Report {
 interface TestFile {
   readonly name: string
   readonly status: string
-  /** The reason why the file did not load, or an empty text. */
+  /** The reason why the file did not load, or an empty string. */
   readonly message: string
   readonly assertionResults: readonly {
     readonly fullName: string
@@ -40,7 +40,7 @@ function failuresOf({ name, status, message, assertionResults }: TestFile): read
 
 const reports = process.argv.slice(2).map(read)
 for (const failure of reports.flatMap(({ testResults }) => testResults.flatMap(failuresOf))) {
-  // The start says what was expected. The whole message is in the output of the step.
+  // Print only the start of the message, which says what was expected. The step's output has the whole message.
   console.log(`failed: ${failure.slice(0, 1500)}\n`)
 }
 const passed = reports.reduce((sum, { numPassedTests }) => sum + numPassedTests, 0)

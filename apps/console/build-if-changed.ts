@@ -1,7 +1,7 @@
 /**
- * Builds the console into `dist`, and the page that shows how consensus works into `dist/consensus`, unless the
- * existing files were built from the current sources. It runs at every install and before every `pnpm start`, so a
- * clone always serves the pages of its own working tree.
+ * Builds the console into `dist`, and the page that shows how consensus works into `dist/consensus`. A build is skipped
+ * if its output is already up to date. This script runs at every install and before every `pnpm start`, so a clone
+ * always serves the pages of its own working tree.
  */
 import { existsSync, globSync, statSync } from 'node:fs'
 import { join } from 'node:path'
@@ -9,14 +9,17 @@ import { join } from 'node:path'
 const root = import.meta.dirname
 const changedAt = (path: string): number => statSync(path).mtimeMs
 
-/** Builds the page in `folder`, and bundles these packages. `outDir` is relative to `dist`. */
+/**
+ * Builds the page in `folder` if its sources have changed. `bundled` names the packages that the page includes.
+ * `outDir` is relative to `dist`.
+ */
 async function buildIfChanged(folder: string, outDir: string, bundled: readonly string[]): Promise<void> {
   const out = join(root, 'dist', outDir)
   const built = join(out, 'index.html')
-  // A folder changes when a file is added or deleted, so the folders count too.
+  // Include the folders too, because a folder's modification time changes when a file is added or deleted.
   const sources = globSync(['src/**', '*.{ts,json,html}', ...bundled.map((name) => `../../packages/${name}/src/**`)], { cwd: folder })
   if (existsSync(built) && sources.every((path) => changedAt(join(folder, path)) <= changedAt(built))) return
-  // Vite is loaded only now, because that takes longer than all of the above.
+  // Import Vite only now, because loading it takes longer than all the checks above.
   const { build } = await import('vite')
   // The licences of the bundled packages require that their texts are distributed as well.
   await build({ root: folder, build: { outDir: out, emptyOutDir: true, license: { fileName: 'licences.json' } } })

@@ -1,7 +1,7 @@
 import { defineConfig } from 'vite'
 
 export default defineConfig({
-  // The page works below any path, so that a proxy can serve it.
+  // Use relative URLs, so that a proxy can serve the page under any path.
   base: './',
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
   build: {

@@ -1,12 +1,15 @@
 import { defineConfig } from 'vitest/config'
 
-/** The tests share their modules, so loading them takes less time than the tests. */
+/**
+ * The test files share their loaded modules, because loading them for each file would take longer than the tests
+ * themselves.
+ */
 export default defineConfig({
   test: {
     isolate: false,
     maxWorkers: 1,
-    // Lets Node load Synod's packages, which is faster than vitest. In a copy of this example, the packages are in
-    // node_modules, where this is the default.
+    // Let Node load Synod's packages directly, which is faster than loading them through vitest. If you copy this
+    // example, the packages are in node_modules, so Node loads them directly even without this setting.
     server: { deps: { external: [/\/(apps|packages)\//] } },
   },
 })

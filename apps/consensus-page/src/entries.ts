@@ -1,4 +1,4 @@
-/** The entries that visitors propose: a word, and something that makes the entry unique. */
+/** The entries that visitors propose. Each consists of a word and a value that makes the entry unique. */
 import type { Bytes } from '@synod/codec'
 import { noop } from '@synod/consensus/lab'
 
@@ -7,7 +7,10 @@ export const words = ['tea', 'rice', 'plum', 'salt', 'mint', 'bread', 'fig', 'mi
 
 const [encoder, decoder] = [new TextEncoder(), new TextDecoder()]
 
-/** In production, the node, its boot and a number make an entry unique. Here, `unique` serves that purpose. */
+/**
+ * Encodes a word as an entry. In production, an entry is made unique by the node, its boot and a number. Here, `unique`
+ * serves that purpose.
+ */
 export function entryOf(word: string, unique: string): Bytes {
   return encoder.encode(`${word}\n${unique}`)
 }

@@ -15,7 +15,7 @@ export interface ShownSlot {
   readonly ballot?: string | undefined
 }
 
-/** Returns the slots from 1 to the last one for which the node has anything. */
+/** Returns the slots from 1 to the last one for which the node has stored anything. */
 export function logOf(node: LabNode<unknown>, protocol: ShownProtocol<unknown>): readonly ShownSlot[] {
   const last = Math.max(0, ...node.slots.keys())
   return Array.from({ length: last }, (_, at) => slotOf(node, at + 1, protocol))

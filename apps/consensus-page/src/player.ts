@@ -8,15 +8,18 @@ import { logOf } from './node-log.ts'
 import { protocols, type ShownProtocol } from './protocols/index.ts'
 import { startScene, type AnyWorld, type Part, type Scene } from './scenes/scene.ts'
 
-/** How much slower time runs at speed 1 than in a real cluster. A message then takes about a second to arrive. */
+/** At speed 1, time runs this many times slower than in a real cluster, so a message takes about a second to arrive. */
 const slowness = 80
-/** How much faster time runs while the nodes are only waiting. */
+/** How much faster time runs while the nodes are idle (`isQuiet`). */
 const quietFactor = 8
-/** A part that has not ended after this time is skipped. */
+/** When `next` fast-forwards a part of the scene, it gives up once the part has run for this long. */
 const partMsMax = 5_000
-/** Two parts never begin at the same time, so that each time belongs to exactly one part. */
+/**
+ * A tiny gap between the parts of a scene. It keeps two parts from beginning at the same time, so that each moment
+ * belongs to exactly one part.
+ */
 const partGapMs = 0.01
-/** The longest time, in real milliseconds, for which a visitor has to watch a single step. */
+/** The maximum real time, in milliseconds, that it takes to play a single step. */
 const stepRealMs = 800
 /** How far `step` and `stepBack` look for a change. */
 const stepMsMax = 2_000
@@ -25,7 +28,7 @@ export class Player {
   readonly scene: Scene
   readonly protocol: ShownProtocol<unknown>
   readonly #timeline: Timeline<unknown>
-  /** When each part began. */
+  /** The time at which each part of the scene began. */
   #begun: readonly number[]
   #time: number
   /** Set while the visitor watches a single step: time runs from `from` to `to`. */
@@ -54,7 +57,7 @@ export class Player {
     return this.#timeline
   }
 
-  /** The number of the part at the current time. The first part is 0. */
+  /** The index of the scene's part that is playing at the current time. The first part is 0. */
   get part(): number {
     return Math.max(
       0,
@@ -95,7 +98,10 @@ export class Player {
     this.#time = Math.min(Math.max(time, this.span.start), this.span.end)
   }
 
-  /** Lets time run until something changes. If the previous step is still in progress, it is completed at once. */
+  /**
+   * Lets time run until something changes. If the previous step is still in progress, it first jumps to the end of that
+   * step.
+   */
   step(): void {
     if (this.#stepping !== undefined) this.seek(this.#stepping.to)
     const look = this.#look(this.world)
@@ -106,7 +112,7 @@ export class Player {
     this.#stepping = { from: this.#time, to: at }
   }
 
-  /** Goes to the next change at once, and keeps playing. For visitors who prefer less motion. */
+  /** Jumps straight to the next change, and keeps playing. This is for visitors who prefer reduced motion. */
   jump(): void {
     const before = this.world
     this.step()
@@ -127,14 +133,17 @@ export class Player {
     this.seek(this.#time - stepMsMax)
   }
 
-  /** Changes the cluster at the current time. If the visitor has gone back in time, this replaces the future. */
+  /**
+   * Changes the cluster at the current time. If the visitor has gone back in time, everything that had happened after
+   * the current time is discarded.
+   */
   change(change: (world: AnyWorld) => AnyWorld): void {
     this.#stepping = undefined
     this.#time = this.#timeline.change(this.#time, change).now
     this.#begun = this.#begun.filter((at) => at <= this.#time)
   }
 
-  /** Begins the next part of the scene. If the current part is not over, it is completed first. */
+  /** Begins the next part of the scene. If the current part has not finished, fast-forwards to its end first. */
   next(): void {
     if (!this.hasNext) return
     const part = this.part + 1
@@ -148,7 +157,7 @@ export class Player {
     this.#playPart()
   }
 
-  /** Begins the current part again, or the one before if the current part has just begun. */
+  /** Restarts the current part. If that part has only just begun, goes back to the previous part instead. */
   previous(): void {
     const { part } = this
     const isAtBegin = this.#time <= this.#begun[part]! + 1
@@ -181,7 +190,10 @@ export class Player {
     return changed
   }
 
-  /** Returns a string that changes whenever the messages, roles or logs change in a way that matters to a visitor. */
+  /**
+   * Returns a string that changes whenever the messages, roles or logs change in a way that matters to the page's
+   * visitor.
+   */
   #look(world: AnyWorld): string {
     const nodes = world.members.map((id) => {
       const node = world.node(id)
@@ -196,7 +208,7 @@ function remarkable(world: AnyWorld, protocol: ShownProtocol<unknown>): AnyWorld
   return world.flights.filter(({ letter }) => sayingOf(letter, protocol).isRoutine !== true)
 }
 
-/** True if the nodes are only waiting. */
+/** True if the nodes are idle: no writes are in progress, and only routine messages are in flight. */
 function isQuiet(world: AnyWorld, protocol: ShownProtocol<unknown>): boolean {
   return remarkable(world, protocol).length === 0 && world.members.every((id) => world.node(id).writes.length === 0)
 }

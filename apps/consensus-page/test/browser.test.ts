@@ -8,7 +8,10 @@ import { findChromium } from '@synod/local-servers'
 import { chromium, type Browser, type Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
-/** No server answers here. The files come from the built folder, which has to work below any path. */
+/**
+ * The page's URL. There is no server behind it: requests are answered from the build folder. The build has to work
+ * under any path.
+ */
 const address = 'http://page.example/docs/any/path/'
 
 let folder: string
@@ -73,7 +76,7 @@ test('the keyboard plays, pauses and steps in both directions', async () => {
   await page.keyboard.press('Space')
   await page.getByRole('button', { name: 'Play' }).waitFor()
   const paused = await time()
-  // Several steps, because two changes may follow each other in less than a millisecond.
+  // Step several times so that the displayed time changes: two consecutive steps may be less than a millisecond apart.
   for (let steps = 0; steps < 6; steps++) await page.keyboard.press('ArrowRight')
   await expect.poll(time).toBeGreaterThan(paused)
   await page.getByRole('button', { name: 'Play' }).waitFor()

@@ -7,7 +7,7 @@ import { leaders } from '../src/scenes/scene.ts'
 
 const frameMs = 16
 
-/** Lets the current part play to its end. Returns how many seconds that takes a visitor. */
+/** Plays the current part to its end. Returns how many seconds a visitor would spend watching it. */
 function watch(player: Player): number {
   let seconds = 0
   for (; player.isPlaying; seconds += frameMs / 1000) {

@@ -22,8 +22,8 @@ export function App(): JSX.Element {
   const place = usePlace()
   const { answer, isSignInNeeded } = useCluster()
   const [view = 'events', name] = place.path
-  // The frame is rendered again whenever a new cluster status arrives. The view inside it must not be, because that
-  // would undo what the user is typing into the view's fields.
+  // The frame is re-rendered whenever a new cluster status arrives. The view inside the frame must not be re-rendered,
+  // because that would undo what the user is typing into its fields.
   const shown = useMemo(() => <View place={place} view={view} name={name} />, [place, view, name])
   useEffect(() => {
     document.title = `${name ?? view} · Synod`
@@ -82,8 +82,8 @@ function View({ place, view, name }: { readonly place: Place; readonly view: str
 }
 
 /**
- * Shows the health of the cluster in a few words. If the page's own node does not answer, also shows links to the other
- * nodes.
+ * Shows the health of the cluster in a few words. If the node that served the page does not answer, also shows links to
+ * the other nodes.
  */
 function Health(): JSX.Element {
   const { answer, problem } = useCluster()

@@ -1,6 +1,6 @@
 /**
- * The fragment of the page's address, such as `#/streams/order-1?event=7`, names the view. So every view has a link
- * that can be shared, and nodes only ever serve one file.
+ * The fragment of the page's address, such as `#/streams/order-1?event=7`, determines which view is shown. So every
+ * view has a link that can be shared, and the nodes serve the same file for all views.
  */
 import { useEffect, useMemo, useState } from 'preact/hooks'
 
@@ -9,7 +9,7 @@ export interface Place {
   readonly parameters: URLSearchParams
 }
 
-/** A list becomes a repeated parameter. Undefined and empty values are left out. */
+/** The query parameters of a link. A list becomes a repeated parameter. Undefined and empty values are left out. */
 export type Parameters = Readonly<Record<string, string | bigint | readonly string[] | undefined>>
 
 export function parsePlace(fragment: string): Place {
@@ -39,7 +39,7 @@ export function replacePlace(link: string): void {
   if (location.hash !== link) location.replace(link)
 }
 
-/** Returns the same object until the address changes. */
+/** Returns the `Place` that the page's URL names. The result stays the same object until the URL changes. */
 export function usePlace(): Place {
   const [fragment, setFragment] = useState(location.hash)
   useEffect(() => {
@@ -50,7 +50,7 @@ export function usePlace(): Place {
   return useMemo(() => parsePlace(fragment), [fragment])
 }
 
-/** The user may have typed a `%` that encodes nothing. */
+/** Decodes a part of the URL. An invalid part is returned unchanged, because the user may have typed a stray `%`. */
 function decode(part: string): string {
   try {
     return decodeURIComponent(part)

@@ -1,4 +1,4 @@
-/** Says what a list leaves out because the user may not see it. */
+/** A note that tells users which streams or groups their rights are limited to. */
 import type { JSX } from 'preact'
 import type { Caller } from './cluster/cluster-answer.ts'
 

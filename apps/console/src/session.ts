@@ -4,7 +4,7 @@
  */
 const key = 'synod-token'
 
-/** Undefined if nobody has signed in. Nodes without access control do not ask. */
+/** The user's token, or undefined if no user has signed in. Nodes without access control do not ask for a token. */
 export const token = sessionStorage.getItem(key) ?? undefined
 
 export function signIn(given: string): void {

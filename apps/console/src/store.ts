@@ -9,12 +9,12 @@ import { token } from './session.ts'
 export const nodeUrl = new URL('.', location.href).href
 
 /**
- * Data and metadata stay text, so that they are shown exactly as they were appended. A twenty-digit number would lose
- * digits if it were parsed as a JavaScript number.
+ * This client leaves data and metadata as unparsed text, so that they are shown exactly as they were appended. A
+ * twenty-digit number would lose digits if it were parsed as a JavaScript number.
  */
 export const client = connect({ nodes: [nodeUrl], token, parseJson: (text) => text, subscriptionBytesMax: 512 * 1024 })
 
-/** An event whose data and metadata are text if they are JSON, and otherwise bytes. */
+/** An event whose data and metadata are each either unparsed JSON text or, if they are not JSON, bytes. */
 export type StoredEvent = RecordedEvent
 
 export function explain(error: unknown): string {

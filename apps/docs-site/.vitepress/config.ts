@@ -5,20 +5,20 @@ import { defineConfig } from 'vitepress'
 import { anchorOf, clone, copyOf, pageOf, repositoryLinks } from '../src/repository-links.ts'
 import { sidebar } from '../src/sidebar.ts'
 
-/** Lets the pages use the packages of this package, although they are outside its folder. */
+/** Lets the Markdown pages use this package's dependencies, even though the pages are outside this package's folder. */
 const packagesOfPages: Plugin = {
   name: 'packages-of-pages',
   enforce: 'post',
   config({ optimizeDeps }, { isSsrBuild }) {
-    // Vite would look for these packages beside the pages, and print a warning for each. It finds them anyway when they
-    // are imported.
+    // Do not pre-bundle the dependencies of VitePress. Vite would look for them next to the pages, and print a warning
+    // for each. It still finds them when they are imported.
     if (optimizeDeps?.include) optimizeDeps.include = optimizeDeps.include.filter((name) => !name.startsWith('vitepress > '))
     const external = isSsrBuild === true ? ['vue', 'vue/server-renderer'] : []
     return { build: { rolldownOptions: { external } } }
   },
 }
 
-/** The source files that pages link to. The build copies them, and the development server reads them when asked. */
+/** The source files that pages link to. The build copies them, and the development server serves them on request. */
 const sources = new Set<string>()
 const sourceFiles: Plugin = {
   name: 'source-files',
@@ -34,7 +34,7 @@ const sourceFiles: Plugin = {
 export default defineConfig({
   title: 'Synod',
   description: 'An event store for TypeScript services that loses nothing when a machine dies',
-  // Relative addresses, so that the built folder works below any path.
+  // Use relative URLs, so that the built site can be served under any path.
   base: './',
   srcDir: clone,
   srcExclude: ['{apps,deploy,packages,test-results,tooling}/**'],
@@ -42,7 +42,7 @@ export default defineConfig({
   outDir: join(import.meta.dirname, '..', 'dist', 'site'),
   cacheDir: join(import.meta.dirname, '..', 'node_modules', '.vitepress'),
   markdown: {
-    // Otherwise, a line that begins with <count> would be a component, even inside of `code`.
+    // Without this, a line that begins with <count> would be parsed as a Vue component, even inside `code`.
     component: false,
     anchor: { slugify: anchorOf },
     config: (md) => repositoryLinks(md, (path) => sources.add(path)),

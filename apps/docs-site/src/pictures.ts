@@ -1,7 +1,7 @@
 /**
- * The pictures that are drawn from text. `npx -y pnpm@12 --filter @synod/docs-site draw` writes them into docs/images.
- * Run it after you have changed the figures in docs/bench.md, or docs/images/demo.txt, which is the output of `pnpm
- * demo`.
+ * The pictures that are generated from text. `npx -y pnpm@12 --filter @synod/docs-site draw` writes them into
+ * docs/images. Run that command after changing the figures in docs/bench.md, or after changing docs/images/demo.txt
+ * (the output of `pnpm demo`).
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -21,8 +21,8 @@ export function pictures(): Readonly<Record<string, string>> {
 }
 
 /**
- * Leaves out the start of the cluster, most of the table, and any progress report that is between two other progress
- * reports.
+ * Shortens the output of the demo. Leaves out the startup of the cluster and most of the table. Of consecutive progress
+ * reports, only the first and the last are kept.
  */
 function shortened(lines: readonly string[]): string[] {
   const shown = lines.slice(lines.findIndex((line) => line.includes('is the leader;')))

@@ -1,6 +1,6 @@
 /**
- * The pages link to each other and to source files by relative paths, as GitHub needs them. On the site, a link to a
- * source file opens a copy of it, so that the site needs no public repository.
+ * The pages link to each other and to source files by relative paths, as GitHub requires. On the site, a link to a
+ * source file opens a copy of that file, so that the site needs no public repository.
  */
 import { existsSync, statSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
@@ -12,7 +12,7 @@ export function isPage(path: string): boolean {
   return /^((docs|examples)\/.*|README|ARCHITECTURE|CONTRIBUTING|SECURITY)\.md$/.test(path)
 }
 
-/** The path of a page on the site. A README is the page of its folder. */
+/** Returns the path of a page on the site. A README becomes the index page of its folder. */
 export function pageOf(path: string): string {
   return path.replace(/(^|\/)README\.md$/, '$1index.md')
 }
@@ -25,7 +25,10 @@ export function copyOf(path: string): string {
   return `source/${path}.txt`
 }
 
-/** Changes the links of all pages. Dead links stay as they are. `onSource` gets the path of each linked source file. */
+/**
+ * Rewrites the links on all pages for the site. Dead links are left unchanged. `onSource` is called with the path of
+ * each linked source file.
+ */
 export function repositoryLinks(md: MarkdownRenderer, onSource: (path: string) => void): void {
   md.core.ruler.push('repository_links', ({ tokens, env }) => {
     const { path } = env as { path: string }
@@ -41,7 +44,10 @@ export function repositoryLinks(md: MarkdownRenderer, onSource: (path: string) =
   })
 }
 
-/** The path in the repository. For a folder, returns the path of its README. Undefined if there is none. */
+/**
+ * Returns a file's path relative to the repository root. For a folder, returns the path of its README. Returns
+ * undefined if that file does not exist.
+ */
 function fileAt(place: string): string | undefined {
   if (!existsSync(place)) return undefined
   return statSync(place).isDirectory() ? fileAt(join(place, 'README.md')) : relative(clone, place)

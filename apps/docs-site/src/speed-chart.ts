@@ -12,7 +12,7 @@ const barHeight = 18
 const rowHeight = 28
 const stores = ['Synod', 'JetStream R3', 'etcd']
 
-/** Draws the main figures of docs/bench.md as bars. `page` is its text. */
+/** Draws the main figures of docs/bench.md as bars. `page` is the text of that file. */
 export function speedChart(page: string): string {
   const appends = barsOf(page, /^\| 256 \| (.+?) \| ([\d,]+) \|.*\| ([^|]*) \| [^|]* \|$/gm)
   const replay = barsOf(page, /^\| ([A-Z][^|]*?) \| ([\d,]+) \| [^|]*each parsed() \|/gm)

@@ -1,4 +1,4 @@
-/** The colours and fonts of all pictures. They have a background of their own, so they are readable on any page. */
+/** The colours and fonts of all pictures. Each picture has its own background, so it is readable on any page. */
 const style = `
   text { font: 13px system-ui, sans-serif; fill: #3c3c43; }
   .title { font-weight: 600; }

@@ -1,4 +1,7 @@
-/** Builds the site, and checks that its pages lead to each other and to the source files from any folder. */
+/**
+ * Builds the site, and checks that the links to other pages and to source files work, whichever folder the site is
+ * served from.
+ */
 import { execFile } from 'node:child_process'
 import { existsSync, globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'

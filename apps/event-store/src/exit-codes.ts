@@ -6,7 +6,7 @@ export const exitCodes = {
   failure: 1,
   /** An option, argument or command does not exist or makes no sense. */
   usage: 2,
-  /** The stream was not as expected, or already has the event ids. Nothing was written. */
+  /** The stream was not at the expected revision, or already has events with these ids. Nothing was written. */
   conflict: 3,
   /** The stream has no events. */
   notFound: 4,
@@ -16,7 +16,7 @@ export const exitCodes = {
   nodeFailed: 70,
   /** The nodes do not know who you are, or you lack a right (EX_NOPERM). */
   noPermission: 77,
-  /** The node's configuration, store or a package cannot be used (EX_CONFIG). Starting it again does not help. */
+  /** The node's configuration, its store or one of its packages is unusable (EX_CONFIG). A restart does not help. */
   nodeRefused: 78,
   /** Interrupted with Ctrl-C. Other signals give 128 plus their number, as in shells. */
   interrupted: 130,

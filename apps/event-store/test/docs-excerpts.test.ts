@@ -1,7 +1,7 @@
 /**
- * Checks every code block of the documentation. TypeScript is identical to code in a tested file, which the link above
- * the block names, or a test runs the page. Commands and their options exist. JSON is valid, and so is the
- * configuration of a node. `docs/shell-blocks.long.test.ts` also runs the commands of some pages.
+ * Checks every code block in the documentation. A TypeScript block must match the tested file that is linked above it,
+ * unless a test runs the whole page. Commands and their options must exist. JSON must be valid, and so must a node's
+ * configuration. `docs/shell-blocks.long.test.ts` also runs the commands of some pages.
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'

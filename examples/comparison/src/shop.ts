@@ -1,14 +1,13 @@
 import type { Decide } from './stock.ts'
 
 /**
- * The interface of the service, which is implemented with each store. Any number of instances may run at the same time.
+ * The interface of the service. There is one implementation for each store. Any number of instances may run at the same
+ * time.
  */
 export interface Shop {
-  /**
-   * Makes a decision about a product, even if others do so at the same time. Resolves when `pieces` shows the result.
-   */
+  /** Runs `decide` for a product. Concurrent calls are safe. Resolves once the result is visible through `pieces`. */
   decide(product: string, decide: Decide): Promise<void>
-  /** Reads how many pieces of the product are in stock, without reading the events. */
+  /** Returns how many units of the product are in stock, without reading the events. */
   pieces(product: string): Promise<number | undefined>
   close(): Promise<void>
 }
@@ -18,7 +17,7 @@ export interface ShopOptions {
   readonly store: string
   /** The connection string of the Postgres database for the read model. */
   readonly database: string
-  /** Thanks a customer. If it fails, it is called again later, with the same key. */
+  /** Thanks a customer. A call that fails is retried later with the same key. */
   readonly thank: (key: string, customer: string) => Promise<void>
 }
 

@@ -15,14 +15,14 @@ import {
 import type { OpenShop } from './shop.ts'
 import { evolve, initialState, type StockEvent } from './stock.ts'
 
-/** Runs on the server, and keeps a state for each stream. */
+/** A KurrentDB projection. It runs on the server, and keeps a separate state for each stream. */
 const stockProjection = `fromCategory('product').foreachStream().when({
   $init: () => ({ pieces: 0, revision: -1 }),
   ProductAdded: (stock, event) => ({ pieces: stock.pieces + event.data.pieces, revision: event.sequenceNumber }),
   PieceSold: (stock, event) => ({ pieces: stock.pieces - 1, revision: event.sequenceNumber }),
 })`
 
-/** To be called once, before the first instance starts. */
+/** Creates the projection and the persistent subscription. Call it once, before the first instance starts. */
 export async function setUpKurrentShop(address: string): Promise<void> {
   const client = KurrentDBClient.connectionString(address)
   await client.createProjection('stock', stockProjection)
@@ -47,7 +47,7 @@ export const openKurrentShop: OpenShop = async ({ store, thank }) => {
     }
   }
   const thanks = (async () => {
-    // The subscription ends if its node dies.
+    // Subscribe in a loop, because the subscription ends if the node that serves it dies.
     for (; isOpen; await sleep(1000)) await thankCustomers().catch(console.error)
   })()
 

@@ -1,4 +1,7 @@
-/** Runs the service with real stores, two instances each. There is no KurrentDB here, so its version is only compiled. */
+/**
+ * Runs two instances of the service on each real store. KurrentDB is not available here, so the KurrentDB version of
+ * the service is only compiled.
+ */
 import { testDatabase } from '@synod/local-servers'
 import { startMemoryNode } from '@synod/testing'
 import { expect, it, vi } from 'vitest'

@@ -11,11 +11,17 @@ import type { Index, StoreOperation } from '@synod/log'
 import { codec, type ChairMessage } from './messages.ts'
 
 const beatMs = 100
-/** After this much silence, a node counts as unreachable, and an offer or barrier without an answer fails. */
+/**
+ * A node that has been silent for this long counts as unreachable. An offer or barrier fails if it gets no answer in
+ * this time.
+ */
 const patienceMs = 2_000
-/** The limit for undecided entries at the chair, and for waiting offers and barriers at each node. */
+/**
+ * The maximum number of undecided entries at the chair. It also limits how many offers and barriers may wait at each
+ * node.
+ */
 const waitingMax = 1_024
-/** The maximum number of bytes that the chair sends again to one member every `beatMs`. */
+/** The maximum number of bytes that the chair resends to one member every `beatMs`. */
 const resentBytesMax = 4 * 2 ** 20
 /** The header of every slot in the store. It only contains the version of the format. */
 const header: Bytes = new Uint8Array([1])
@@ -29,25 +35,31 @@ interface Question {
 
 type State = ReturnType<typeof recover>
 
-/** The state is plain data, so it can be copied for `fork` and written as text for `digest`. */
+/**
+ * Builds this node's state from what was recovered from the store. The state is plain data, so it can be copied for
+ * `fork` and written as text for `digest`.
+ */
 function recover({ self, recovered: { decidedThrough, window } }: ProtocolOptions) {
   const last = window.at(-1)?.index ?? decidedThrough
   return {
     now: 0,
     beatAt: 0,
     isAvailable: undefined as boolean | undefined,
-    /** This node has all entries up to `last`. Those up to `decided` are decided, and only the runtime keeps them. */
+    /**
+     * This node has all entries up to `last`. The entries up to `decided` are decided, and have been handed to the
+     * runtime and removed from `held`.
+     */
     decided: decidedThrough,
     last,
     held: new Map<Index, { readonly entry: Bytes; readonly asked?: Question }>(window.map(({ index, entry }) => [index, { entry }])),
-    /** The highest index that the chair has reported as decided. Its entry may be missing here. */
+    /** The highest index that the chair has reported as decided. This node may not have that entry yet. */
     known: decidedThrough,
     token: 0,
     /** Writes in progress. When one is durable, this node has every index up to `through` on disk. */
     writes: [] as { readonly token: Token; readonly through: Index }[],
     /**
-     * Only the chair uses the next two fields. `stored` has the last index on each member's disk. `sentBefore` is the
-     * last index that was sent before the previous heartbeat.
+     * Only the chair uses the next two fields. `stored` maps each member to the last index on its disk. `sentBefore` is
+     * the last index that was sent before the previous heartbeat.
      */
     stored: new Map([[self, last]]),
     sentBefore: last,
@@ -91,11 +103,11 @@ export class Chair implements Protocol<ChairMessage> {
     if (input.kind === 'tick') this.#onTick(input.now)
     else if (input.kind === 'message') this.#onMessage(input.from, input.message)
     else if (input.kind === 'offer') this.#ask(input.kind, input.id, input.entry)
-    // The simplest linearizable read: a no-op gets an index after everything that was acknowledged before.
+    // The simplest linearizable read: offer a no-op. Its index is higher than that of any entry acknowledged so far.
     else if (input.kind === 'barrier') this.#ask(input.kind, input.id, this.#options.noop)
     else if (input.kind === 'durable') this.#onDurable(input.token)
     else if (input.kind === 'learn') this.#onLearn(input.index, input.entry)
-    // `want` is ignored because the next beat fetches what is missing, and `stepDown` because no other node can lead.
+    // `want` is ignored: missing entries are fetched every `beatMs`. `stepDown` is ignored: no other node can lead.
     this.#decide()
     return this.#effects
   }
@@ -112,7 +124,8 @@ export class Chair implements Protocol<ChairMessage> {
     state.heardAt.set(from, state.now)
     if (message.kind === 'offer') {
       const { boot, id, entry } = message
-      // Beyond the limit, the offer is dropped like a lost frame. The node that sent it gives up and tries again.
+      // If the chair already holds `waitingMax` entries, the offer is dropped like a lost frame. The sender times out
+      // and tries again.
       if (this.#isChair && state.held.size < waitingMax) this.#hold(entry, { by: from, boot, id })
     } else if (message.kind === 'done') {
       if (message.boot === this.#options.boot) this.#onDone(message.id, message.index)
@@ -164,7 +177,7 @@ export class Chair implements Protocol<ChairMessage> {
     else if (state.known > state.last) this.#effects.push({ kind: 'fetch', from: state.last + 1, to: state.known, peer: this.#chair })
   }
 
-  /** Reports what is decided, and sends entries again that a member should have acknowledged by now. */
+  /** The heartbeat. Reports what is decided, and resends entries that a member should have acknowledged by now. */
   #beat(): void {
     const { decided, stored, held, sentBefore, last } = this.#state
     this.#send(this.#others, { kind: 'decided', through: decided })
@@ -179,7 +192,7 @@ export class Chair implements Protocol<ChairMessage> {
     this.#state.sentBefore = last
   }
 
-  /** Writes the entry at the next index. The chair also sends it to the others, once it is on the chair's own disk. */
+  /** Writes the entry at the next index. Once the write is durable, the chair also sends the entry to the others. */
   #hold(entry: Bytes, asked?: Question): void {
     const state = this.#state
     const { epoch } = this.#options
@@ -214,7 +227,7 @@ export class Chair implements Protocol<ChairMessage> {
   #send(to: readonly NodeId[], message: ChairMessage): void {
     if (to.includes(this.#options.self)) return this.#onMessage(this.#options.self, message)
     if (to.length === 0) return
-    // These two messages reveal what is on this disk, so they wait for the write. All others stay true after any crash.
+    // `store` and `stored` say what is on this disk, so they wait for the write. The others stay true after a crash.
     const isAboutDisk = message.kind === 'store' || message.kind === 'stored'
     this.#effects.push({ kind: 'send', to, message, ...(!isAboutDisk && { reveals: 'nothing' }) })
   }

@@ -5,7 +5,10 @@ import type { ChairMessage } from './messages.ts'
 
 export type { ChairMessage } from './messages.ts'
 
-/** The first member decides the order. There are no options, so any option throws a RangeError. */
+/**
+ * A protocol in which the first member decides the order of entries. It has no options, so passing any option throws a
+ * RangeError.
+ */
 export const protocol: ProtocolFactory<ChairMessage> = (options) => {
   if (Object.keys(options ?? {}).length > 0) throw new RangeError(`a chair has no options, but got ${JSON.stringify(options)}`)
   return {

@@ -2,7 +2,10 @@ import { bytes, messages, u53, type Bytes } from '@synod/codec'
 import type { Index } from '@synod/log'
 
 export type ChairMessage =
-  /** Asks the chair to give this entry an index. Ids start again with each boot of a node, so the boot is included. */
+  /**
+   * Asks the chair to give this entry an index. The message includes the sender's boot number, because a node's
+   * offer ids start over each time it boots.
+   */
   | { readonly kind: 'offer'; readonly boot: number; readonly id: number; readonly entry: Bytes }
   | { readonly kind: 'done'; readonly boot: number; readonly id: number; readonly index: Index }
   /** The chair has permanently given this index to this entry. */

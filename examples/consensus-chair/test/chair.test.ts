@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 const definition = protocol({})
 const openLab = (): Lab<ChairMessage> => {
   const lab = new Lab<ChairMessage>({ definition, oracle: new Oracle(), members: ['n1', 'n2', 'n3'] })
-  // After a first beat and the answers to it, each node knows that the others are there.
+  // After the first heartbeat and the answers to it, each node knows that the others are up.
   lab.tick(100)
   lab.flow()
   lab.tick(20)
@@ -43,7 +43,7 @@ test('an answer to an earlier process of a node does not count as an answer to t
   lab.tick(100)
   lab.flow(({ message }) => message.kind !== 'done')
   lab.tick(20)
-  // After the restart, the node's ids begin again, so this offer has the same id as the first one.
+  // The node's offer ids start over after the restart, so this offer has the same id as the first one.
   const id = n2.offer(value('grace'))
   lab.flow(({ message }) => message.kind !== 'offer')
   expect(n2.offers.get(id)).toBe('open')

@@ -1,6 +1,6 @@
 /**
- * A projection: the list of all courses and their taken seats. No single stream contains it, so the projection follows
- * the streams of all courses, and keeps the list in a table. The list is at most a moment behind the store.
+ * A projection: a list of all courses and how many seats are taken. No single stream has this list, so the projection
+ * follows the streams of all courses, and keeps the list in a table. The list is at most a moment behind the store.
  *
  * Each event changes the table and the saved checkpoint in one transaction. After a restart, the projection continues
  * from the checkpoint, so every event is counted exactly once.
@@ -32,12 +32,12 @@ export class Catalogue {
     return this.#database.prepare('SELECT * FROM courses ORDER BY course').all() as unknown as CourseSummary[]
   }
 
-  /** The list includes all events up to this position. An append returns the position of its last event. */
+  /** The list includes all events up to this position. Compare it with the position that an append returns. */
   get position(): bigint {
     return this.#position
   }
 
-  /** Follows the streams until the signal aborts, and then rejects with its reason. */
+  /** Follows the streams until the signal aborts, and then rejects with the abort reason. */
   async follow(client: Client<CourseEvent>, signal: AbortSignal, onCaughtUp: () => void): Promise<void> {
     const saved = this.#database.prepare('SELECT checkpoint FROM progress').get()
     const after = saved?.['checkpoint'] as string | undefined

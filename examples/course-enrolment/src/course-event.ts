@@ -1,6 +1,6 @@
 /**
- * The events of courses. The stream of a course is `course-<name>`. Each event is tagged with its course and its
- * student, so that decisions across streams can find it.
+ * The events of courses. The stream of a course is `course-<name>`. Each event is tagged with its course, and with its
+ * student if it has one. Decisions that span several streams use these tags to find the events.
  */
 import type { NewEvent } from '@synod/client'
 
@@ -16,7 +16,7 @@ export function streamOf(course: string): string {
   return `${category}-${course}`
 }
 
-/** Expects a stream of the category. */
+/** Returns the course that a stream belongs to. The stream must be in `category`. */
 export function courseOf(stream: string): string {
   return stream.slice(category.length + 1)
 }
@@ -29,7 +29,7 @@ export function studentTag(student: string): string {
   return `student:${student}`
 }
 
-/** Adds the tags with which the event is appended. */
+/** Adds the tags to an event before it is appended. */
 export function tagged(event: CourseEvent): NewEvent<CourseEvent> {
   const { course } = event.data
   return event.type === 'CourseOpened'

@@ -1,6 +1,7 @@
 /**
- * The rules, which know nothing about the store. `evolve…` computes a state from events. The other functions return the
- * events for a request. A request that was already fulfilled leads to no events, so it is safe to repeat it.
+ * The business rules, which do not depend on the store. The `evolve…` functions compute a state from events. The other
+ * functions decide which events to append for a request. A request that was already fulfilled produces no events, so it
+ * is safe to repeat.
  */
 import type { CourseEvent } from './course-event.ts'
 
@@ -17,7 +18,7 @@ export class CourseRefusal extends Error {
 /** The number of seats of a course, or undefined if the course has not been opened. */
 export type Seats = number | undefined
 
-/** Expects the events of a single course. */
+/** Computes the number of seats. All events must belong to the same course. */
 export function evolveSeats(seats: Seats, event: CourseEvent): Seats {
   return event.type === 'CourseOpened' ? event.data.seats : seats
 }
@@ -45,7 +46,7 @@ export function noEnrolment(course: string, student: string): Enrolment {
   return { course, student, seats: undefined, taken: 0, seatedIn: undefined }
 }
 
-/** Expects the events of the course and those of the student. */
+/** Computes the `Enrolment` from the course's events and the student's events. */
 export function evolveEnrolment(before: Enrolment, event: CourseEvent): Enrolment {
   const isHere = event.data.course === before.course
   switch (event.type) {
@@ -64,8 +65,8 @@ export function evolveEnrolment(before: Enrolment, event: CourseEvent): Enrolmen
 }
 
 /**
- * Checks two rules across streams: the seats of a course are limited, and a student has at most one seat in all
- * courses.
+ * Enforces two rules that span streams: a course has a limited number of seats, and a student can have a seat in only
+ * one course.
  */
 export function enrol({ course, student, seats, taken, seatedIn }: Enrolment): CourseEvent[] {
   if (seats === undefined) throw new CourseRefusal('not_opened', 'there is no such course')

@@ -3,25 +3,25 @@
  * events only if nothing relevant was appended in the meantime. Otherwise it tries again. So two services never assign
  * the same seat twice, and no lock is needed. The client handles failed connections.
  *
- * They throw a CourseRefusal, or an error of the client. After an UnavailableError or a TooManyConflictsError it is
- * safe to repeat the request.
+ * The functions throw a CourseRefusal, or an error from the client. After an UnavailableError or a
+ * TooManyConflictsError it is safe to repeat the request.
  */
 import type { Client, EventQuery } from '@synod/client'
 import { courseTag, streamOf, studentTag, tagged, type CourseEvent } from './course-event.ts'
 import { enrol, evolveEnrolment, evolveSeats, noEnrolment, open, withdraw, type Enrolment, type Seats } from './course.ts'
 
-/** Decides on a single stream: the append fails if anybody else has appended to it. */
+/** Depends on a single stream: the append fails if the stream has changed since it was read. */
 export async function openCourse(client: Client<CourseEvent>, course: string, seats: number): Promise<void> {
   const decide = (before: Seats) => open(before, course, seats).map(tagged)
   await client.decide(streamOf(course), { initialState: (): Seats => undefined, evolve: evolveSeats, decide })
 }
 
-/** Decides across streams: the append fails if any stream has a new event about the course or the student. */
+/** Depends on many streams: the append fails if any stream has a new event about the course or the student. */
 export async function enrolStudent(client: Client<CourseEvent>, course: string, student: string): Promise<void> {
   await decideEnrolment(client, { items: [{ tags: [courseTag(course)] }, { tags: [studentTag(student)] }] }, course, student, enrol)
 }
 
-/** Decides on the events of this student in this course, so requests of other students cause no conflicts. */
+/** Depends only on this student's events in this course, so other students' requests cause no conflicts. */
 export async function withdrawStudent(client: Client<CourseEvent>, course: string, student: string): Promise<void> {
   await decideEnrolment(client, { items: [{ tags: [courseTag(course), studentTag(student)] }] }, course, student, withdraw)
 }

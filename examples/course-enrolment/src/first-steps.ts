@@ -17,7 +17,7 @@ for await (const message of client.subscribe({ stream: course })) {
 }
 await client.close()
 
-// Reads the stream and decides. If somebody else has appended in the meantime, it tries again.
+// Reads the stream, and enrols the student if a seat is free. Retries if somebody else has appended in the meantime.
 async function enrol(student: string): Promise<'enrolled' | 'full'> {
   const { appended } = await client.decide(course, {
     initialState: () => 0,

@@ -14,8 +14,9 @@ interface Answer {
 }
 
 /**
- * The routes are `PUT /courses/{course}` with `{seats}`, `PUT` and `DELETE /courses/{course}/students/{student}`, and
- * `GET /courses`, which may be a moment behind. All requests can be repeated safely.
+ * Creates the HTTP server. The routes are `PUT /courses/{course}` with `{seats}`, `PUT` and
+ * `DELETE /courses/{course}/students/{student}`, and `GET /courses`. The list of courses may lag slightly behind. All
+ * requests can be repeated safely.
  */
 export function httpService(client: Client<CourseEvent>, catalogue: Pick<Catalogue, 'list'>): Server {
   return createServer((request, response) => {
@@ -25,7 +26,7 @@ export function httpService(client: Client<CourseEvent>, catalogue: Pick<Catalog
   })
 }
 
-/** Never rejects. */
+/** Handles a request. Never rejects: errors become HTTP error responses. */
 async function answer(request: IncomingMessage, client: Client<CourseEvent>, catalogue: Pick<Catalogue, 'list'>): Promise<Answer> {
   try {
     return await route(request, client, catalogue)

@@ -1,6 +1,7 @@
 /**
- * A reaction: each student who gets a seat gets a letter. All instances of the service share the work in a consumer
- * group, so only one of them sends it. If an instance dies before the letter is acknowledged, another one sends it.
+ * Sends a letter to each student who gets a seat. All instances of the service share the work in a consumer
+ * group, so only one instance sends each letter. If that instance dies before the letter is acknowledged, another
+ * instance sends it.
  */
 import type { Client, RecordedEvent } from '@synod/client'
 import { category, courseOf, type CourseEvent } from './course-event.ts'
@@ -12,7 +13,7 @@ export interface Letter {
   readonly text: string
 }
 
-/** Sends letters until the signal aborts, and then rejects with its reason. If `send` rejects, it is tried again. */
+/** Sends letters until the signal aborts, and then rejects with the abort reason. A failed `send` is retried. */
 export async function sendLetters(
   client: Client<CourseEvent>,
   signal: AbortSignal,

@@ -14,7 +14,7 @@ export interface ServiceOptions {
   /** The port on 127.0.0.1. 0 chooses a free one. */
   readonly port: number
   readonly send: (letter: Letter) => Promise<void>
-  /** Called if the catalogue or the letters cannot continue. End the process and start it again. */
+  /** Called if updating the catalogue or sending letters has failed for good. The process should then be restarted. */
   readonly onFailure: (error: unknown) => void
 }
 

@@ -40,7 +40,7 @@ it('gives each student only one seat, whatever the course', () => {
   const elsewhere = enrolled('ada', 'algebra')
   expect(() => enrol(enrolmentOf('ada', opened, elsewhere))).toThrow(expect.objectContaining({ code: 'seated_elsewhere' }))
   expect(enrol(enrolmentOf('ada', opened, elsewhere, withdrew('ada', 'algebra')))).toEqual([enrolled('ada')])
-  // Seats of other students in other courses take no seat in this one.
+  // Enrolments of other students in other courses do not use up seats in this course.
   expect(enrol(enrolmentOf('barbara', opened, enrolled('ada'), elsewhere, elsewhere))).toHaveLength(1)
 })
 

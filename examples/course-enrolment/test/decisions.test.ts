@@ -1,4 +1,4 @@
-/** Tests the decisions on an event store in memory. They need no cluster, and take a moment. */
+/** Tests the decisions against an in-memory event store. These tests need no cluster and run quickly. */
 import { memoryClient } from '@synod/testing'
 import { expect, it } from 'vitest'
 import { courseTag, type CourseEvent } from '../src/course-event.ts'

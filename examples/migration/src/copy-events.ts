@@ -1,7 +1,7 @@
 /**
- * Copies events to Synod, in the order of the old store and with their ids. Each append also records how far the copy
- * has got, in a stream of its own. So the copy can be interrupted and continued, and no event is stored twice, even if
- * two copies run at the same time by mistake: the second one fails.
+ * Copies events to Synod, keeping their ids and their order in the old store. Each append also records the progress of
+ * the migration in a separate stream. So the migration can be interrupted and resumed, and no event is stored twice. If
+ * two migrations run at the same time by mistake, the second one fails.
  */
 import type { Client, NewEvent, StreamWrite } from '@synod/client'
 
@@ -18,11 +18,14 @@ export type OldStore = (after: string | undefined) => AsyncIterable<OldEvent>
 /** The stream that records the progress. Delete it when the migration is done. */
 export const progressStream = 'migration'
 
-/** One append takes up to 256 writes and 8 MiB. */
+/** An append can have up to 256 writes and 8 MiB. One of the writes is needed to record the progress. */
 const writesMax = 255
 const charactersMax = 2 * 1024 * 1024
 
-/** Returns the number of copied events. Run it again to copy those that were appended in the meantime. */
+/**
+ * Copies the events that have not been copied yet, and returns how many there were. Call it again to copy the events
+ * that were appended to the old store in the meantime.
+ */
 export async function copyEvents(client: Client, store: OldStore): Promise<number> {
   const { streams } = await client.listStreams({ prefix: progressStream, limit: 1 })
   let after: string | undefined
@@ -55,7 +58,7 @@ export async function copyEvents(client: Client, store: OldStore): Promise<numbe
   return copied
 }
 
-/** Keeps the old time as `recordedAt` in the metadata, because the store gives each event a new time. */
+/** Saves the event's original time as `recordedAt` in the metadata, because Synod gives each event a new time. */
 export function metadataWith(time: Date, metadata: unknown): object {
   if (metadata instanceof Uint8Array) return metadataWith(time, Buffer.from(metadata).toString('base64'))
   const isRecord = metadata === undefined || (typeof metadata === 'object' && !Array.isArray(metadata))

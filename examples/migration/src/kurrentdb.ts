@@ -1,4 +1,4 @@
-/** Reads events from KurrentDB or EventStoreDB, through its own client. */
+/** Reads events from KurrentDB or EventStoreDB, using that database's own client library. */
 import { metadataWith, type OldStore } from './copy-events.ts'
 
 interface Position {
@@ -6,7 +6,7 @@ interface Position {
   readonly prepare: bigint
 }
 
-/** The part of `KurrentDBClient` that is needed, from @kurrent/kurrentdb-client. */
+/** The part of `KurrentDBClient` (from @kurrent/kurrentdb-client) that this example needs. */
 export interface KurrentClient {
   readAll(options: { fromPosition: Position | 'start' }): AsyncIterable<{
     readonly event?: {
@@ -25,7 +25,7 @@ export function kurrentStore(client: KurrentClient): OldStore {
   return async function* (after) {
     const [commit = 0n, prepare = 0n] = after?.split('/').map(BigInt) ?? []
     for await (const { event } of client.readAll({ fromPosition: after === undefined ? 'start' : { commit, prepare } })) {
-      // Types that begin with $ are links, statistics and settings of streams.
+      // Skip system events, whose types begin with $: links, statistics and stream settings.
       if (event?.position === undefined || event.type.startsWith('$')) continue
       const place = `${event.position.commit}/${event.position.prepare}`
       if (place === after) continue // a read begins with the event at the position

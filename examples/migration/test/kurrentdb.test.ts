@@ -14,7 +14,7 @@ const log: ReadEvent[] = [
   { event: { id: 'c', streamId: 'photo-1', type: 'Taken', data: Uint8Array.of(1, 2), created, position: position(30n) } },
 ]
 
-/** Like KurrentDB, it begins with the event at the given position. */
+/** A fake client. As in KurrentDB, a read includes the event at `fromPosition`. */
 const client: KurrentClient = {
   async *readAll({ fromPosition }) {
     for (const each of log) if (fromPosition === 'start' || (each.event?.position?.commit ?? 0n) >= fromPosition.commit) yield each

@@ -10,8 +10,8 @@ export interface Cluster {
 }
 
 /**
- * Founds a database. Only this function creates stores whose nodes can vote from the start. A node that has lost its
- * files has to be made a voter again.
+ * Creates a new replicated database. A node can vote from the start only if its store was created here. A node that
+ * has lost its files has to be made a voter again.
  */
 export async function foundNodes(folder: string, nodes: Cluster['nodes']): Promise<void> {
   const records = foundCluster(Object.keys(nodes), '@synod/consensus-paxos')

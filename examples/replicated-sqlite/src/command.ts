@@ -1,6 +1,6 @@
 /**
- * The commands of the log. Everything that a statement may depend on is in its command, so that all nodes use the same
- * values.
+ * The commands that are stored in the log. A command contains everything that its SQL statement may depend on, so that
+ * all nodes use the same values.
  */
 import { randomUUID } from 'node:crypto'
 import type { Envelope } from '@synod/log'
@@ -10,7 +10,7 @@ export type Value = string | number | null
 export interface Command {
   readonly sql: string
   readonly parameters: readonly Value[]
-  /** The current time for the statement, in milliseconds since 1970. */
+  /** The time that the statement sees as "now", in milliseconds since 1970. */
   readonly time: number
   /** Determines the results of `random()`. */
   readonly seed: string

@@ -1,5 +1,6 @@
 /**
- * Starts three nodes, each in a process of its own, which accept SQL over HTTP. If a node stops, it is started again.
+ * Starts three nodes that accept SQL over HTTP. Each node runs in its own process. If a node stops, it is started
+ * again.
  *
  *   node src/main.ts [folder]       all nodes
  *   node src/main.ts folder n1      one node
@@ -44,7 +45,7 @@ async function startOne(folder: string, self: string): Promise<void> {
     answer(database, request).then(
       (body) => response.end(`${JSON.stringify(body)}\n`),
       (error: Error) => {
-        const isWrong = error instanceof StatementError || 'errcode' in error // the latter is an error of SQLite
+        const isWrong = error instanceof StatementError || 'errcode' in error // SQLite errors have an `errcode`
         response.writeHead(isWrong ? 400 : 503).end(`${error.message}\n`)
       },
     )
@@ -53,10 +54,10 @@ async function startOne(folder: string, self: string): Promise<void> {
 }
 
 async function answer(database: ReplicatedDatabase, request: IncomingMessage): Promise<unknown> {
-  // Browsers send this header with the requests of web pages, and no web page may use this database.
+  // Web pages are not allowed to use this database. Browsers add the `Origin` header to requests from web pages.
   if (request.headers.origin !== undefined) throw new StatementError('web pages must not send requests')
   const { 'content-length': length = 0, 'transfer-encoding': encoding } = request.headers
-  // A body without a length cannot be refused before it is read.
+  // Also refuse a body of unknown length, because its size cannot be checked before it is read.
   if (Number(length) > bodyBytesMax || encoding !== undefined) throw new StatementError(`a statement has at most ${bodyBytesMax} bytes`)
   const body = await text(request)
   if (request.url === '/execute') return database.execute(body)
@@ -68,6 +69,6 @@ async function answer(database: ReplicatedDatabase, request: IncomingMessage): P
 }
 
 const [folder = 'data', self] = process.argv.slice(2)
-// A node's process ends when the process that started it has ended.
+// A node's process exits when its parent process has exited.
 process.on('disconnect', () => process.exit())
 await (self === undefined ? startAll(folder) : startOne(folder, self))

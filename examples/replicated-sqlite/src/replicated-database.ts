@@ -15,9 +15,9 @@ export interface DatabaseOptions {
   readonly cluster: string
   /** The address of each node: `host:port`. */
   readonly addresses: ReadonlyMap<string, string>
-  /** Contains the files of this node. */
+  /** The folder for this node's files. */
   readonly folder: string
-  /** Called at most once, when the node has stopped. End the process, and start it again. */
+  /** Called at most once, when the node has stopped. The application should then exit and be restarted. */
   readonly onFailure: (error: Error) => void
 }
 
@@ -47,8 +47,8 @@ export class ReplicatedDatabase {
   }
 
   /**
-   * Executes a statement on every node. Resolves with the rows of its RETURNING clause when a majority of the nodes have
-   * the statement on disk. Rejects with a StatementError if the statement is wrong.
+   * Executes a statement on every node. Once a majority of the nodes have the statement on disk, resolves with the rows
+   * of its RETURNING clause. Rejects with a StatementError if the statement itself causes an error.
    */
   async execute(sql: string, ...parameters: Value[]): Promise<readonly Row[]> {
     const outcome = await this.log.propose(encodeCommand(sql, parameters), { signal: AbortSignal.timeout(10_000) })
@@ -58,13 +58,13 @@ export class ReplicatedDatabase {
     return outcome.output.rows
   }
 
-  /** Returns rows that reflect every statement that any node had answered before the call. */
+  /** Runs a query. The rows reflect every statement that was acknowledged by any node before this call. */
   async query(sql: string, ...parameters: Value[]): Promise<readonly Row[]> {
     await this.log.read({ signal: AbortSignal.timeout(10_000) })
     return this.queryLocal(sql, ...parameters)
   }
 
-  /** Returns rows that reflect what this node has applied. Needs no other node, but may miss the latest statements. */
+  /** Runs a query on this node's copy, without asking other nodes. The result may miss the latest statements. */
   queryLocal(sql: string, ...parameters: Value[]): readonly Row[] {
     return this.#machine.query(sql, parameters)
   }

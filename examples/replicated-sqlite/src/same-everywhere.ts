@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto'
 import { constants, DatabaseSync } from 'node:sqlite'
 import type { Command } from './command.ts'
 
-/** The maximum length of a value. */
+/** The maximum size of a string or blob, in bytes. */
 export const valueBytesMax = 2 ** 24
 
 /** Replaces the functions that use the clock or randomness. `command` returns the command that is being applied. */
@@ -31,24 +31,28 @@ export function replaceFunctions(database: DatabaseSync, command: () => Command)
     if (seed !== command().seed) [seed, drawn] = [command().seed, 0]
     return createHash('shake256', { outputLength: bytes }).update(`${seed} ${++drawn}`).digest()
   }
-  // The results have 53 bits, and not 64 as usual, so that JavaScript can read them.
+  // Return 53 bits instead of the usual 64, so that the result fits in a JavaScript number.
   database.function('random', () => draw(8).readBigInt64BE() >> 11n)
-  // SQLite refuses values longer than `valueBytesMax`, so do not keep the node busy generating random bytes for them.
+  // SQLite refuses values longer than `valueBytesMax`. If more bytes are requested, return a zero-filled value that is
+  // just too long, instead of wasting time on generating random bytes.
   database.function('randomblob', (bytes) =>
     Number(bytes) > valueBytesMax ? new Uint8Array(valueBytesMax + 1) : draw(Math.max(1, Number(bytes))),
   )
 }
 
 /**
- * Actions that change the transaction or the connection, which is different on every node. Recursive queries are
- * refused because they may never end.
+ * Actions that change the transaction or the connection are refused, because transactions and connections differ from
+ * node to node. Recursive queries are also refused, because they might never end.
  */
 const refused = /ATTACH|DETACH|PRAGMA|RECURSIVE|SAVEPOINT|TEMP|TRANSACTION/
 const refusedActions = Object.entries(constants).flatMap(([name, action]) => (refused.test(name) ? [action] : []))
 /** Functions whose results depend on the connection, the build of SQLite, or the layout of the file. */
 const refusedFunctions = /^(changes|total_changes|last_insert_rowid|load_extension|timediff|sqlite_(version|source_id|compileoption.*))$/i
 
-/** SQLite calls this for each action of a statement, with the names of what the action uses. */
+/**
+ * SQLite's authorizer callback. It is called for each action of a statement, with the names of the objects that the
+ * action uses.
+ */
 export function authorize(action: number, one: string | null, two: string | null): number {
   const names = action === constants.SQLITE_FUNCTION ? refusedFunctions : /^(synod_applied|dbstat)$/i
   const isRefused = refusedActions.includes(action) || names.test(one ?? '') || names.test(two ?? '')
@@ -56,11 +60,12 @@ export function authorize(action: number, one: string | null, two: string | null
 }
 
 /**
- * Checks the text of a statement, and refuses what `authorize` does not get to see. This may refuse too much, but does
- * so on every node.
+ * Checks the text of a statement for problems that `authorize` cannot see. This check may also refuse harmless
+ * statements, but it refuses the same ones on every node.
  */
 export function refuseText(sql: string): void {
-  // The statement shares its transaction with others. So it must not end the transaction, or make its commit fail.
+  // The statement shares its transaction with other statements. So it must not end the transaction, or make its commit
+  // fail.
   if (/\b(rollback|deferred)\b/i.test(sql)) throw new Error('ROLLBACK and DEFERRED are not supported')
   if (/\b(limit|(insert|replace\s+into|create\s+table)\b.*\bselect)\b/is.test(sql) && !/\border\s+by\b/i.test(sql))
     throw new Error('add ORDER BY: without it, the order of the rows may differ between nodes')

@@ -1,4 +1,7 @@
-/** The state machine: a SQLite file that also contains the number of the last slot whose commands it has executed. */
+/**
+ * The state machine: a SQLite database. Besides the data, it stores the number of the last slot whose commands were
+ * executed.
+ */
 import { open, rm } from 'node:fs/promises'
 import { backup, DatabaseSync, type SQLOutputValue } from 'node:sqlite'
 import { fileSnapshots, type Envelope, type MachineSnapshots, type Slot, type StateMachine } from '@synod/log'
@@ -7,7 +10,10 @@ import { authorize, refuseText, replaceFunctions, valueBytesMax } from './same-e
 
 export type Row = Readonly<Record<string, SQLOutputValue>>
 
-/** An error of a statement is an answer like any other. It is the same on every node, and all nodes continue. */
+/**
+ * The result of a statement. An error caused by the statement is a normal result: it is the same on every node, and all
+ * nodes keep running.
+ */
 export type Answer = { readonly rows: readonly Row[] } | { readonly error: string }
 
 const rowsMax = 1000
@@ -33,7 +39,7 @@ export class SqliteMachine implements StateMachine<Answer> {
         copy.close()
         return slot
       },
-      // SQLite would apply the journal of the previous file to the new one.
+      // Delete the old database's write-ahead log. Otherwise SQLite would apply it to the new file.
       discard: async () => {
         for (const suffix of ['-wal', '-shm']) await rm(file + suffix, { force: true })
       },
@@ -48,7 +54,7 @@ export class SqliteMachine implements StateMachine<Answer> {
     return (this.#slot = lastSlot(this.#writer))
   }
 
-  /** Reads what this node has applied. */
+  /** Runs a query against the state that this node has applied so far. */
   query(sql: string, parameters: readonly Value[]): readonly Row[] {
     return this.#reader.prepare(sql).all(...parameters)
   }
@@ -71,7 +77,7 @@ export class SqliteMachine implements StateMachine<Answer> {
     return this.#slot
   }
 
-  /** At first, a commit is only in SQLite's journal, and not synced (`synchronous = NORMAL`). */
+  /** Makes the commits durable. With `synchronous = NORMAL`, SQLite does not sync its write-ahead log on commit. */
   async sync(): Promise<void> {
     await using journal = await open(`${this.#file}-wal`, 'r+')
     await journal.datasync()
@@ -105,8 +111,8 @@ function lastSlot(database: DatabaseSync): Slot {
   return database.prepare('SELECT slot FROM synod_applied').get()!['slot'] as Slot
 }
 
-/** Whether this node has failed, for example because its disk is full. The statement may succeed on the other nodes. */
+/** Whether the error is specific to this node, such as a full disk. The statement may succeed on the other nodes. */
 function isFaultOfNode({ code, errcode = 0 }: { code?: string; errcode?: number }): boolean {
-  // ERROR, TOOBIG, CONSTRAINT, MISMATCH, AUTH and RANGE are errors of the statement.
+  // The listed codes are caused by the statement: ERROR, TOOBIG, CONSTRAINT, MISMATCH, AUTH and RANGE.
   return code === 'ERR_SQLITE_ERROR' && ![1, 18, 19, 20, 23, 25].includes(errcode & 0xff)
 }

@@ -43,7 +43,7 @@ afterAll(async () => {
 
 async function post(name: Name, path: string, body: string): Promise<{ readonly status: number; readonly text: string }> {
   const { httpPort: port } = readCluster(folder).nodes[name]!
-  // Not `fetch`: if the node is killed during an answer, that may throw an error that nobody can catch.
+  // Avoid `fetch`: it may throw an uncatchable error if the node is killed in the middle of a response.
   const asking = request({ host: '127.0.0.1', port, path, method: 'POST', signal: AbortSignal.timeout(20_000) })
   asking.end(body)
   const [response] = (await once(asking, 'response')) as [IncomingMessage]
@@ -57,7 +57,7 @@ interface Status {
   readonly counters?: Readonly<Record<string, number>>
 }
 
-/** Returns nothing if the node is down. */
+/** Returns an empty object if the node is down. */
 async function statusOf(name: Name): Promise<Status> {
   return post(name, '/status', '').then(
     ({ text }) => JSON.parse(text) as object,

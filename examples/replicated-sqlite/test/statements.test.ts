@@ -1,4 +1,4 @@
-/** Tests that a statement on three nodes has the same result everywhere, or the same refusal. */
+/** Tests that a statement has the same result on all three nodes, or is refused in the same way on all of them. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -88,7 +88,8 @@ it.each([
 ])('%s: is refused on every node, and all nodes continue', async (sql, message) => {
   const [n1, n2] = nodes as [ReplicatedDatabase, ReplicatedDatabase]
   await n1.execute('CREATE TABLE IF NOT EXISTS refused (value NOT NULL)')
-  // These three statements share a slot, because they are sent in the same turn. Only the wrong one has no effect.
+  // These three statements share a slot, because they are sent in the same turn of the event loop. Only the invalid one
+  // has no effect.
   const sent = [n2.execute('INSERT INTO refused VALUES (7)'), n2.execute(sql), n2.execute('INSERT INTO refused VALUES (8)')]
   const [before, wrong, after] = await Promise.allSettled(sent)
   expect([before, after]).toMatchObject([{ status: 'fulfilled' }, { status: 'fulfilled' }])

@@ -11,7 +11,7 @@ import type { ShopEvent } from './shop-event.ts'
 
 const amount = Type.Integer({ minimum: 1 })
 
-/** All requests can be repeated safely. */
+/** The shop's HTTP routes. All requests are safe to repeat. */
 export function routes(client: Client<ShopEvent>, pool: Pool, products: Projection): FastifyPluginAsyncTypebox {
   return async (app) => {
     const productBody = Type.Object({ cents: amount, stock: amount })
@@ -21,8 +21,8 @@ export function routes(client: Client<ShopEvent>, pool: Pool, products: Projecti
     })
 
     /**
-     * With `after`, the list includes all events up to this position. The answers to the other requests contain such a
-     * position.
+     * If `after` is given, the list reflects all events up to that position. Use a position that one of the other
+     * routes has returned.
      */
     const listQuery = Type.Object({ after: Type.Optional(Type.Integer()) })
     app.get('/products', { schema: { querystring: listQuery } }, async ({ query: { after = 0 } }) => {

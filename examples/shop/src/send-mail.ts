@@ -4,10 +4,10 @@ export interface Mail {
   readonly text: string
 }
 
-/** Sends an email once, even if it is called several times with the same key. */
+/** Sends an email. Repeated calls with the same key send it only once. */
 export type SendMail = (key: string, mail: Mail) => Promise<void>
 
-/** For mail services with an HTTP API that takes idempotency keys. */
+/** Sends email through a mail service whose HTTP API accepts idempotency keys. */
 export function mailService(url: string, token: string): SendMail {
   return async (key, mail) => {
     const headers = { 'content-type': 'application/json', authorization: `Bearer ${token}`, 'idempotency-key': key }

@@ -7,7 +7,10 @@ export type ShopEvent =
   | { readonly type: 'ProductAdded'; readonly data: Product }
   | { readonly type: 'OrderPlaced' | 'OrderCancelled'; readonly data: PlacedOrder }
 
-/** The first release used another name for placed orders, and stored their price in euros. */
+/**
+ * Converts the events of the first release, which used `OrderSubmitted` for placed orders and stored the price in
+ * euros.
+ */
 export const upcast: Upcasters<ShopEvent> = {
   OrderSubmitted: {
     OrderPlaced: ({ euros, ...order }: Order & { readonly euros: number }) => ({ ...order, cents: Math.round(euros * 100) }),

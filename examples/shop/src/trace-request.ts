@@ -2,8 +2,8 @@ import { context, propagation, SpanKind, trace } from '@opentelemetry/api'
 import type { preHandlerHookHandler } from 'fastify'
 
 /**
- * Adds the request to the trace of its sender, or begins a new trace. Everything that the request causes becomes a part
- * of it.
+ * Adds the request to its sender's trace, or begins a new trace. Everything that the request causes becomes part of
+ * that trace.
  */
 export const traceRequest: preHandlerHookHandler = ({ method, routeOptions, headers }, reply, done) => {
   const sender = propagation.extract(context.active(), headers)

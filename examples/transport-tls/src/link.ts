@@ -2,7 +2,10 @@ import { connect, type TLSSocket } from 'node:tls'
 import type { NodeId } from '@synod/codec'
 import type { Address } from './settings.ts'
 
-/** Among Node's TLS ciphers for shared secrets, only this one protects recorded traffic if the secret leaks later. */
+/**
+ * Of Node's TLS ciphers for pre-shared keys, only this one has forward secrecy: recorded traffic stays protected if the
+ * secret leaks later.
+ */
 export const suite = { ciphers: 'ECDHE-PSK-CHACHA20-POLY1305', minVersion: 'TLSv1.2', maxVersion: 'TLSv1.2' } as const
 /** How often the other side sends a heartbeat. After three missing heartbeats, the connection is closed. */
 export const beatMs = 1_000
@@ -11,11 +14,9 @@ const redialMs = 100
 /** The maximum number of bytes queued for one peer. */
 const queueBytesMax = 32 * 2 ** 20
 
-/**
- * The outgoing connection to one peer, which is opened again whenever it fails. The peer sends only heartbeats on it.
- */
+/** The outgoing connection to one peer. It is reopened whenever it fails. The peer sends back only heartbeats. */
 export class Link {
-  /** The addresses are tried in turn, because some may be outdated. */
+  /** The peer's addresses. They are tried in turn, because some may be outdated. */
   readonly addresses: readonly Address[]
   readonly #identity: string
   readonly #secret: Buffer
@@ -32,7 +33,7 @@ export class Link {
     this.#socket = this.#dial()
   }
 
-  /** Returns the counter to increase. No frame is kept for later, because the layers above do not want old frames. */
+  /** Sends or drops the frame, and returns the counter to increment. It never retries: old frames are not wanted. */
   send(frame: Uint8Array): 'framesSent' | 'droppedUnlinked' | 'droppedQueueFull' {
     const socket = this.#socket
     if (!this.#isUp) return 'droppedUnlinked'
@@ -65,7 +66,7 @@ export class Link {
     socket.setNoDelay(true)
     socket.on('secureConnect', () => (this.#isUp = !this.#isClosed))
     socket.on('data', () => silence.refresh())
-    socket.on('error', () => {}) // `close` follows.
+    socket.on('error', () => {}) // A `close` event always follows.
     socket.on('close', () => {
       clearTimeout(silence)
       if (!this.#isUp) this.#turn = (this.#turn + 1) % this.addresses.length

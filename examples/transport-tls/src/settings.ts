@@ -7,7 +7,7 @@ export interface Address {
   readonly text: string
 }
 
-/** Parses `host:port`. Throws a TransportError that names the node. */
+/** Parses `host:port`. If the text is invalid, throws a TransportError that names the node. */
 export function parseAddress(node: NodeId, text: string): Address {
   const [, host, digits] = /^([^\s:/]+):(\d{1,5})$/.exec(text) ?? []
   const port = Number(digits)
@@ -17,7 +17,8 @@ export function parseAddress(node: NodeId, text: string): Address {
 }
 
 /**
- * Expects `{ "secret": "…" }` with 64 random hexadecimal digits. A password could be guessed from a recorded handshake.
+ * Parses the secret. Expects `{ "secret": "…" }` with 64 random hexadecimal digits. A password is not accepted, because
+ * it could be guessed from a recorded handshake.
  */
 export function parseSecret(options: unknown): Buffer {
   const { secret, ...others } = Object(options) as Readonly<Record<string, unknown>>

@@ -1,8 +1,8 @@
 /**
- * Sends frames over TLS between nodes that share a secret, without certificates. Without the secret, nobody can read or
- * send frames. Each node connects to every peer, and only sends frames on these connections. It receives frames on the
- * connections that its peers have opened. So two nodes need not agree on which of them connects, and each one repairs
- * its own connections.
+ * Sends frames over TLS. The nodes use a shared secret instead of certificates, and frames cannot be read or sent
+ * without it. Each node connects to every peer. It sends frames only on the connections that it opened, and receives
+ * frames on those that its peers opened. So two nodes need not agree on which of them connects, and each node reopens
+ * its own connections when they fail.
  */
 import { createServer, type TLSSocket } from 'node:tls'
 import { type Transport, TransportError, type TransportFactory, type TransportOptions } from '@synod/transport'
@@ -34,7 +34,7 @@ class TlsTransport implements Transport {
   readonly #self: NodeId
   readonly #secret: Buffer
   readonly #links = new Map<NodeId, Link>()
-  /** The connections that peers have opened, with the node that each one named in its handshake. */
+  /** The connections that peers have opened, each with the node id that the peer gave in the handshake. */
   readonly #incoming = new Map<TLSSocket, NodeId>()
   readonly #server
   readonly #counters = { framesSent: 0, framesReceived: 0, droppedUnlinked: 0, droppedQueueFull: 0, droppedNoListener: 0 }
@@ -45,8 +45,8 @@ class TlsTransport implements Transport {
     this.#self = self
     this.#secret = secret
     const greeted = new WeakMap<object, NodeId>()
-    // A node that connects names itself and the node that it wants to reach. Strangers and nodes with a wrong address
-    // are refused.
+    // The PSK identity names the connecting node and the node that it wants to reach. Refuse the connection if it comes
+    // from an unknown node, or is meant for another node (the peer has a wrong address).
     const pskCallback = (socket: TLSSocket, identity: string): Buffer | null => {
       const [from = '', to] = identity.split('>')
       greeted.set(socket, from)
@@ -110,12 +110,12 @@ class TlsTransport implements Transport {
   }
 
   #receive(socket: TLSSocket, from: NodeId): void {
-    // Since the handshake, the transport has been closed, or `disconnect` has been called for this peer.
+    // The transport may have been closed since the handshake, or `disconnect` may have been called for this peer.
     if (this.#closed !== undefined || !this.#links.has(from)) return void socket.destroy()
     this.#incoming.set(socket, from)
     const reader = new FrameReader(frameBytesMax)
     const beat = setInterval(() => socket.write('.'), beatMs)
-    socket.on('error', () => {}) // `close` follows.
+    socket.on('error', () => {}) // A `close` event always follows.
     socket.on('close', () => {
       clearInterval(beat)
       this.#incoming.delete(socket)
@@ -123,7 +123,7 @@ class TlsTransport implements Transport {
     socket.on('data', (chunk: Buffer) => {
       const frames = reader.read(chunk)
       if (frames === undefined) socket.destroy()
-      // The listener may close the transport or disconnect the peer.
+      // Check the socket before each frame, because the listener may close the transport or disconnect the peer.
       for (const frame of frames ?? []) if (!socket.destroyed) this.#deliver(from, frame)
     })
   }

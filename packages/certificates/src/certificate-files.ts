@@ -56,7 +56,7 @@ export class CertificateFiles implements Credentials {
     return this.#current
   }
 
-  /** When the certificate of this node or that of the authority expires, whichever is earlier. */
+  /** When this node's certificate or the authority's certificate expires, whichever is earlier. */
   get expiresAt(): Date {
     this.current()
     return this.#current.expiresAt

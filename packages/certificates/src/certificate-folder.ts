@@ -30,7 +30,7 @@ export class CertificateFolder {
     return existsSync(this.authority)
   }
 
-  /** The file with the certificate and the key of a node. */
+  /** Returns the path of the file that holds a node's certificate and key. */
   pathOf(node: NodeId): string {
     return join(this.#with.folder, `node-${node}.pem`)
   }
@@ -47,14 +47,14 @@ export class CertificateFolder {
   }
 
   /**
-   * Creates or renews the certificate of a node. Clients reach the node at these `hosts`. Throws a CertificateError if
-   * the folder has no usable authority.
+   * Creates or renews the certificate of a node. `hosts` are the names or addresses at which clients reach the node.
+   * Throws a CertificateError if the folder has no usable authority.
    */
   issue(node: NodeId, days: number, hosts: readonly string[] = []): Promise<void> {
     return this.#issue(this.pathOf(node), { title: node, name: nodeName(this.#with.cluster, node), hosts, days })
   }
 
-  /** Creates or renews the certificate of a client, and returns its path. Throws like `issue`. */
+  /** Creates or renews the certificate of a client, and returns its path. Throws the same errors as `issue`. */
   async issueToClient(client: string, days: number): Promise<string> {
     const path = join(this.#with.folder, `client-${encodeURIComponent(client)}.pem`)
     await this.#issue(path, { title: client, name: clientName(this.#with.cluster, client), hosts: [], days })
@@ -85,12 +85,12 @@ export class CertificateFolder {
 const loadIssuer = () => import('./issue-certificate.ts')
 
 /**
- * Replaces the whole file at once, because a node may be reading it. Keeps the owner, the group and the group's
+ * Replaces the file atomically, because a node may be reading it. Keeps the owner, the group and the group's
  * permissions, so that the node can still read the file.
  */
 function write(path: string, text: string, mode: number): void {
   const next = `${path}.new`
-  // A leftover file with this name could have overly broad permissions.
+  // Remove any leftover file with this name first, because its permissions could be too broad.
   rmSync(next, { force: true })
   writeFileSync(next, text, { mode, flag: 'wx' })
   const former = statSync(path, { throwIfNoEntry: false })

@@ -2,10 +2,11 @@ import type { X509Certificate } from 'node:crypto'
 
 /**
  * Whether the first certificate of a chain is trusted. One of the authorities must have issued it, directly or through
- * the rest of the chain, and all certificates involved must be valid now. Each certificate comes before its issuer.
+ * the rest of the chain, and all certificates involved must be valid now. In the chain, each certificate comes before
+ * its issuer.
  *
- * The chain may be from a stranger, who can choose keys that make verification slow. So this function begins at the end
- * of the chain, and only uses keys that are already trusted.
+ * The chain may come from an attacker, who could choose keys that make verification slow. So this function works
+ * backward from the end of the chain, and verifies signatures only with keys that are already trusted.
  */
 export function isTrusted(chain: readonly X509Certificate[], authorities: readonly X509Certificate[]): boolean {
   const trusted = authorities.filter(isValidNow)

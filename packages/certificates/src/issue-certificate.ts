@@ -21,13 +21,13 @@ export interface Issued {
 
 export interface CertificateRequest {
   readonly authority: Issued
-  /** The common name, which people read. Up to 64 characters. */
+  /** The certificate's common name (CN), which is meant for people to read. Up to 64 characters. */
   readonly title: string
   /** The URI that identifies the holder of the certificate. */
   readonly name: string
   /** Host names and IP addresses at which clients reach the node. */
   readonly hosts: readonly string[]
-  /** How long the certificate is valid. It never outlives the authority. */
+  /** How long the certificate is valid. It never expires later than the authority's certificate. */
   readonly days: number
 }
 
@@ -42,7 +42,7 @@ const algorithm = { name: 'ECDSA', namedCurve: 'P-256' }
 const dayMilliseconds = 86_400_000
 /** Certificates are backdated by an hour, because the clocks of the nodes may differ. */
 const earlierMilliseconds = 3_600_000
-/** How X.509 identifies a common name, two extensions, and three kinds of alternative names. */
+/** The X.509 identifiers for the common name, two extensions, and three kinds of alternative name. */
 const commonName = '2.5.4.3'
 const alternativeNames = '2.5.29.17'
 const basicConstraints = '2.5.29.19'
@@ -53,8 +53,8 @@ const ipAddress = 7
 /** Creates the authority of a cluster, with a self-signed certificate. */
 export async function createAuthority(cluster: string, days: number): Promise<Issued> {
   const keys = await createKeys()
-  // Two authorities of one cluster need different titles. Otherwise, a node that accepts both authorities would confuse
-  // them.
+  // The random suffix gives each authority of a cluster a different title (common name). Without it, a node that trusts
+  // two authorities would confuse them.
   const title = `Synod cluster ${cluster} ${randomBytes(4).toString('hex')}`
   return issue(keys, {
     title,
@@ -113,7 +113,7 @@ function createKeys(): Promise<webcrypto.CryptoKeyPair> {
   return webcrypto.subtle.generateKey(algorithm, true, ['sign', 'verify'])
 }
 
-/** X.509 requires a positive number without leading zeros. */
+/** Returns a random serial number. X.509 requires it to be positive and to have no leading zeros. */
 function serialNumber(): Uint8Array<ArrayBuffer> {
   const bytes = new Uint8Array(randomBytes(16))
   bytes[0] = (bytes[0]! & 0x3f) | 0x40
@@ -137,7 +137,8 @@ function hostName(host: string): GeneralName {
 
 function addressBytes(address: string): Uint8Array<ArrayBuffer> {
   if (isIP(address) === 4) return Uint8Array.from(address.split('.'), Number)
-  // URL normalises an IPv6 address to hexadecimal groups. At most one `::` stands for omitted zeros.
+  // `URL` normalises an IPv6 address to hexadecimal groups. The result has at most one `::`, which stands for omitted
+  // zeros.
   const [start = '', end] = new URL(`http://[${address}]`).hostname.slice(1, -1).split('::')
   const groupsOf = (part = ''): number[] => (part === '' ? [] : part.split(':').map((group) => Number.parseInt(group, 16)))
   const [first, last] = [groupsOf(start), groupsOf(end)]

@@ -1,7 +1,7 @@
-/** The names in certificates. Each certificate contains its name as a URI, among its alternative names. */
+/** The names in certificates. Each certificate stores its name as a URI in its subject alternative names. */
 import type { NodeId } from '@synod/codec'
 
-/** `cluster` is the cluster's id. */
+/** Returns the URI that identifies a cluster's authority. `cluster` is the cluster's id. */
 export function authorityName(cluster: string): string {
   return `synod://${cluster}`
 }
@@ -10,7 +10,10 @@ export function clientName(cluster: string, client: string): string {
   return `${authorityName(cluster)}/client/${encodeURIComponent(client)}`
 }
 
-/** Returns the client that a certificate names. `alternativeNames` are in the form that Node.js gives them. */
+/**
+ * Returns the name of the client that a certificate was issued to. `alternativeNames` is the certificate's list of
+ * subject alternative names, as Node.js formats it.
+ */
 export function clientIn(alternativeNames: string | undefined, cluster: string): string | undefined {
   const start = `URI:${clientName(cluster, '')}`
   const name = (alternativeNames ?? '').split(', ').find((one) => one.startsWith(start))

@@ -1,4 +1,4 @@
-/** The messages from a client to a node as bytes. docs/client-protocol.md describes the format. */
+/** The binary encoding of the messages that a client sends to a node. docs/client-protocol.md describes the format. */
 import { bytes, checked, choice, list, optional, record, string, u32, u53, type Shape } from '@synod/codec'
 import type { EventPlace, StreamCheck } from '@synod/event-record'
 import { messageFormat, type Body } from './message-format.ts'
@@ -14,7 +14,7 @@ function notEmpty<T>(shape: Shape<readonly T[]>, what: string): Shape<readonly T
 const check = record<StreamCheck>({ stream: string, expected })
 const place = record<EventPlace>({ stream: string, revision: u53, position: u53 })
 
-// The second argument of `list` is the size of the smallest entry.
+// The second argument of `list` is the minimum size of an entry, in bytes.
 const requirements = record<Omit<AppendBody, 'writes'>>({
   checks: optionalList(list(check, 5)),
   condition: optional(condition),
@@ -22,7 +22,8 @@ const requirements = record<Omit<AppendBody, 'writes'>>({
 })
 const records = notEmpty(list(bytes, 4), 'events')
 /**
- * `streamWrite` and `append` are written by hand, because every append uses them, and this is faster than a `record`.
+ * `streamWrite` and `append` are written by hand instead of with the `record` helper. This is faster, and every append
+ * uses them.
  */
 const streamWrite: Shape<StreamWrite> = {
   write(writer, write) {
@@ -51,14 +52,14 @@ const reading = {
 const answered = record<Body<ClientMessage, 'begin'>>({ generation: u53, positions: list(u53, 8) })
 
 /**
- * Every client message must begin within this many bytes of the start of its frame. So a frame has one large message or
- * a limited number of small ones, and a node handles it quickly.
+ * Every client message must begin within this many bytes of the start of its frame. This limits a frame to one large
+ * message or a bounded number of small ones, so a node can handle any frame quickly.
  */
 export const messageStartMax = 256 * 1024
 /**
  * The maximum number of entries in a client message, summed over all its lists: writes, events, checks, types, tags and
- * so on. Without this limit, a message of many empty entries would keep a node busy for seconds. Nodes accept far fewer
- * in a request.
+ * so on. Without this limit, a message of many empty entries would keep a node busy for seconds. The limits that nodes
+ * apply to requests are far lower.
  */
 export const entriesMax = 65_536
 

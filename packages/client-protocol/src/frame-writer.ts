@@ -12,10 +12,10 @@ import type { ClientMessage, NodeMessage } from './messages.ts'
 import { clientMessages } from './client-message-format.ts'
 import { nodeMessages } from './node-message-format.ts'
 
-/** The largest frame. The receiver of a larger one closes the connection. */
+/** The maximum size of a frame. If a frame is larger, the receiver closes the connection. */
 export const frameBytesMax = 16 * 1024 * 1024
 
-/** Collects the messages of one turn into one frame. */
+/** Collects the messages sent in one turn of the event loop into one frame. */
 export class FrameWriter<M> {
   readonly #write: (writer: ByteWriter, message: M) => void
   /** Undefined while the frame is empty, so that an idle connection holds no buffer. */
@@ -44,8 +44,8 @@ export class FrameWriter<M> {
   }
 
   /**
-   * Returns the frame in a buffer of its own, and starts an empty one. The next frame gets a little more room than this
-   * one needed, up to a limit.
+   * Returns the frame in its own buffer, and starts a new, empty frame. The next frame's buffer starts out a little
+   * larger than this frame, up to a limit.
    */
   take(): Bytes {
     const frame = this.#writer?.finish() ?? new Uint8Array(0)

@@ -1,4 +1,7 @@
-/** The format of the messages that clients send, or of those that nodes send. Each kind has a number and a body. */
+/**
+ * Defines the wire format for the messages in one direction: from clients or from nodes. Each kind of message has a
+ * number and a body.
+ */
 import { ByteReader, MalformedError, type ByteWriter, type Bytes, type Shape } from '@synod/codec'
 
 interface Message {
@@ -28,7 +31,7 @@ interface Limits {
   readonly entriesMax?: number
 }
 
-/** Error messages use `sender` to say which side sent the protocol message. */
+/** Builds the format for one side's messages. `sender` names that side in error messages. */
 export function messageFormat<M extends Message>(
   sender: 'client' | 'node',
   kinds: { readonly [K in M['kind']]: readonly [number: number, body: Shape<Body<M, K>>] },
@@ -52,7 +55,7 @@ export function messageFormat(
     if (format === undefined) throw new MalformedError(`unknown kind of ${sender} message: ${number}`)
     const { kind, body, isOfConnection } = format
     if (isOfConnection !== (request === 0)) throw new MalformedError(`${kind} has request number ${request}; 0 stands for the connection`)
-    // `kind` and `request` are added to the body object itself, because copying the body would take longer than reading
+    // Add `kind` and `request` to the decoded body in place, because copying the object would take longer than decoding
     // it.
     const message = body.read(rest) as { kind: string; request?: number }
     message.kind = kind

@@ -76,7 +76,7 @@ export const storedRecordHeadBytes = 24
 
 /** A list of stored events. Each stream name is written once, because many events belong to the same stream. */
 export function storedEvents(): Shape<readonly StoredRecord[]>
-/** `more` describes the fields that follow each record. They take `moreBytes` bytes. */
+/** `more` describes the additional fields that follow each record. `moreBytes` is the size of those fields. */
 export function storedEvents<M extends object>(more: Shape<M>, moreBytes: number): Shape<readonly (StoredRecord & M)[]>
 export function storedEvents(more?: Shape<object>, moreBytes = 0): Shape<readonly StoredRecord[]> {
   return {

@@ -1,8 +1,8 @@
 /**
- * The messages between a client and a node, version 1 (docs/client-protocol.md). They share one WebSocket. The client
- * gives each request a number that is unique among its open requests on the connection, and answers carry that number.
- * Events travel as records (@synod/event-record): the client that appends them encodes them, and the client that reads
- * them decodes them.
+ * The messages between a client and a node, version 1 (docs/client-protocol.md). All messages share one WebSocket. The
+ * client gives each request a number that is unique among its open requests on the connection, and answers carry that
+ * number. Events travel as records (@synod/event-record): the client that appends them encodes them, and the client
+ * that reads them decodes them.
  */
 import type { Bytes } from '@synod/codec'
 import type {
@@ -21,13 +21,14 @@ import type {
 /** The subprotocol of the WebSocket handshake. A node that does not know it refuses the connection. */
 export const subprotocol = 'synod.v1'
 /**
- * A client sends its token as another subprotocol, which has this prefix. Browsers cannot set headers in the handshake,
- * and a token in the address would end up in logs. The node never selects this subprotocol.
+ * The prefix for a client's token. The client sends the token as an additional WebSocket subprotocol, because browsers
+ * cannot set headers in the handshake, and a token in the URL would end up in logs. The node never selects this
+ * subprotocol.
  */
 export const tokenSubprotocol = 'synod.token.'
-/** The code with which a node closes the WebSocket of a client whose credential is missing or not valid. */
+/** The WebSocket close code that a node uses when the client's credential is missing or invalid. */
 export const unauthenticatedCode = 4401
-/** The path at which a node accepts these connections. */
+/** The path at which a node accepts WebSocket connections from clients. */
 export const connectionPath = '/connection'
 
 /** A request's number, from 1 to 2^32 - 1. 0 stands for the connection itself. */
@@ -36,19 +37,22 @@ export type RequestNumber = number
 /** The place where a subscription begins. */
 export type Start =
   | { readonly kind: 'beginning' }
-  /** Inclusive: a revision if a stream is named, otherwise a position. */
+  /** Starts at `from`, inclusive. This is a revision if a stream is named, and a position otherwise. */
   | { readonly kind: 'from'; readonly from: number }
   /**
    * Resumes after this *position*, which is never a revision, even if a stream is named. `log` is the identity of the
-   * log that the position belongs to. If it is absent, the node does not check it.
+   * log that the position belongs to. If `log` is absent, the node does not check that the position belongs to its log.
    */
   | { readonly kind: 'afterPosition'; readonly position: number; readonly log?: string }
 
 export interface StreamWrite {
   readonly stream: string
-  /** The state that the stream must have before the whole append, even if an earlier write goes to the same stream. */
+  /**
+   * The state that the stream must be in before the append begins. This applies even if an earlier write in the same
+   * append goes to the same stream.
+   */
   readonly expected: Expected
-  /** At least one record. The ids in them are the append's identity, so a retry sends the same records. */
+  /** At least one record. The event ids in the records identify the append, so a retry sends the same records. */
   readonly records: readonly Bytes[]
 }
 
@@ -56,8 +60,8 @@ export interface StreamWrite {
 interface Reading {
   readonly request: RequestNumber
   /**
-   * Inclusive: a revision if a stream is named, otherwise a position. If absent, the read starts at the beginning, or
-   * at the end when reading backward.
+   * Where the read starts, inclusive. This is a revision if a stream is named, and a position otherwise. If absent, the
+   * read starts at the beginning, or at the end when reading backward.
    */
   readonly from?: number
   readonly direction: Direction
@@ -69,7 +73,7 @@ interface Reading {
 }
 
 export type ClientMessage =
-  /** Appends to one stream or to several, all or nothing. */
+  /** One atomic append, which may span several streams. */
   | {
       readonly kind: 'append'
       readonly request: RequestNumber
@@ -98,9 +102,9 @@ export type ClientMessage =
   | { readonly kind: 'credit'; readonly request: RequestNumber; readonly bytes: number }
   /** The client no longer wants answers to this request. An append in progress may still be carried out. */
   | { readonly kind: 'cancel'; readonly request: RequestNumber }
-  /** Reads the events of all streams that pass the filter. Answered by `queryPage`. */
+  /** Reads the events that pass the filter, across all streams. Answered by `queryPage`. */
   | ({ readonly kind: 'query'; readonly filter: EventFilter } & Reading)
-  /** Subscribes to the events of all streams that pass the filter. Answered like `subscribe`. */
+  /** Subscribes to the events that pass the filter, across all streams. Answered like `subscribe`. */
   | {
       readonly kind: 'subscribeFiltered'
       readonly request: RequestNumber
@@ -118,13 +122,13 @@ export type ClientMessage =
       readonly creditBytes: number
     }
   /**
-   * The handlers of these events start now, and so do their deadlines. Events that wait in the client have no deadline.
-   * `request` is the number of the open `consume`.
+   * The client is starting the handlers for these events, so their deadlines start now. Events that are still waiting
+   * in the client have no deadline. `request` is the number of the open `consume` request.
    */
   | { readonly kind: 'begin'; readonly request: RequestNumber; readonly generation: number; readonly positions: readonly number[] }
   /**
-   * These events are done. The node reports the outcome with `settled` or `stale`. An acknowledgement counts even after
-   * the deadline, as long as the generation lasts.
+   * The client has finished handling these events. The node reports the outcome with `settled` or `stale`. An
+   * acknowledgement is valid even after the deadline, provided that the generation has not changed.
    */
   | { readonly kind: 'acknowledge'; readonly request: RequestNumber; readonly generation: number; readonly positions: readonly number[] }
   | {
@@ -175,7 +179,7 @@ export type NodeMessage =
   | {
       readonly kind: 'topology'
       readonly cluster: string
-      /** The identity of the log to which this node's positions belong. Empty while the node has none. */
+      /** The identity of the log to which this node's positions belong. Empty while the node has no log identity. */
       readonly log: string
       readonly node: string
       readonly members: readonly Member[]
@@ -185,11 +189,14 @@ export type NodeMessage =
       readonly isServing: boolean
     }
   /**
-   * `position` is the position of the append's last event. `revisions` contains the revision of the last event of each
-   * write.
+   * `position` is the position of the append's last event. `revisions` has one entry per write: the revision of that
+   * write's last event.
    */
   | { readonly kind: 'appended'; readonly request: RequestNumber; readonly position: number; readonly revisions: readonly number[] }
-  /** Ends a request that failed. `code`, `message` and `details` (as JSON) are those of the HTTP API. */
+  /**
+   * Ends a request that failed. `code`, `message` and `details` (as JSON) are the same as in the errors of the HTTP
+   * API.
+   */
   | { readonly kind: 'refused'; readonly request: RequestNumber; readonly code: string; readonly message: string; readonly details: string }
   /** The answer to a read. An empty page means that there are no more events. */
   | { readonly kind: 'page'; readonly request: RequestNumber; readonly events: readonly StoredRecord[] }

@@ -339,7 +339,8 @@ describe('malformed frames', () => {
       const decode = (frame: Bytes): void => {
         const messages = read(frame)
         const again = (write as (all: readonly (ClientMessage | NodeMessage)[]) => Bytes)(messages)
-        // A frame may get shorter, because unused or repeated names are left out, but never longer.
+        // Re-encoding must never make a frame longer. It may make it shorter, because unused or repeated names are left
+        // out.
         if (again.length > frame.length) throw new Error('a frame that grew')
       }
       const { accepted, refused, grownBytesMax } = fuzzDecoder({ samples, count, seed, decode, memory: process.memoryUsage })

@@ -1,8 +1,7 @@
 /**
- * The addresses where nodes may be found. An address that the caller gave is never forgotten. An address that a node
- * reported is forgotten when it is missing from a later report and the client is not connected to it. If all addresses
- * that the caller gave use HTTPS, reported addresses without HTTPS are ignored, because the client would send its token
- * and events to them unencrypted.
+ * The addresses where nodes may be found. Addresses from the caller are kept forever. An address that a node reported
+ * is removed when a later report omits it, unless the client is connected to it. If all of the caller's addresses use
+ * HTTPS, reported addresses without HTTPS are ignored. Using them would send the client's token and events unencrypted.
  */
 import type { Member } from '@synod/client-protocol'
 import { InvalidArgumentError } from './client-error.ts'
@@ -13,7 +12,7 @@ export interface Address {
   readonly url: string
   /** Whether the caller gave this address. */
   readonly isSeed: boolean
-  /** The id of the node that last answered at this address, or that another node reported at this address. */
+  /** The id of the node at this address, as last reported by that node itself or by another node. */
   node: string | undefined
   failures: number
   /** Why the node at this address last refused the client's token. */

@@ -1,7 +1,7 @@
 /**
  * Checks the caller's arguments at run time, because some callers use plain JavaScript. Each function throws an
- * InvalidArgumentError that says what is allowed. Queries and filters that no message can hold are refused with a
- * TooLargeError.
+ * InvalidArgumentError that says what is allowed. Queries and filters that are too large for a message are refused with
+ * a TooLargeError.
  */
 import { entriesMax, parseCheckpoint, type Start } from '@synod/client-protocol'
 import {
@@ -69,14 +69,14 @@ function toAfter(after: unknown): SubscriptionStart | undefined {
   return { start: { kind: 'afterPosition', ...checkpoint }, partsTaken: Number(parts) }
 }
 
-/** Returns Infinity when no limit is given. */
+/** Checks a limit. Returns Infinity if no limit is given. */
 export function toLimit(limit: unknown): number {
   if (limit === undefined || limit === Infinity) return Infinity
   if (Number.isSafeInteger(limit) && (limit as number) > 0) return limit as number
   throw new InvalidArgumentError(`limit must be a positive integer, not ${show(limit)}`)
 }
 
-/** Returns the first allowed word when no value is given. */
+/** Checks that the value is one of the allowed words. If no value is given, returns the first allowed word. */
 export function toChoice<W extends string>(value: unknown, name: string, allowed: readonly [W, ...W[]]): W {
   if (value === undefined) return allowed[0]
   const word = allowed.find((candidate) => candidate === value)
@@ -84,7 +84,7 @@ export function toChoice<W extends string>(value: unknown, name: string, allowed
   return word
 }
 
-/** A query has no key except `items`, which must have at least one entry. */
+/** Checks a query. Its only key must be `items`, with at least one entry. */
 export function toQuery(query: unknown): EventQuery {
   const { items, ...rest } = toObject(query, 'a query', '{ items: [{ types, tags }] }')
   requireNothingElse(rest, 'a query', 'items')
@@ -95,7 +95,7 @@ export function toQuery(query: unknown): EventQuery {
   return { items: list }
 }
 
-/** Returns undefined when no filter is given. */
+/** Checks a filter. Returns undefined if no filter is given. */
 export function toFilter(filter: unknown): EventFilter | undefined {
   if (filter === undefined) return undefined
   const { items, prefixes, categories, ...rest } = toObject(filter, 'filter', '{ items, prefixes, categories }')
@@ -140,7 +140,7 @@ export function toName(given: unknown, thing: string): string {
   throw new InvalidArgumentError(`the name of ${thing} must be a non-empty, well-formed string, not ${show(given)}`)
 }
 
-/** Accepts the empty string. */
+/** Checks a string argument. The empty string is allowed. */
 export function toText(given: unknown, name: string): string {
   if (typeof given === 'string' && given.isWellFormed()) return given
   throw new InvalidArgumentError(`${name} must be a well-formed string, not ${show(given)}`)
@@ -174,8 +174,8 @@ function toItems(items: unknown): readonly QueryItem[] | undefined {
 }
 
 /**
- * Throws if the lists together have more entries than a message can hold, because a node would close the connection at
- * every attempt.
+ * Throws if the lists have more entries in total than a message can hold. Without this check, a node would close the
+ * connection every time the message was sent.
  * @throws TooLargeError
  */
 export function requireFewEntries(

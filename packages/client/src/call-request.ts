@@ -1,7 +1,7 @@
 /**
- * A call to one of the rarely used methods. A call that only reads, or that has the same effect however often it runs,
- * is retried until a node answers. Any other call is not sent again once it may have been carried out, because it could
- * undo what another client has done since.
+ * A call to one of the rarely used methods. Read-only and idempotent calls are retried until a node answers. Other
+ * calls are retried only if they have certainly not been carried out, because repeating one could undo what another
+ * client has done since.
  */
 import type { ClientMessage } from '@synod/client-protocol'
 import { BusyError, InvalidArgumentError, ProtocolViolationError, UnavailableError, type ClientError } from './client-error.ts'

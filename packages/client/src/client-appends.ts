@@ -101,9 +101,10 @@ export class ClientAppends {
   }
 
   /**
-   * A node compares a condition with the types under which events are stored. It may therefore refuse an append because
-   * of an event that no longer matches once it is upcast. The client then runs the query itself. If no event matches
-   * after upcasting, the append is sent again with a condition that begins after the events already checked.
+   * Submits an append, and takes upcasting into account for its condition. A node checks the condition against the
+   * stored event types. So it may refuse the append because of an event that would no longer match after upcasting.
+   * When the condition fails, the client therefore runs the query itself. If no event matches after upcasting, the
+   * client sends the append again, with a condition that begins after the events it has just checked.
    */
   async #submitUpcast(message: AppendMessage, signal: AbortSignal | undefined): Promise<Appended> {
     const { condition, ...rest } = message
@@ -131,7 +132,7 @@ export class ClientAppends {
     if (bytes > messageBytesMax)
       throw new TooLargeError(`the append has ${bytes} bytes, but a message holds at most ${messageBytesMax}: split it`)
     const request = new PendingAppend(message, { bytes, signal }, this.#context.counters)
-    // An asynchronous schema check may have given the caller time to abort or to close the client.
+    // The signal may have aborted, or the client may have been closed, while an asynchronous schema check was running.
     if (signal?.aborted) request.fail(signal.reason)
     else if (this.#context.isClosed()) request.fail(new ClientClosedError())
     else this.#context.submit(request)

@@ -2,7 +2,7 @@
  * The errors of this package, one class for each failure that a caller can act on. `code` is stable, and the message
  * says what to do next. Aborting is not a ClientError: the operation rejects with the signal's own reason.
  *
- * Fields that a constructor sets are only declared, so that they add no code to a browser's bundle.
+ * Fields that a constructor sets are marked `declare`, so that they add no code to a browser bundle.
  */
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import type { RefusalCode } from '@synod/event-record'
@@ -145,14 +145,12 @@ export class TooLargeError extends ClientError {
   readonly code = 'too_large'
 }
 
-/** The stream already has some of the event ids, but from a different append. Nothing was written. */
+/** Some of the event ids are already in the stream, and were written by a different append. Nothing was written. */
 export class EventIdConflictError extends ClientError {
   readonly code = 'event_id_conflict'
 }
 
-/**
- * The nodes require a token, and this client has none, or one that they do not accept. Pass a valid token to `connect`.
- */
+/** The nodes require a token, and this client's token is missing or was rejected. Pass a valid token to `connect`. */
 export class UnauthenticatedError extends ClientError {
   readonly code = 'unauthenticated'
 }
@@ -174,8 +172,8 @@ export class UnavailableError extends ClientError {
    */
   declare readonly outcomeUnknown: boolean
   /**
-   * If an append failed, the ids of its events. To retry it, append the same events with these ids. They are then
-   * stored only once. Retry soon, because the cluster only recognises the ids of its newest events.
+   * The event ids of the failed request, if it was an append. To retry, append the same events with these ids. They are
+   * then stored only once. Retry soon, because the cluster only recognises the ids of its newest events.
    */
   declare readonly eventIds: readonly string[]
   constructor(
@@ -203,8 +201,8 @@ export class SchemaError extends ClientError {
   declare readonly type: string
   declare readonly issues: readonly StandardSchemaV1.Issue[]
   /**
-   * The stream, revision and position of the event, if it was being read. You can resume reading after that event.
-   * Undefined if the event was being appended, in which case nothing was written.
+   * If the error occurred during a read, this is the event's stream, revision and position. You can resume reading
+   * after that event. If the error occurred during an append, this is undefined, and nothing was written.
    */
   declare readonly at: EventPlace | undefined
   constructor(message: string, type: string, issues: readonly StandardSchemaV1.Issue[], at?: SchemaError['at'], options?: ErrorOptions) {
@@ -224,8 +222,8 @@ export class ClientClosedError extends ClientError {
 }
 
 /**
- * A node broke the protocol: it sent events out of order, or bytes that are not an event. Report it. Another node may
- * work.
+ * A node violated the protocol: it sent events out of order, or bytes that cannot be decoded as an event. Please report
+ * this error. The request may succeed at another node.
  */
 export class ProtocolViolationError extends ClientError {
   readonly code = 'protocol_violation'

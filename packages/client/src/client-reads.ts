@@ -8,7 +8,7 @@ import { EventReading, type ReadRange } from './event-reading.ts'
 import type { RecordedEvent } from './event-types.ts'
 import type { PageQuery, PageRequest } from './page-request.ts'
 
-/** The maximum number of events that one query returns. It is limited because they are all held in memory. */
+/** The maximum number of events that one query returns. The limit exists because the whole result is held in memory. */
 const queryEventsMax = 65_536
 const queryEventsDefault = 4096
 
@@ -48,7 +48,7 @@ export class ClientReads {
     return reading.lastRevision === undefined ? undefined : BigInt(reading.lastRevision)
   }
 
-  /** Calls `take` with every matching event. Returns the position up to which the query covers all events. */
+  /** Calls `take` with every matching event. Returns the position up to which all events were searched. */
   async readQuery(query: EventQuery, take: (event: RecordedEvent) => void, signal: AbortSignal | undefined): Promise<bigint> {
     const reading = this.#begin(toRange(undefined, { filter: toQuery(query), ...(signal && { signal }) }))
     await takeAll(reading, take)
@@ -61,7 +61,7 @@ export class ClientReads {
   }
 }
 
-/** Returns whether the read reached the end of the available events. */
+/** Calls `take` with every event of the read. Returns whether the read reached the end of the available events. */
 async function takeAll(reading: EventReading, take: (event: RecordedEvent) => void): Promise<boolean> {
   for await (const event of { [Symbol.asyncIterator]: () => reading }) take(event)
   return reading.isAtEnd

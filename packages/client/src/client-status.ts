@@ -1,14 +1,16 @@
 /** Counters that start at 0 when `connect` is called. */
 export interface ClientCounters {
   /**
-   * Appends that were acknowledged, and appends that failed. An append that the client refuses because of its arguments
-   * is not counted.
+   * `appended` counts the acknowledged appends, and `appendsFailed` the failed ones. An append that the client refuses
+   * because of its arguments is not counted.
    */
   appended: number
   appendsFailed: number
   /** How often a request had to be sent again, because its node went away or could not handle it. */
   retries: number
-  /** Pages read, and events received in pages and subscriptions. */
+  /**
+   * `pagesRead` counts the pages read. `eventsReceived` counts the events received in pages and through subscriptions.
+   */
   pagesRead: number
   eventsReceived: number
   /** How often a subscription had to start again, usually at another node. */
@@ -20,7 +22,7 @@ export interface ClientCounters {
    * the client closed because it no longer needed them are not counted.
    */
   connectionsLost: number
-  /** Connection attempts that failed: nobody answered, or the node belongs to another cluster. */
+  /** Connection attempts that failed: no node answered, or the node belongs to another cluster. */
   connectionsFailed: number
   framesSent: number
   framesReceived: number

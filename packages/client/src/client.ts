@@ -42,8 +42,8 @@ export interface StreamWrite<E extends EventType = EventType> {
   /** One event or several. */
   readonly events: NewEvent<E> | readonly NewEvent<E>[]
   /**
-   * The state that the stream must have before the whole append, even if an earlier write goes to the same stream.
-   * Defaults to `any`.
+   * The state that the stream must be in before the append begins. This applies even if an earlier write in the same
+   * append goes to the same stream. Defaults to `any`.
    */
   readonly expected?: Expected
 }
@@ -85,7 +85,7 @@ export interface ReadOptions {
 }
 
 export interface ReadAllOptions<F extends EventFilter = EventFilter> extends ReadOptions {
-  /** Defaults to all events. `limit` counts only the events that pass. */
+  /** Defaults to all events. `limit` counts only the events that pass the filter. */
   readonly filter?: F
 }
 
@@ -97,8 +97,8 @@ export interface QueryOptions extends Omit<ReadOptions, 'direction'> {
 export interface QueryResult<E extends EventType = EventType> {
   readonly events: readonly RecordedEvent<E>[]
   /**
-   * The query covers all events up to this position. Pass it as `after` in an append's condition. The append then fails
-   * if a newer event matches.
+   * The query has searched all events up to this position. Pass it as `after` in an append's condition. The append then
+   * fails if a newer event matches.
    */
   readonly position: bigint
   /** False if the limit was reached. Continue from `position + 1n`. */
@@ -114,8 +114,9 @@ export interface SubscribeOptions<F extends EventFilter = EventFilter> {
   readonly from?: bigint
   /**
    * Resumes after a message. Use this instead of `from`, and pass the message's `checkpoint`. You can also pass a bare
-   * *position* (never a revision, even if a stream is named). However, a checkpoint identifies its log, and a position
-   * does not. If the cluster was re-created and its new log is already past that position, you would miss events.
+   * *position* (never a revision, even if a stream is named). However, unlike a checkpoint, a position does not
+   * identify its log. So with a bare position, you would miss events if the cluster was re-created and its new log is
+   * already past that position.
    */
   readonly after?: string | bigint | undefined
   readonly signal?: AbortSignal
@@ -125,8 +126,8 @@ export type SubscriptionMessage<E extends EventType = EventType> = {
   /** Save this together with what you build from the events. Pass it as `after` to resume after this message. */
   readonly checkpoint: string
   /**
-   * All events up to this position have been delivered. A stored event may be upcast to several events. For all but the
-   * last one that passes the filter, this is less than the event's own position.
+   * All events up to this position have been delivered. If a stored event is upcast to several events, only the last
+   * one that passes the filter carries the stored event's position. The earlier ones carry the position before it.
    */
   readonly position: bigint
 } & ({ readonly kind: 'event'; readonly event: RecordedEvent<E> } | SubscriptionNotice<bigint>)
@@ -137,17 +138,18 @@ export type SubscriptionMessage<E extends EventType = EventType> = {
  */
 export interface Client<In extends EventType = EventType, Out extends EventType = In> extends AsyncDisposable {
   /**
-   * Appends one event or several, all or nothing. Resolves when they are durable on a quorum of the nodes. Until
-   * `appendTimeout` has passed, the client retries with the same event ids, if necessary at other nodes. Concurrent
-   * appends may be stored in any order. If the order matters, await each append before you start the next.
+   * Appends one event or several, all or nothing. Resolves when they are durable on a quorum of the nodes. The client
+   * retries with the same event ids until `appendTimeout` has passed, and switches to another node if necessary.
+   * Concurrent appends may be stored in any order. If the order matters, await each append before you start the next.
    * @throws WrongExpectedRevisionError, StreamTombstonedError, EventIdConflictError, InvalidArgumentError,
    * TooLargeError, SchemaError: nothing was written
-   * @throws UnavailableError says whether the outcome is unknown; BusyError and ClientClosedError: nothing was written
+   * @throws UnavailableError: its `outcomeUnknown` says whether the events may have been written. BusyError,
+   * ClientClosedError: nothing was written
    */
   append(stream: string, events: NewEvent<In> | readonly NewEvent<In>[], options?: AppendOptions): Promise<Appended>
   /**
-   * Appends to several streams, all or nothing. It can also require that streams are in certain states, and that no
-   * event matches a query. The error lists all requirements that were not met.
+   * Writes to several streams in one atomic append. The request can also require that streams are in certain states,
+   * and that no event matches a query. The error lists all requirements that were not met.
    * @throws WrongExpectedRevisionError, ConditionFailedError, ConditionTooBroadError, EventHiddenError, and everything
    * else that an append to one stream throws
    */
@@ -155,12 +157,13 @@ export interface Client<In extends EventType = EventType, Out extends EventType 
   /**
    * Reads a stream, folds its events into a state, decides, and appends the decision. If somebody else has appended in
    * the meantime, `decide` starts again (see decision.ts).
-   * @throws whatever `decide` throws, TooManyConflictsError, and everything that reads and appends throw
+   * @throws whatever the decider's `decide` function throws, TooManyConflictsError, and everything that reads and
+   * appends throw
    */
   decide<S>(stream: string, decider: StreamDecider<S, In, Out>, options?: DecideOptions): Promise<Decided<S, Out>>
   /**
-   * Decides on the events that match a query instead of on one stream. The query is also the condition of the append,
-   * so it forms a consistency boundary across streams.
+   * Makes a decision based on the events that match a query, instead of the events of one stream. The query is also the
+   * condition of the append, so it forms a consistency boundary across streams.
    */
   decide<S, const Q extends EventQuery = EventQuery>(
     query: Q & OnlyTypes<Q, Out['type']>,
@@ -177,7 +180,7 @@ export interface Client<In extends EventType = EventType, Out extends EventType 
   readAll<const F extends EventFilter>(
     options?: ReadAllOptions<F & OnlyTypes<F, Out['type']>>,
   ): AsyncIterable<RecordedEvent<Selected<Out, F>>>
-  /** Returns the events that pass the filter as a list, and the position up to which the query covers all events. */
+  /** Returns a list of the events that pass the filter, and the position up to which all events were searched. */
   query<const F extends EventFilter>(filter: F & OnlyTypes<F, Out['type']>, options?: QueryOptions): Promise<QueryResult<Selected<Out, F>>>
   /**
    * A cheap way to find out whether a stream exists, how long it is and what its last event is.
@@ -191,8 +194,8 @@ export interface Client<In extends EventType = EventType, Out extends EventType 
    */
   listStreams(options?: ListStreamsOptions): Promise<StreamPage>
   /**
-   * Returns the stream's metadata. A stream that does not exist has the state `absent`; there is no
-   * StreamNotFoundError.
+   * Returns the stream's metadata. If the stream does not exist, the state is `absent`, and no StreamNotFoundError is
+   * thrown.
    */
   streamMetadata(stream: string, options?: MetadataOptions): Promise<StreamMetadataState>
   /**
@@ -206,14 +209,14 @@ export interface Client<In extends EventType = EventType, Out extends EventType 
    * `isHard`, the name can never be used again.
    * @throws StreamNotFoundError, WrongExpectedRevisionError, StreamTombstonedError
    * @throws UnavailableError if the answer was lost. The client does not send a deletion twice, because somebody may
-   * have used the stream in between: look at the stream, and delete it again if necessary
+   * have used the stream in the meantime. Check the stream, and delete it again if necessary
    */
   deleteStream(stream: string, options?: DeleteStreamOptions): Promise<StreamMetadataState>
   /**
    * Destroys the key that encrypts the data of a subject's events. From now on, reads at every node return these events
    * with `forgotten: true` and without data. This cannot be undone. The subject's later events get a new key. Has no
    * effect if there is no such subject.
-   * @throws UnavailableError, BusyError: try again, because it may not have happened
+   * @throws UnavailableError, BusyError: try again, because the key may not have been destroyed
    */
   forgetSubject(subject: string, options?: { readonly signal?: AbortSignal }): Promise<ForgottenSubject>
   /** Consumer groups: several consumers share one subscription. */

@@ -4,9 +4,9 @@
  *
  * The client dials one address first, and the next one at the next tick (ticker.ts) or as soon as the first one fails.
  * An address that keeps failing is tried less and less often. Appends and linearizable reads go to the leader if it is
- * connected, and otherwise to any node that serves them. So after the loss of a leader, requests wait only until
- * another node says that it serves them. A connection that has not been needed for a while is closed, unless it is the
- * last one.
+ * connected, and otherwise to any node that serves them. So if the leader is lost, these requests wait only until
+ * another node reports that it can serve them. A connection that has not been needed for a while is closed, unless it
+ * is the last one.
  *
  * A node closes the connections of a client when the client's rights or token change. The client then connects again,
  * with a new token if there is one. Requests fail only when no node accepts the client's token any more.
@@ -20,29 +20,32 @@ export interface ConnectionNeeds {
   /** Whether any request needs a node. */
   readonly any: boolean
   /**
-   * Whether a connection to the leader is wanted, because the client has appended recently, and appends are fastest at
-   * the leader.
+   * Whether the client wants a connection to the leader. It does if it has appended recently, because appends are
+   * fastest at the leader.
    */
   readonly leader: boolean
 }
 
-/** How long requests wait without any connection before the client warns. */
+/** The client warns once requests have waited this many ticks without any connection. */
 const unreachableTicks = 2000 / tickMilliseconds
 const suspectTicks = 1000 / tickMilliseconds
 const idleTicksMax = 10_000 / tickMilliseconds
-/** A node needs up to a second to notice a new access file, and refuses new tokens until then. */
+/**
+ * How long the client keeps retrying a refused token before it fails the requests. A node needs up to a second to
+ * notice a new access file, and refuses new tokens until then.
+ */
 const denialTicks = 2000 / tickMilliseconds
 
 export interface ClusterConnectionsOptions {
   readonly nodes: readonly string[]
-  /** Gets the token for a new connection. Undefined if the client has none. */
+  /** Gets the token for a new connection. Undefined if the client has no token. */
   readonly token: (() => Promise<string>) | undefined
   readonly ticker: Ticker
   readonly counters: ClientCounters
   readonly needs: () => ConnectionNeeds
   /**
-   * Called when it may have become possible to send the waiting requests. `servesAgain` is true if a node has started
-   * serving requests. In that case, refused requests can be retried at once.
+   * Called after a change that may allow the waiting requests to be sent. `servesAgain` is true if a node has started
+   * serving requests. In that case, refused requests can be retried immediately.
    */
   readonly onChange: (servesAgain: boolean) => void
   /** Called when no node accepts the client's token. The message says what to do. */
@@ -105,8 +108,8 @@ export class ClusterConnections implements ConnectionOwner {
   }
 
   /**
-   * The node for requests that any node can answer. Prefers nodes that serve, and then nodes other than the leader,
-   * which has the most work.
+   * The node for requests that any node can answer. Prefers nodes that are serving (`isServing`). Among those, it
+   * prefers nodes other than the leader, because the leader has the most work.
    */
   any(): NodeConnection | undefined {
     const { now } = this.#ticker
@@ -125,7 +128,9 @@ export class ClusterConnections implements ConnectionOwner {
     this.dial()
   }
 
-  /** Connects to one more node if that would help now. */
+  /**
+   * Connects to one more node if the client still lacks a connection that it needs and a suitable address is available.
+   */
   dial(): void {
     if (this.#isClosed || this.#isSatisfied()) return
     const leader = this.#leader
@@ -190,7 +195,8 @@ export class ClusterConnections implements ConnectionOwner {
 
   onClosed(connection: NodeConnection, problem: string, requests: readonly ConnectionRequest[]): void {
     const address = this.#addresses.get(connection.url)
-    // If the address no longer has this connection, the client has closed it on purpose.
+    // Handle the loss only if this is still the address's current connection. Any other connection was closed on
+    // purpose by the client.
     if (address?.connection === connection) {
       address.connection = undefined
       if (!this.#isClosed) this.#onLost(address, problem, connection.topology !== undefined)
@@ -207,7 +213,7 @@ export class ClusterConnections implements ConnectionOwner {
     try {
       address.connection = new NodeConnection(address.url, this.#options.token, this, this.#counters)
     } catch (error) {
-      // For example, a page served over https may not connect to a node over plain http.
+      // This happens, for example, when a browser forbids an https page to connect to a node over plain http.
       this.#onLost(address, `${address.url}: ${(error as Error).message}`, false)
     }
   }
@@ -222,7 +228,7 @@ export class ClusterConnections implements ConnectionOwner {
     this.#lastProblem = problem
   }
 
-  /** Fails all requests if every address was tried and nobody accepts the token. */
+  /** Fails all requests if every address has been tried and no node accepts the token. */
   #checkDenied(): void {
     const addresses = this.#addresses.all()
     const denial = addresses.find((address) => address.denial !== undefined)?.denial
@@ -293,7 +299,7 @@ export class ClusterConnections implements ConnectionOwner {
 
   #refresh(): void {
     const { now } = this.#ticker
-    // Trust the newest topology from a node that serves. A node that is cut off may name an old leader.
+    // Trust the newest topology from a node that is serving requests. A node that is cut off may name an old leader.
     const newest = this.#best((connection) => connection.topologyNumber + (connection.isServing ? this.#topologies : 0))
     if (newest !== undefined) this.#leader = newest.topology?.leader
     this.#servingTarget = this.#best((connection) =>

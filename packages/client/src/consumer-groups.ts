@@ -12,7 +12,7 @@ export type GroupStatus = shared.GroupStatus<bigint>
 export type PartitionStatus = shared.PartitionStatus<bigint>
 export type Rejection = shared.Rejection
 
-/** The event as it is stored: neither upcast nor checked. */
+/** A parked event, as it is stored: it is neither upcast nor checked against a schema. */
 export type ParkedEvent = shared.ParkedEvent<RecordedEvent>
 
 export interface ParkedOptions {
@@ -31,16 +31,16 @@ export interface GroupDelivery<E extends EventType = EventType> {
   readonly attempt: number
   readonly generation: number
   /**
-   * Becomes false when the partitions are reassigned or the connection is lost. The event is then delivered again, here
-   * or elsewhere.
+   * Becomes false when the partitions are reassigned or the connection is lost. The event is then delivered again, to
+   * this consumer or another one.
    */
   readonly isCurrent: boolean
   /**
    * Acknowledges the event. The promise never rejects. It resolves to true when the acknowledgement is replicated and
    * the event will not be delivered again. It resolves to false if the acknowledgement had no effect or its outcome is
    * unknown. The event may then be delivered again. You need not await the promise. If a stored event was upcast to
-   * several events, it is acknowledged once you have acknowledged all of them. Each call before the last one resolves
-   * to false at once.
+   * several events, the stored event is acknowledged once you have called `ack` for all of them. All calls except the
+   * last resolve to false immediately.
    */
   ack(): Promise<boolean>
   /** Rejects the event. `reason` is stored with it if it is parked. */
@@ -51,17 +51,18 @@ export interface ConsumeOptions {
   /** The consumer's name in the group's status. By default the node chooses one. */
   readonly consumer?: string
   /**
-   * Decides what happens to an event that cannot be handled, because its data does not match the schema, its type is
-   * not declared or, with `handle`, the handler threw an error. This is also the place to log the failure:
-   * `delivery.event` has the data as stored. By default the event is retried, with the error's message as the reason.
+   * Decides what happens to an event that cannot be handled. It is called if the event's data does not match the
+   * schema, or if its type is not declared. With `handle`, it is also called if the handler throws. This is also the
+   * place to log the failure: `delivery.event` has the data as stored. By default the event is retried, with the
+   * error's message as the reason.
    */
   readonly onFailure?: (error: unknown, delivery: GroupDelivery) => Rejection
   readonly signal?: AbortSignal
 }
 
 /**
- * A consumer's membership in a group. Iterate over it to take events. The attempt to handle an event, and its deadline,
- * begin when you take the event.
+ * A consumer's membership in a group. Iterate over it to take events. Taking an event begins an attempt to handle it,
+ * and starts the deadline for that attempt.
  */
 export interface GroupConsumption<E extends EventType = EventType> extends AsyncIterable<GroupDelivery<E>> {
   [Symbol.asyncIterator](): AsyncIterator<GroupDelivery<E>, undefined, undefined>
@@ -87,20 +88,24 @@ export interface HandleOptions extends ConsumeOptions {
 export interface ConsumerGroups<E extends EventType = EventType> {
   /**
    * Creates a group, or replaces the settings that may change: `ackDeadlineMs`, `attemptsMax` and `parkedMax`. Call
-   * `put` in every process that consumes, so that the process knows the group's filter. When a stored event is upcast
-   * to several events, the process needs the filter to leave out those that the filter does not name.
+   * `put` in every process that consumes, so that the process knows the group's filter. The process needs the filter
+   * when a stored event is upcast to several events, because it must skip the ones that do not match.
    * @throws GroupExistsError if any other setting differs
    */
   put(group: string, definition?: GroupDefinition, options?: { readonly signal?: AbortSignal }): Promise<GroupStatus>
-  /** @throws GroupNotFoundError, like all methods below that name a group */
+  /** @throws GroupNotFoundError, as do all methods below that take a group name */
   get(group: string, options?: { readonly signal?: AbortSignal }): Promise<GroupStatus>
   list(options?: { readonly signal?: AbortSignal }): Promise<readonly GroupSummary[]>
-  /** @throws UnavailableError if the outcome is unknown: look at the groups, and delete it again if necessary */
+  /**
+   * @throws UnavailableError if the outcome is unknown: check whether the group still exists, and delete it again if
+   * necessary
+   */
   delete(group: string, options?: { readonly signal?: AbortSignal }): Promise<void>
   /** Lists the parked events by position. Reading begins when you iterate; pages are fetched as needed. */
   parked(group: string, options?: ParkedOptions): AsyncIterable<ParkedEvent>
   /**
-   * Delivers parked events again, in order and before the other events with their keys. Defaults to all parked events.
+   * Delivers parked events again, in order and ahead of other events with the same key. Without `positions`, all parked
+   * events are replayed.
    * @throws UnavailableError under the same conditions as `delete`
    */
   replay(
@@ -110,8 +115,8 @@ export interface ConsumerGroups<E extends EventType = EventType> {
   /**
    * Joins the group when you iterate and leaves it when you leave the loop. If its node goes away, the consumer joins
    * again at another node, and events that were not settled are delivered again.
-   * @throws GroupNotFoundError, even if the group is deleted later; ProtocolViolationError, ClientClosedError;
-   * UnavailableError if no node could be reached at the start
+   * @throws GroupNotFoundError if the group does not exist or is deleted while you consume; ProtocolViolationError,
+   * ClientClosedError; UnavailableError if no node could be reached at the start
    */
   consume(group: string, options?: ConsumeOptions): GroupConsumption<E>
   /**

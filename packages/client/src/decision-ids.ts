@@ -7,15 +7,15 @@ import type { NewEvent } from './event-types.ts'
 const randomBytes = 6
 
 /**
- * Generates the event ids for a decision that the caller has given an id. Their first bytes are derived from the
- * decision's id, so a later call with the same id recognises the events. The other bytes are random, because two calls
- * with the same id may run at the same time and decide differently, and a node must not mistake one append for a retry
- * of the other.
+ * Generates the event ids for a decision that has a caller-supplied id. The first bytes of each event id are derived
+ * from the decision's id, so that a later call with the same id recognises the events. The remaining bytes are random,
+ * because two calls with the same id may run at the same time and decide differently. A node must not mistake one
+ * call's append for a retry of the other call's append.
  */
 export class DecisionIds {
   readonly #prefix: Bytes
 
-  /** Throws an InvalidArgumentError. */
+  /** Throws an InvalidArgumentError if `id` is not a UUID. */
   constructor(id: string) {
     const bytes = typeof id === 'string' ? parseUuid(id) : undefined
     if (bytes === undefined) throw new InvalidArgumentError(`the id of a decision must be a UUID, not ${JSON.stringify(id)}`)
@@ -27,7 +27,10 @@ export class DecisionIds {
     this.#prefix = bytes.subarray(0, length)
   }
 
-  /** Throws an InvalidArgumentError if an event already has an id. */
+  /**
+   * Returns copies of the events, each with a newly generated id. Throws an InvalidArgumentError if an event already
+   * has an id.
+   */
   give(events: readonly NewEvent[]): readonly NewEvent[] {
     return events.map((event) => {
       if (event.id !== undefined) throw new InvalidArgumentError('the events of a decision with an id must not have ids of their own')

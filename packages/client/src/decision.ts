@@ -5,8 +5,8 @@
  *
  * Nothing is locked. Instead, the append only succeeds if nothing has changed: the stream still has the same last
  * revision or, for a query, no new event matches it (the dynamic consistency boundary of dcb.events). In addition, none
- * of the events that were read may have been hidden since. Otherwise, if a stream was deleted and started again while
- * it was being read, the decision could rest on a state that never existed.
+ * of the events that were read may have been hidden since. Without this check, the decision could be based on a state
+ * that never existed, if a stream was deleted and re-created during the read.
  *
  * After a conflict the decision waits for a random time that grows with each attempt, and starts again.
  */
@@ -66,15 +66,18 @@ export interface DecideOptions {
 
 export interface Decided<S, E extends EventType = EventType> {
   /**
-   * The state after the events of the decision. If the decision was based on a query, only the events that match the
-   * query are included.
+   * The state after the decision's new events have been applied. If the decision was based on a query, only the events
+   * that match the query are applied.
    */
   readonly state: S
-  /** The events of the decision as a read returns them, except that `recordedAt` is from this client's clock. */
+  /**
+   * The decision's events, in the same form as a read returns them, except that `recordedAt` comes from this client's
+   * clock.
+   */
   readonly events: readonly RecordedEvent<E>[]
   /** Undefined if there was nothing to append. */
   readonly appended: Appended | undefined
-  /** 1 if there was no conflict. */
+  /** The number of attempts that were made: 1 if there was no conflict. */
   readonly attempts: number
 }
 
@@ -94,7 +97,7 @@ export interface DecisionStore {
    */
   readStream(stream: string, take: (event: RecordedEvent) => void, signal: AbortSignal | undefined): Promise<bigint | undefined>
   streamInfo(stream: string, options: StreamInfoOptions): Promise<Pick<StreamInfo, 'lastRevision'>>
-  /** Calls `take` with each matching event. Returns the position up to which the query covers all events. */
+  /** Calls `take` with each matching event. Returns the position up to which all events were searched. */
   readQuery(query: EventQuery, take: (event: RecordedEvent) => void, signal: AbortSignal | undefined): Promise<bigint>
 }
 
@@ -196,7 +199,10 @@ class Folding<S> {
     if (!event.forgotten) this.state = this.#fold.evolve(this.state, event)
   }
 
-  /** One event per stream is enough, because a stream's oldest events are hidden first. */
+  /**
+   * The events that must still be visible when the decision is appended. The first event of each stream is enough,
+   * because a stream's oldest events are hidden first.
+   */
   get visible(): readonly EventPlace[] {
     return [...this.#first.values()]
   }

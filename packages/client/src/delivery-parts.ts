@@ -2,8 +2,8 @@ import type { GroupDelivery } from './consumer-groups.ts'
 import type { RecordedEvent } from './event-types.ts'
 
 /**
- * Returns a delivery for each event that a stored event was upcast to. To the group, these deliveries are a single
- * event. That event is acknowledged when all of these deliveries are acknowledged, and rejected when one of them is
+ * Splits the delivery of a stored event into one delivery for each event that it was upcast to. The group still sees a
+ * single event. That event is acknowledged when all of the parts are acknowledged, and rejected when any part is
  * rejected.
  */
 export function deliveryParts(whole: GroupDelivery, events: readonly RecordedEvent[]): readonly GroupDelivery[] {

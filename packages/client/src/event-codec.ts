@@ -1,9 +1,9 @@
 /**
  * Converts between a caller's events and stored records. An event is encoded once, when it is appended, and decoded
- * once, when the reader takes it. It is then upcast, so it may become several events, or none. With schemas, events are
- * checked both when they are appended and when they are read. The store keeps the data that the caller gave, not the
- * schema's output, so a schema that transforms data does so at every read. A Standard Schema may be asynchronous; only
- * then do these methods return promises.
+ * once, when the reader takes it. After decoding it is upcast, so it may become several events, or none. With schemas,
+ * events are checked both when they are appended and when they are read. The store keeps the data that the caller gave,
+ * not the schema's output, so a schema that transforms data does so at every read. A Standard Schema may be
+ * asynchronous; only then do these methods return promises.
  */
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import type { StoredRecord } from '@synod/client-protocol'
@@ -73,8 +73,8 @@ export class EventCodec {
    * @throws InvalidArgumentError, SchemaError, or rejects with them
    */
   encode(events: readonly GivenEvent[], metadata?: AddedMetadata): readonly Bytes[] | Promise<readonly Bytes[]> {
-    // Encode before checking: an asynchronous schema may answer after the caller has changed the event. Spreading fills
-    // the holes of a sparse array, which map would skip.
+    // Encode the events before checking them, because the caller may change an event while an asynchronous check is
+    // running. The spread fills the holes of a sparse array, which `map` would skip.
     const records = [...events].map((event, index) => toRecord(event, index, metadata))
     if (this.#schemas === undefined) return records
     const checks = events.map(({ type, data }, index) => this.#check(`event ${index}`, type as string, data, undefined))
@@ -83,7 +83,7 @@ export class EventCodec {
 
   /**
    * Returns the events that the caller gets for a stored event, usually just one. Events that do not pass the filter
-   * are left out. So are events whose type is not declared, if the client skips them.
+   * are left out. Events of undeclared types are also left out, if the client is configured to skip them.
    * @throws SchemaError, ProtocolViolationError, or rejects with them
    */
   decode(stored: StoredRecord, filter?: EventFilter): Decoded {
@@ -120,7 +120,7 @@ export class EventCodec {
     const { stream, revision, position } = stored
     const what = `the event at revision ${revision} of stream ${JSON.stringify(stream)}`
     const wanted = this.#skipsUndeclared ? events.filter(({ type }) => Object.hasOwn(schemas, type)) : events
-    // There is no data to check.
+    // A forgotten event has no data to check.
     if (stored.forgotten) return wanted
     const checked: readonly unknown[] = wanted.map((event) => {
       const finish = (data: unknown): RecordedEvent => ({ ...event, data })
@@ -130,7 +130,7 @@ export class EventCodec {
     return (checked.some((event) => event instanceof Promise) ? Promise.all(checked) : checked) as Decoded
   }
 
-  /** Returns the schema's output for the data. */
+  /** Validates the data against the schema for its event type, and returns the schema's output. */
   #check(what: string, type: string, data: unknown, at: SchemaError['at']): unknown {
     const schema = this.#schemas !== undefined && Object.hasOwn(this.#schemas, type) ? this.#schemas[type] : undefined
     if (schema === undefined) {
@@ -177,7 +177,7 @@ function toRecord(event: GivenEvent, index: number, added: AddedMetadata | undef
   }
 }
 
-/** Returns undefined for JSON, which has no content type. */
+/** Returns the content type of an event's data or metadata. Returns undefined for JSON, which has no content type. */
 function contentTypeOf(value: unknown, contentType: unknown, index: number, field: string): string | undefined {
   const name = field === 'data' ? 'contentType' : 'metadataContentType'
   if (value instanceof Uint8Array) {
@@ -215,7 +215,10 @@ function decoded(stored: StoredRecord, parseJson: (text: string) => unknown): Re
   }
 }
 
-/** Copies bytes that are not JSON, because they are a view into a whole frame and would keep that frame in memory. */
+/**
+ * Parses a JSON payload, or copies the bytes of any other payload. Without the copy, the bytes would be a view into the
+ * frame, and would keep the whole frame in memory.
+ */
 function payloadOf(bytes: Bytes, contentType: string | undefined, parseJson: (text: string) => unknown): unknown {
   return contentType === undefined ? parseJson(decodeText(bytes)) : bytes.slice()
 }

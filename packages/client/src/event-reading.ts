@@ -1,8 +1,8 @@
 /**
  * An iterator over the events of a read. It requests the next page when half of the current one has been taken. So it
- * holds at most two pages, and a reader that stops early has not requested much. The next page begins after the last
- * event of the previous one, or, for a filtered read, after the last position that the node considered. Events or pages
- * that are out of order are an error.
+ * holds at most two pages, and little is wasted if the reader stops early. The next page begins after the last event of
+ * the previous one, or, for a filtered read, after the last position that the node scanned. Events or pages that are
+ * out of order are an error.
  */
 import type { StoredRecord } from '@synod/client-protocol'
 import { ProtocolViolationError } from './client-error.ts'
@@ -12,7 +12,10 @@ import type { Page, PageQuery, PageRequest } from './page-request.ts'
 
 /** The maximum number of events requested in one page. */
 export const pageEventsMax = 1024
-/** The size of the first page. It is smaller, so that a reader that wants only a few events does not wait for many. */
+/**
+ * The size of the first page. It is smaller than later pages, so that a reader that wants only a few events does not
+ * have to wait for a large page.
+ */
 const firstPageEvents = 256
 
 /**
@@ -27,7 +30,10 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
   readonly #range: ReadRange
   readonly #codec: EventCodec
   readonly #ask: (query: PageQuery) => PageRequest
-  /** Returns an event's place in the order being read: its revision within a stream, otherwise its position. */
+  /**
+   * Returns the number by which the read is ordered: an event's revision when reading a stream, and its position when
+   * reading all events.
+   */
   readonly #place: (stored: StoredRecord) => number
   /** Events that were decoded but not taken yet. A stored event can become several events. */
   readonly #decoded: RecordedEvent[] = []
@@ -41,11 +47,11 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
   #isAtEnd = false
   /** The page that was requested and has not been received yet. */
   #requested: PageRequest | undefined
-  /** The maximum number of events in that page. */
+  /** The maximum number of events in the requested page. */
   #requestedMax = 0
   /**
-   * How many stored events the caller still wants, in addition to those received. Events that were left out do not
-   * count.
+   * How many more stored events the caller wants, beyond those already received. Received events that were skipped do
+   * not count towards the limit.
    */
   #left: number
   #leftOut = 0
@@ -65,7 +71,7 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
     return this.#last?.revision
   }
 
-  /** For a filtered read: the position up to which the received pages cover all events. */
+  /** For a filtered read: the position up to which the node has searched the log for the pages received so far. */
   get considered(): number | undefined {
     return this.#considered
   }
@@ -92,7 +98,7 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
         const decoded = this.#codec.decode(stored, this.#range.filter)
         const events = decoded instanceof Promise ? await decoded : decoded
         this.#decoded.push(...(this.#range.direction === 'forward' ? events : events.toReversed()))
-        // Only stored events that the caller gets count towards the limit.
+        // A stored event counts towards the limit only if the caller gets at least one event from it.
         if (events.length === 0) {
           this.#left++
           this.#leftOut++
@@ -115,13 +121,14 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
     const { stream, direction } = this.#range
     const reached = this.#reached
     const from = reached === undefined ? this.#range.from : direction === 'forward' ? reached + 1 : reached - 1
-    // Nothing comes before the first event.
+    // Stop if a backward read has already reached the first event.
     if (from !== undefined && from < (stream === undefined ? 1 : 0) && reached !== undefined) return
-    // If the client leaves out many events, it requests larger pages, so that enough events remain.
+    // If many events are being skipped, request larger pages, so that each page still yields enough events.
     const limit = Math.min(Math.max(this.#left, this.#leftOut), reached === undefined ? firstPageEvents : pageEventsMax)
     this.#requestedMax = limit
     this.#requested = this.#ask({ ...this.#range, from, limit })
-    // The reader gets the error when it needs this page. If it stops reading before that, nobody needs the error.
+    // Prevent an unhandled rejection. The reader still gets the error when it needs this page. If it stops reading
+    // before then, the error does not matter.
     this.#requested.promise.catch(() => undefined)
   }
 
@@ -144,7 +151,7 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
     if (events.length === 0 && this.#isAtEnd) this.#end()
   }
 
-  /** Checks that an event of the new page follows the previous one. */
+  /** Checks that an event of the new page comes after the previous event, and records it as the last event received. */
   #follow(stored: StoredRecord): void {
     const { stream, direction } = this.#range
     const place = this.#place(stored)
@@ -166,7 +173,7 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
     const { direction } = this.#range
     const before = this.#reached
     const wentBack = before !== undefined && (direction === 'forward' ? considered < before : considered > before)
-    // After an empty page that makes no progress, the same page would be requested again, forever.
+    // Reject an empty page that makes no progress. Otherwise the client would request the same page forever.
     const stands = before === considered && events.length === 0 && !isEnd
     if (wentBack || stands) {
       throw new ProtocolViolationError(

@@ -1,8 +1,8 @@
 /**
  * The client behind `connect`. It sends requests through three queues, called lanes (request-lane.ts): one for appends,
- * one for linearizable reads and one for local reads. Calls (call-request.ts) share the two lanes for reads. The client
- * also keeps the long-lived requests (subscriptions and group memberships), the connections that all requests share,
- * and a ticker that runs while anything is open or connected.
+ * one for linearizable reads and one for local reads. Remote method calls (call-request.ts) also go through the two
+ * read lanes. The client also keeps the long-lived requests (subscriptions and group memberships), the connections that
+ * all requests share, and a ticker that runs while anything is open or connected.
  */
 import { toStart, toStream, toFilter } from './arguments.ts'
 import { CallRequest, type Call } from './call-request.ts'
@@ -43,12 +43,12 @@ import { withCorrelation } from './with-metadata.ts'
 /** The maximum number of open subscriptions and memberships in consumer groups. */
 const subscriptionsMax = 1024
 /**
- * The maximum number of pages and calls in flight, counted separately for linearizable and for local reads. A page is
- * at most 8 MiB long, and the result of a call at most 12 MiB.
+ * The maximum number of page requests and remote method calls in flight, counted separately for linearizable and for
+ * local reads. A page is at most 8 MiB long, and the result of a call at most 12 MiB.
  */
 const pagesInFlightMax = 64
 const pagesWaitingMax = 16_384
-/** How long after an append the client still wants a connection to the leader. */
+/** How long after an append the client keeps trying to stay connected to the leader. */
 const leaderTicks = 10_000 / tickMilliseconds
 
 export class EventStoreClient extends StreamCalls implements Client {
@@ -130,7 +130,7 @@ export class EventStoreClient extends StreamCalls implements Client {
   append(stream: string, events: NewEvent | readonly NewEvent[], options?: AppendOptions): Promise<Appended>
   append(request: AppendRequest, options?: { readonly signal?: AbortSignal }): Promise<Appended>
   append(target: string | AppendRequest, second: unknown, options: AppendOptions = {}): Promise<Appended> {
-    // The overloads guarantee that the arguments belong together.
+    // The casts are safe, because the overloads allow only matching combinations of arguments.
     return typeof target === 'object'
       ? this.#appends.append(target, (second as { readonly signal?: AbortSignal } | undefined)?.signal)
       : this.#appends.toStream(target, second as NewEvent | readonly NewEvent[], options)
@@ -144,7 +144,7 @@ export class EventStoreClient extends StreamCalls implements Client {
       readStream: this.#reads.readStream.bind(this.#reads),
       readQuery: this.#reads.readQuery.bind(this.#reads),
     }
-    // The overloads guarantee that source and decider belong together.
+    // The casts are safe, because the overloads guarantee that `decider` matches the kind of `source`.
     return withCorrelation(() =>
       typeof source === 'string'
         ? decideOnStream(store, source, decider as StreamDecider<S>, options)

@@ -1,11 +1,11 @@
 /**
  * An iterator over the messages of a subscription. If its connection is lost, the subscription continues on another
  * one, after the last position received. Received events that the reader has not taken yet stay in the buffer. So no
- * event is missed or delivered twice. A node that sends an older position breaks the protocol.
+ * event is missed or delivered twice. If a node sends an older position, that is a protocol violation.
  *
- * A stored event may be upcast to several events, which are its parts. The checkpoint of each part but the last contains
- * the position before the stored event, and the number of parts delivered so far: `16@5ca1…+1`. A reader that resumes
- * there gets only the remaining parts.
+ * A stored event may be upcast to several events, which are its parts. For every part except the last, the checkpoint
+ * contains the position before the stored event and the number of parts delivered so far: `16@5ca1…+1`. A reader that
+ * resumes there gets only the remaining parts.
  *
  * The node may send only as many bytes of events as it has credit for. It gets new credit as the reader takes events,
  * so a slow reader never buffers more than the credit and does not hold up other requests on the connection.
@@ -96,7 +96,7 @@ export class EventSubscription extends LongRequest<StoredRecord | Note, Subscrip
     this.#buffer.clear()
   }
 
-  /** `events` are all the events that one stored event was upcast to. */
+  /** Creates the messages for one stored event. `events` is the result of upcasting it. */
   #toMessages(events: readonly RecordedEvent[], log: string): readonly SubscriptionMessage[] {
     const { start, partsTaken } = this.#range
     const messages = events.map((event, at): SubscriptionMessage => {

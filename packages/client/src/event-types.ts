@@ -1,6 +1,6 @@
 /**
- * The types of events. A caller declares them once: either as a union of `{ type, data, metadata? }`, which is not
- * checked at run time, or as a map of Standard Schemas, which is. Events are stored as they were given. So if a schema
+ * The types of events. A caller declares them once: either as a union of `{ type, data, metadata? }` or as a map of
+ * Standard Schemas. Only schemas are checked at run time. Events are stored as they were given. So if a schema
  * transforms data, the events to append have its input type, and the events that are read have its output type.
  */
 import type { StandardSchemaV1 } from '@standard-schema/spec'
@@ -27,19 +27,22 @@ export type OutputsOf<S extends EventSchemas> = {
 }[keyof S & string]
 
 /**
- * Says how events that were stored under an old type are read now. For each stored type that has changed, it names the
- * current types, each with a function from the stored data to the current data. There is one current type if the event
- * was renamed or its data has changed, several if it was split, and none if nobody needs it any more. If a function
- * returns undefined, its event is left out.
+ * Defines how events that were stored under an old type are converted when they are read. Each key is an old type. Its
+ * value is an object with one function for each current type that replaces the old one. The function converts the
+ * stored data to the current data. Give one function if the event was renamed or its data has changed, several if it
+ * was split, and none if it is no longer needed. If a function returns undefined, its event is left out.
  */
 export type Upcasters<E extends EventType = EventType> = Readonly<Record<string, Upcaster<E>>>
 
-/** The parameter is `never` so that each function can declare the type that the stored data had. */
+/**
+ * The upcast functions for one stored type. `data` is typed as `never` so that each function can declare its own type
+ * for the stored data.
+ */
 type Upcaster<E extends EventType> = {
   readonly [T in E['type']]?: (data: never, stored: RecordedEvent) => OfTypes<E, T>['data'] | undefined
 }
 
-/** The media types of data and metadata that are bytes (a Uint8Array). JSON has none. */
+/** The media types of binary data and metadata (a Uint8Array). JSON data and metadata have no content type. */
 export interface ContentTypes {
   /** For data that is a Uint8Array. Defaults to `application/octet-stream`. */
   readonly contentType?: string
@@ -51,8 +54,8 @@ export type NewEvent<E extends EventType = EventType> = E extends EventType
   ? Pick<E, 'type' | 'data' | Extract<keyof E, 'metadata'>> &
       (E extends { readonly metadata?: infer M } ? { readonly metadata?: M } : unknown) & {
         /**
-         * A UUID. The client generates one if it is absent. If two appends to a stream have the same ids, the events
-         * are stored once.
+         * A UUID. The client generates one if it is absent. If two appends to a stream have the same event ids, the
+         * events are stored only once.
          */
         readonly id?: string
         readonly tags?: readonly string[]
@@ -65,33 +68,38 @@ export type NewEvent<E extends EventType = EventType> = E extends EventType
       } & ContentTypes
   : never
 
-/** The types that the items of a filter or a query name. `string` if the compiler does not know them. */
+/**
+ * The event types listed in the items of a filter or a query. This is `string` if they are not known at compile time.
+ */
 type TypesIn<F> = F extends { readonly items: readonly (infer I)[] }
   ? I extends { readonly types: readonly (infer T)[] }
     ? T
     : never
   : never
 
-/** A filter whose types are those of `E`. */
+/** A filter that may list only the event types of `E`. */
 export interface FilterOf<E extends EventType> extends EventFilter {
   readonly items?: readonly (QueryItem & { readonly types?: readonly E['type'][] })[]
 }
 
-/** Refuses a filter that names a type which is not one of `T`. */
+/** Causes a compile error if the filter `F` lists an event type that is not in `T`. */
 export type OnlyTypes<F, T extends string> =
   string extends TypesIn<F> ? unknown : [TypesIn<F>] extends [T] ? unknown : { readonly items: readonly { readonly types: readonly T[] }[] }
 
-/** The events that may pass a filter or match a query, judged only by the types that it names. */
+/** The events that may pass the filter or query `F`. Only the event types listed in `F` are taken into account. */
 export type Selected<E extends EventType, F> = string extends E['type']
   ? E
   : F extends { readonly items: readonly [unknown, ...unknown[]] }
     ? OfItem<E, F['items'][number]>
     : E
 
-/** For several items, this is the union of the events that each item selects. */
+/** The events that the query item `I` selects. If `I` is a union of items, the result is the union of their events. */
 type OfItem<E extends EventType, I> = I extends { readonly types: readonly [string, ...string[]] } ? OfTypes<E, I['types'][number]> : E
 
-/** If an event is declared with a union as its type, only the selected types of the union remain. */
+/**
+ * The events of `E` whose type is in `T`. If an event's `type` is declared as a union, the union is narrowed to the
+ * types in `T`.
+ */
 type OfTypes<E extends EventType, T extends string> = E extends { readonly type: T }
   ? E
   : [Extract<E['type'], T>] extends [never]
@@ -99,8 +107,9 @@ type OfTypes<E extends EventType, T extends string> = E extends { readonly type:
     : E & { readonly type: Extract<E['type'], T> }
 
 /**
- * The event as it comes back from the store. An event type that would come back changed does not compile: a Date comes
- * back as a string, and functions, bigints, symbols, Maps and Sets do not come back at all.
+ * The event as it comes back from the store. `connect` uses this type to reject, at compile time, event types that
+ * would not survive the round trip. A Date comes back as a string, and functions, bigints, symbols, Maps and Sets do
+ * not come back at all.
  */
 export type Stored<E> = { readonly [K in keyof E]: K extends 'data' | 'metadata' ? StoredPayload<E[K]> : E[K] }
 
@@ -132,11 +141,15 @@ export type RecordedEvent<E extends EventType = EventType> = E extends EventType
       readonly tags: readonly string[]
       /** The person whom the data is about. Absent if the event was appended without a subject. */
       readonly subject?: string
-      /** True if the subject was forgotten. If so, `data` is undefined, whatever its type says. */
+      /** True if the subject was forgotten. In that case, `data` is undefined, regardless of its declared type. */
       readonly forgotten?: true
-      /** The time on the clock of the node that took the append. It is for information only; nothing depends on it. */
+      /**
+       * The time on the clock of the node that received the append. It is for information only; nothing depends on it.
+       */
       readonly recordedAt: Date
-      /** The name of whoever appended the event. Absent if the cluster did not ask for a name. */
+      /**
+       * The name of whoever appended the event. Absent if the cluster did not require clients to identify themselves.
+       */
       readonly principal?: string
     } & ContentTypes
   : never

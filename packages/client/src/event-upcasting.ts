@@ -1,7 +1,7 @@
 /**
  * Turns stored events into current events (`Upcasters` in event-types.ts). A node only knows the types under which
- * events are stored. If a filter or a condition names a current type, `widen` therefore adds the stored types that can
- * become it, and `apply` leaves out the events that the node finds but that do not match.
+ * events are stored. So if a filter or a condition names a current type, `widen` adds the stored types that can be
+ * upcast to that type. The node may then return events that do not match the original filter, and `apply` drops those.
  */
 import { contentMatches, formatUuid, parseUuid } from '@synod/event-record'
 import { toObject } from './arguments.ts'
@@ -14,9 +14,9 @@ const example = '{ NewType: ({ name }) => ({ student: name }) }'
 type ToData = (data: unknown, stored: RecordedEvent) => unknown
 
 export class EventUpcasting {
-  /** The current types and their functions, by stored type. */
+  /** For each stored type, the current types that it is upcast to, each with the function that converts the data. */
   readonly #upcasters = new Map<string, readonly (readonly [type: string, toData: ToData])[]>()
-  /** For each current type, the stored types that can become it. */
+  /** For each current type, the stored types that can be upcast to it. */
   readonly #sources = new Map<string, string[]>()
 
   /** @throws InvalidArgumentError */
@@ -40,20 +40,20 @@ export class EventUpcasting {
     return this.#upcasters.size === 0
   }
 
-  /** Returns a filter that also finds the events that are stored under other types. */
+  /** Returns a wider filter that also matches the stored types that can be upcast to the filter's types. */
   widen<F extends EventFilter>(filter: F): F {
     const { items } = filter
     if (items === undefined || this.isEmpty) return filter
     const widened = items.map(({ types, ...rest }) => ({
       ...rest,
-      // The types are sorted, because the filter of a consumer group is compared as text.
+      // The added types are sorted, because the filters of consumer groups are compared as text.
       ...(types !== undefined && { types: [...new Set([...types, ...types.flatMap((type) => this.#sources.get(type) ?? []).toSorted()])] }),
     }))
     return { ...filter, items: widened }
   }
 
   /**
-   * Throws an error if a filter names a type that has been replaced. A consumer group with such a filter would
+   * Throws an error if a filter names a type that upcasting replaces. A consumer group with such a filter would
    * acknowledge the stored events without handling them, and would never get the events that replace them.
    * @throws InvalidArgumentError
    */
@@ -108,7 +108,8 @@ function upcast(stored: RecordedEvent, type: string, toData: ToData): unknown {
 function partId(id: string, part: number): string {
   if (part === 0) return id
   const bytes = parseUuid(id)!
-  // The bytes before this one identify the decision that led to the event (DecisionIds).
+  // The part number goes into byte 10, because bytes 0 to 9 identify the decision that led to the event (see
+  // DecisionIds).
   bytes[10]! ^= part
   bytes[6] = (bytes[6]! & 0x0f) | 0x80
   return formatUuid(bytes)

@@ -1,6 +1,6 @@
 /**
- * Consumer groups on the client: one call for each administrative method, and a membership for each consumer. Nodes
- * answer with JSON numbers, which become bigints here.
+ * The client's API for consumer groups. Each administrative method makes one call to the cluster, and each consumer
+ * gets its own membership. Nodes answer with JSON numbers, which are converted to bigints here.
  */
 import { parseJsonExactly } from '@synod/codec'
 import type * as shared from '@synod/event-record'
@@ -47,8 +47,9 @@ export class GroupClient implements ConsumerGroups {
   readonly #ask: AskCall
   readonly #join: Join
   /**
-   * The filters of the groups for which this client has called `put`. A node only knows stored types. If it delivers an
-   * event that is upcast to several events, the filter says which of them the consumer wants.
+   * The filters of the groups for which this client has called `put`. A node can filter only by the types under which
+   * events are stored. So if a delivered event is upcast to several events, the client uses the filter to select the
+   * ones that the consumer wants.
    */
   readonly #filters = new Map<string, EventFilter | undefined>()
 
@@ -117,7 +118,7 @@ export class GroupClient implements ConsumerGroups {
       throw new InvalidArgumentError(`concurrencyMax must be an integer from 1 to ${concurrencyLimit}`)
     }
     checkNames(group, rest)
-    // The signal is not passed on to the membership, which has to outlive the running handlers.
+    // The membership does not get the signal, because it must stay open until the running handlers have finished.
     const membership = this.#join(group, this.#filters.get(group), rest)
     await new GroupHandling(group, handler, concurrencyMax, onFailure, retryDelay).run(membership, signal)
   }

@@ -1,18 +1,18 @@
 /**
  * Runs a group consumer's handler. Events of different partitions are handled concurrently, up to a limit; events of
  * one partition are handled one after another. The number of events that wait for their turn is limited too. When that
- * limit is reached, no more events are taken from the group. An event whose generation has ended before its turn is
- * skipped, because it will be delivered again.
+ * limit is reached, no more events are taken from the group. If the generation ends while an event is still waiting,
+ * the event is skipped, because it will be delivered again.
  *
  * An event may also be delivered again while its handler is running:
  *
- * - Because its deadline has passed. The new delivery is then the next attempt. It begins if the running handler fails,
- *   and is dropped otherwise.
+ * - Because its deadline has passed. The new delivery is then the next attempt. That attempt begins if the running
+ *   handler fails, and is dropped if the handler succeeds.
  * - In a new generation, or through another node. The result of the running handler is then used to acknowledge or
  *   reject the new delivery.
  *
- * A handler may also succeed, but its acknowledgement may arrive after the generation has ended. In that case too, the
- * handler's result is used for the new delivery.
+ * A handler may also succeed, but its acknowledgement may arrive after the generation has ended. If the event is then
+ * delivered here again, it is acknowledged without running the handler again.
  */
 import type { GroupDelivery, HandleOptions, Rejection } from './consumer-groups.ts'
 import type { RecordedEvent } from './event-types.ts'
@@ -24,8 +24,8 @@ type Handler = (event: RecordedEvent, delivery: GroupDelivery) => Promise<Reject
 /** The maximum number of events that are taken from the group but not handled yet. */
 const inHandMax = 256
 /**
- * The maximum number of positions in `#unsettled`. A position is removed when its event is delivered again, but most of
- * these events are delivered to other consumers.
+ * The maximum number of positions in `#unsettled`. A position is removed when its event is redelivered to this
+ * consumer. But most of these events are redelivered to other consumers, so without a limit the set would keep growing.
  */
 const unsettledMax = 1024
 /** The platform's timers accept at most this many milliseconds. */
@@ -44,13 +44,13 @@ export class GroupHandling {
   /** Partitions whose first event is being handled. */
   readonly #running = new Set<number>()
   #inHand = 0
-  /** The timers of events that failed and wait for their next attempt. */
+  /** The retry timers of failed events that are waiting for their next attempt. */
   readonly #delays = new Set<ReturnType<typeof setTimeout>>()
   /** Positions of events that were handled but whose acknowledgement had no effect. */
   readonly #unsettled = new Set<bigint>()
   #end: { readonly error: unknown } | undefined
   readonly #ended = Promise.withResolvers<void>()
-  /** Resolves when a handler has finished, or when consuming has to end. */
+  /** Resolves when a handler has finished, or when the consumer has to stop. */
   #progress = Promise.withResolvers<void>()
 
   constructor(
@@ -160,8 +160,8 @@ export class GroupHandling {
       await queue[0]!.begin()
       if (queue[0]!.delivery.isCurrent) isDone = (await this.#judge(queue)) !== 'retry'
     } catch (error) {
-      // `onFailure` threw, or returned something that is not a rejection. That is a mistake in the caller's program, so
-      // consuming ends.
+      // `onFailure` threw, or returned something that is not a `Rejection`. That is a bug in the caller's program, so
+      // the consumer stops.
       this.#stop(error)
     }
     this.#running.delete(partition)

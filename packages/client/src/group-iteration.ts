@@ -1,6 +1,6 @@
 /**
- * The iterator that a caller gets for a membership. Taking an event begins its attempt. An event that does not match
- * its schema is rejected instead of being returned.
+ * The iterator through which the caller consumes a group's events. An attempt begins when the caller takes the event
+ * from the iterator. An event that does not match its schema is rejected instead of being returned.
  */
 import type { ConsumeOptions, GroupDelivery } from './consumer-groups.ts'
 import { rejectFailed } from './group-handling.ts'
@@ -35,7 +35,7 @@ export class GroupIteration implements AsyncIterator<GroupDelivery, undefined, u
       try {
         rejectFailed(problem.error, delivery, this.#onFailure)
       } catch (error) {
-        // `onFailure` threw. That is a mistake in the caller's program, so consuming ends.
+        // `onFailure` threw. That is a bug in the caller's program, so the consumer stops.
         await this.return()
         throw error
       }

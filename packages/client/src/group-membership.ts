@@ -1,8 +1,8 @@
 /**
  * A consumer's membership in a group, as an iterator over events. It lives on one connection. If the connection is
  * lost, the buffered events are dropped (they will be delivered again, here or elsewhere), and the consumer joins again
- * at another node. The same happens within a connection when partitions are reassigned: the generation ends, and with
- * it everything delivered in it. So after the first event of a new generation, no event of an older one is returned.
+ * at another node. Buffered events are also dropped when partitions are reassigned: the generation ends, and all its
+ * deliveries become invalid. So after the first event of a new generation, no event of an older one is returned.
  *
  * All handler starts and acknowledgements from one turn of the event loop are sent in one frame. Each acknowledgement
  * has a promise, which resolves when the node reports the outcome for that position. If the connection is lost first,
@@ -25,7 +25,10 @@ export interface MembershipOptions extends CallerOptions {
   readonly filter: EventFilter | undefined
 }
 
-/** One generation on one connection. A delivery is valid only until the next term begins. */
+/**
+ * A term is one generation of the group, as seen on one connection. A delivery is valid only until the next term
+ * begins.
+ */
 interface Term {
   readonly generation: number
 }
@@ -37,9 +40,9 @@ interface Delivered {
 
 /** An event that has been received but whose handler has not begun. */
 export interface WaitingDelivery {
-  /** Acknowledges or rejects the stored event as a whole. */
+  /** The delivery of the stored event as a whole, used to acknowledge or reject it. */
   readonly delivery: GroupDelivery
-  /** The events to handle. There are several if the stored event was upcast to several events. */
+  /** The events to pass to the handler. There is more than one if upcasting split the stored event. */
   readonly parts: readonly GroupDelivery[]
   /**
    * Set if the event does not match its schema. Such an event is not handled, and `delivery` contains the data as
@@ -47,8 +50,8 @@ export interface WaitingDelivery {
    */
   readonly problem: { readonly error: unknown } | undefined
   /**
-   * Await this just before calling the handler. The node then knows of the attempt even if the handler crashes this
-   * process.
+   * Tells the node that an attempt has begun. Await this just before calling the handler, so that the node knows about
+   * the attempt even if the handler crashes this process.
    */
   begin(): Promise<void>
 }
@@ -65,13 +68,17 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
   /** Events received but not yet taken by the reader, by position. */
   readonly #items = new Map<number, Delivered>()
   #bytes = 0
-  /** The positions of events that have begun or were acknowledged, but have not been reported to the node yet. */
+  /**
+   * The positions that have not been reported to the node yet: one list for begun events, and one for acknowledged
+   * events.
+   */
   #begun: number[] = []
   #acknowledged: number[] = []
   #beginning: Promise<void> | undefined
   /**
-   * The positions of events that were acknowledged, parked or skipped in the newest term, but whose outcome the node
-   * has not confirmed. If such an event is sent again because its deadline passed, it is dropped.
+   * The positions of events that this consumer has acknowledged, parked or skipped in the current `Term`. A position is
+   * kept until the node confirms the outcome. If the node resends one of these events because its deadline has passed,
+   * the event is dropped.
    */
   readonly #answered = new Set<number>()
   /**
@@ -184,7 +191,8 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
     const term = this.#term
     if (term?.generation !== generation)
       return this.violate(`it delivered events of generation ${generation}, but had assigned ${term?.generation}`)
-    // The reader has left and only waits for the outcome of its acknowledgements.
+    // Ignore new events: the reader has stopped, and the consumer is only waiting for the outcome of its
+    // acknowledgements.
     if (this.#leaving !== undefined) return
     for (const stored of events) {
       this.#items.set(stored.position, { term, stored })
@@ -215,7 +223,7 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
     const { position, partition, attempt } = stored
     const [event] = events
     if (event === undefined) {
-      // The caller does not want this event: its type is not declared, or it was not upcast to any event.
+      // The caller does not want this event: its type is not declared, or upcasting produced no events.
       void this.#acknowledge(term, position)
       return []
     }
@@ -264,7 +272,10 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
     })
   }
 
-  /** Marks the event as answered, so that it is not delivered again in this term. */
+  /**
+   * Records that this consumer has acknowledged, parked or skipped the event, so that it is not delivered again in the
+   * current `Term`.
+   */
   #answer(position: number): void {
     this.#answered.add(position)
     this.#drop(position)

@@ -10,8 +10,8 @@ const traceMsMax = 60 * 60 * 1000
 
 /**
  * Calls a handler for an event. Consumer groups and projections already use this function. Use it yourself in the loop
- * of a subscription. The handler runs in the trace in which the event was appended, and the events that it appends name
- * this event as their cause. `consumer` names the handler in traces and metrics.
+ * of a subscription. The handler runs in the trace in which the event was appended, and any events that the handler
+ * appends record this event as their cause. `consumer` names the handler in traces and metrics.
  */
 export function handleEvent<E extends RecordedEvent, T>(
   consumer: string,
@@ -28,7 +28,8 @@ export function handleEvent<E extends RecordedEvent, T>(
     kind: consumerKind,
     name: 'process',
     target: consumer,
-    // The loop that calls this may have been started in a span that has nothing to do with the event.
+    // Never use the active span as the parent: the calling loop may have been started in a span that has nothing to do
+    // with the event.
     parent: creation !== undefined && isRecent ? trace.setSpanContext(ROOT_CONTEXT, { ...creation, isRemote: true }) : ROOT_CONTEXT,
     links: creation === undefined ? [] : [{ context: creation }],
     attributes: { 'messaging.operation.type': 'process', 'messaging.consumer.group.name': consumer },

@@ -1,8 +1,8 @@
 /**
- * A request that a node keeps answering for as long as the caller wants: a subscription, or a membership in a consumer
- * group. It lives on one connection at a time. If the connection is lost, or if its node cannot serve for a while, the
- * request starts again on another connection. This class handles starting, waiting, credit and ending. Subclasses
- * define the request, the meaning of the answers, and the buffer.
+ * A long-lived request, for which a node keeps sending answers until the caller stops it: a subscription, or a
+ * membership in a consumer group. It lives on one connection at a time. If the connection is lost, or if its node
+ * cannot serve for a while, the request starts again on another connection. This class handles starting, waiting,
+ * credit and ending. Subclasses define the request, the meaning of the answers, and the buffer.
  */
 import type { ClientMessage } from '@synod/client-protocol'
 import { ProtocolViolationError, UnavailableError } from './client-error.ts'
@@ -18,8 +18,8 @@ export interface LongRequestContext {
   readonly connections: ClusterConnections
   readonly counters: ClientCounters
   /**
-   * Registers the request when the caller asks for its first message. It stays registered until `leave`. Returns an
-   * error if the client accepts no more requests.
+   * Registers the request when the caller asks for its first message. The request stays registered until `leave` is
+   * called. Returns an error if the client accepts no more requests.
    */
   enter(request: ActiveRequest): Error | undefined
   leave(request: ActiveRequest): void
@@ -31,7 +31,7 @@ export type ActiveRequest = Pick<LongRequest<unknown, unknown>, 'place' | 'wake'
 export interface CallerOptions {
   /** The maximum number of bytes of events that have been received but not yet taken. */
   readonly bytesMax: number
-  /** How long to wait, in milliseconds, for the first node to accept the request. */
+  /** How long to wait for a node to accept the request for the first time, in milliseconds. */
   readonly timeout: number
   readonly signal: AbortSignal | undefined
 }
@@ -44,12 +44,13 @@ export interface LongRequestOptions extends CallerOptions {
 
 /**
  * If a request's node has not been serving for this long, the request moves to another node, because a node without a
- * quorum delivers nothing new. The request does not move at once, because no other node is better during an election.
+ * quorum delivers nothing new. The request does not move immediately, because during an election no other node would do
+ * any better.
  */
 const notServingTicksMax = 3000 / tickMilliseconds
 /**
- * A request counts as accepted if its node has not refused it after this time. A node with nothing to deliver may stay
- * silent for a long time.
+ * A request counts as accepted if its node has not refused it within this time. The client cannot wait for a first
+ * message instead, because a node with nothing to deliver may stay silent for a long time.
  */
 const refusalTicks = 1000 / tickMilliseconds
 
@@ -58,7 +59,7 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
   readonly #options: LongRequestOptions
   #connection: NodeConnection | undefined
   #number = 0
-  /** Bytes taken by the reader since the node last got credit. */
+  /** The number of bytes that the reader has consumed since the node was last given credit. */
   #bytesTaken = 0
   #hasStarted = false
   #wasPlaced = false
@@ -80,13 +81,13 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
     this.context = context
   }
 
-  /** The message that starts the request at a node and gives it this much credit. */
+  /** Creates the message that starts the request on a node and gives that node `creditBytes` of credit. */
   protected abstract message(request: number, creditBytes: number): ClientMessage
   /** Handles an answer other than a refusal. Call `violate` if the answer does not belong to this kind of request. */
   protected abstract onMessage(answer: Exclude<AnswerMessage, RefusedMessage>): void
   /** Removes the next item from the buffer. Returns undefined if the buffer is empty. */
   protected abstract take(): Item | undefined
-  /** Converts an item to what the caller gets. Returns an empty list if the item is left out. */
+  /** Converts a buffered item to the values that the caller receives. Returns an empty list if the item is skipped. */
   protected abstract open(item: Item): readonly T[] | Promise<readonly T[]>
   /** The total size of the buffered events. */
   protected abstract bufferedBytes(): number
@@ -96,12 +97,15 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
   protected onLeave(): void {}
   /** Called when the request has left or lost its connection. */
   protected onUnplaced(): void {}
-  /** Called when the reader leaves. The request ends when the returned promise resolves. */
+  /** Called when the reader stops iterating. The request ends when the returned promise resolves. */
   protected onReturn(): Promise<void> | undefined {
     return undefined
   }
 
-  /** Not an async function, because most items have already arrived, and an async call for each would take longer. */
+  /**
+   * Returns the next value. This is deliberately not an async function: most items are already buffered, and an async
+   * call for each item would be slower.
+   */
   next(): Promise<IteratorResult<T, undefined>> {
     try {
       this.#start()
@@ -142,7 +146,7 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
     this.place()
   }
 
-  /** Sends the request to a node, if a node is available and the buffer has room. */
+  /** Sends the request to a node, if a node is available and the buffer is less than half full. */
   place(): void {
     const { bytesMax } = this.#options
     if (!this.#hasStarted || this.#isOver || this.#connection !== undefined || this.context.ticker.now < this.#restsUntil) return
@@ -197,12 +201,12 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
     return this.#connection !== undefined
   }
 
-  /** Sends a message to the request's node, or does nothing if there is none. */
+  /** Sends a message to the node that is serving the request. Does nothing if the request has no connection. */
   protected send(message: (request: number) => ClientMessage): void {
     this.#connection?.send(message(this.#number))
   }
 
-  /** Sends the collected messages at once, without waiting for the end of the turn. */
+  /** Sends the collected messages immediately, without waiting for the current turn of the event loop to end. */
   protected flush(): void {
     this.#connection?.flush()
   }
@@ -220,14 +224,17 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
   }
 
   /**
-   * Ends the request because its node broke the protocol. The reader first gets what was received in order, then the
-   * error.
+   * Ends the request because its node broke the protocol. The reader first gets the items that were received before the
+   * violation, and then the error.
    */
   protected violate(what: string): void {
     this.finish({ error: new ProtocolViolationError(`${this.#connection?.url}: ${what}; start again after the last event you received`) })
   }
 
-  /** Ends the request. The reader can still take the buffered items, and then gets the failure. */
+  /**
+   * Ends the request. The reader can still take the buffered items, and then gets the error in `failure`, if there is
+   * one.
+   */
   protected finish(failure: { readonly error: unknown } | undefined): void {
     if (this.#isOver) return
     this.#isOver = true
@@ -264,7 +271,7 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
     return this.next()
   }
 
-  /** Ends the request, because an item could not be converted. Returns the error. */
+  /** Ends the request with an error when `open` has failed to convert an item. Returns the error. */
   #cannotOpen(error: unknown): unknown {
     this.#dropItems()
     this.finish(undefined)

@@ -4,13 +4,16 @@ import type { SubscriptionMessage } from './client.ts'
 /** A message of a subscription other than an event. */
 export type Note = Exclude<SubscriptionMessage, { readonly kind: 'event' }>
 
-/** Items that were taken stay in the array until there are this many, and are then removed together. */
+/**
+ * Items that the reader has taken stay in the array until this many have accumulated. They are then removed in one
+ * batch.
+ */
 const takenItemsMax = 1024
 
 /**
- * The messages that a subscription has received but its reader has not taken yet, in order. The size of the events is
- * limited by the credit that the client gives the node. Of the notes that follow an event, only the newest of each kind
- * is kept.
+ * The messages that a subscription has received but its reader has not taken yet, in order. The total size of the
+ * buffered events is limited by the credit that the client gives the node. Messages other than events are called notes.
+ * Of the notes that follow an event, only the newest of each kind is kept.
  */
 export class MessageBuffer {
   #items: (StoredRecord | Note)[] = []

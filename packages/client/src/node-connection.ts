@@ -1,8 +1,8 @@
 /**
- * One WebSocket to one node, shared by all requests to it. The messages of one turn of the event loop leave in one
- * frame, and answers find their request by its number. A node that is silent for a second is pinged, and one that stays
- * silent for three seconds counts as lost. The requests that were open at that node may or may not have been carried
- * out. Each request decides for itself whether to retry. A connection that has ended is never used again.
+ * One WebSocket to one node, shared by all requests to it. All messages from one turn of the event loop are sent in one
+ * frame, and answers are matched to requests by request number. A node that is silent for a second is pinged, and one
+ * that stays silent for three seconds counts as lost. The requests that were open at that node may or may not have been
+ * carried out. Each request decides for itself whether to retry. A connection that has ended is never used again.
  */
 import {
   connectionPath,
@@ -32,33 +32,36 @@ export interface ConnectionRequest {
 export interface ConnectionOwner {
   /** `before` is the node's previous topology. It is undefined for the first topology of a connection. */
   onTopology(connection: NodeConnection, topology: Topology, before: Topology | undefined): void
-  /** Called once. The owner has to call `onLost` on the open requests. */
+  /**
+   * Called once, when the connection has ended. The owner must call `onLost` on each of the `requests` that were still
+   * open.
+   */
   onClosed(connection: NodeConnection, problem: string, requests: readonly ConnectionRequest[]): void
 }
 
 const pingTicks = 1000 / tickMilliseconds
 const silenceTicksMax = 3000 / tickMilliseconds
-/** How long a function may take to return a token. */
+/** The time limit for the caller's token function to return a token. */
 const tokenTicksMax = 10_000 / tickMilliseconds
 /**
- * On a slow link, a ping queues behind the data being sent. So the node gets one extra tick to answer for each block of
- * this many unsent bytes.
+ * The node gets extra time to answer a ping: one tick per this many unsent bytes. On a slow link, the ping has to queue
+ * behind that data.
  */
 const slowLineBytesPerTick = 256 * 1024
 const slowLineTicksMax = 10_000 / tickMilliseconds
 /**
- * A frame is sent after this many turns of the microtask queue without a new message. So code that awaits an answer and
- * asks again at once still gets into the same frame.
+ * A frame is sent after this many turns of the microtask queue without a new message. So if code awaits an answer and
+ * immediately sends another request, that request still makes it into the frame that is being collected.
  */
 const quietTurns = 4
 const requestNumberMax = 0xffff_ffff
 /**
- * The maximum number of bytes that the variable parts of one message may take. The remaining 64 KiB of a frame leave
- * room for its fixed parts.
+ * The maximum size in bytes of a message's variable-length parts. This leaves 64 KiB of the frame for the message's
+ * fixed-size parts.
  */
 export const messageBytesMax = frameBytesMax - 64 * 1024
 
-/** Explains why a connection did not open. The platform does not say, so this names the usual cause. */
+/** Explains why a connection did not open. The platform gives no reason, so the message suggests the usual cause. */
 function unreachable(url: string): string {
   const { location } = globalThis as { readonly location?: { readonly origin: string } }
   if (location === undefined || location.origin === new URL(url).origin) return 'it cannot be reached: is it running?'
@@ -69,16 +72,18 @@ export class NodeConnection {
   /** The address of the node's HTTP API. */
   readonly url: string
   /**
-   * Set when the node could not handle a request. Until this tick, requests go to this node only if there is no other.
+   * The tick until which this node is avoided: requests go to it only if no other node is available. Set when the node
+   * could not handle a request.
    */
   suspectUntil = 0
   /**
-   * The sequence number of the newest topology message on this connection. All connections share one counter.
+   * The sequence number of the newest topology message on this connection. The numbers come from one counter that all
+   * connections share.
    */
   topologyNumber = 0
-  /** The number of ticks since a request was last open here. */
+  /** How many ticks this connection has had no open request. */
   idleTicks = 0
-  /** The number of ticks for which the node has said that it does not serve. */
+  /** How many ticks the node has been reporting that it is not serving. */
   notServingTicks = 0
   readonly #owner: ConnectionOwner
   readonly #counters: ClientCounters
@@ -117,7 +122,7 @@ export class NodeConnection {
     return this.isOpen && this.#topology?.isServing === true
   }
 
-  /** Whether the node has closed the connection because it does not accept the client's token, or no longer does. */
+  /** Whether the node closed the connection because it rejected the client's token, either at the start or later. */
   get wasUnauthenticated(): boolean {
     return this.#wasUnauthenticated
   }
@@ -126,7 +131,10 @@ export class NodeConnection {
     return this.#requests.size
   }
 
-  /** Assigns a number to a request. Answers with this number go to the request until it is released. */
+  /**
+   * Registers a request and returns a new id for it, the request number. Answers with this number are routed to the
+   * request until `release` is called.
+   */
   open(request: ConnectionRequest): number {
     do this.#lastNumber = this.#lastNumber === requestNumberMax ? 1 : this.#lastNumber + 1
     while (this.#requests.has(this.#lastNumber))
@@ -140,11 +148,11 @@ export class NodeConnection {
     this.#requests.delete(number)
   }
 
-  /** Adds a message to the frame of this turn. */
+  /** Adds a message to the frame that is being collected in this turn of the event loop. */
   send(message: ClientMessage): void {
     if (this.#isClosed) return
     this.#writer.add(message)
-    // No further message may begin in this frame.
+    // The frame is full once it reaches `messageStartMax` bytes, because no message may begin past that offset.
     if (this.#writer.length >= messageStartMax) this.flush()
     else if (!this.#isFlushing) {
       this.#isFlushing = true
@@ -239,7 +247,7 @@ export class NodeConnection {
     for (const message of messages) {
       if (message.kind === 'topology') this.#onTopology(message)
       else if (message.kind !== 'pong') {
-        // An unknown number belongs to a request that was cancelled.
+        // Answers with an unknown request number are ignored: their request was cancelled.
         this.#requests.get(message.request)?.onAnswer(message)
       }
       // Handling the message may have closed this connection.

@@ -19,7 +19,8 @@ import {
 } from '@opentelemetry/api'
 import { ClientError } from './client-error.ts'
 
-// Importing the enums themselves would add all their members to a browser's bundle. The types check these numbers.
+// These are plain numbers, because importing the enums would add all their members to a browser bundle. The type
+// annotations check that the numbers are correct.
 export const producerKind: SpanKind.PRODUCER = 3
 export const consumerKind: SpanKind.CONSUMER = 4
 const errorStatus: SpanStatusCode.ERROR = 2
@@ -27,23 +28,23 @@ const errorStatus: SpanStatusCode.ERROR = 2
 export interface Operation {
   readonly metric: 'messaging.client.operation.duration' | 'messaging.process.duration'
   readonly kind: SpanKind
-  /** The span is named after the operation and its target, so neither may have many different values. */
+  /** The name of the operation. The span's name is made from `name` and `target`, so both must have low cardinality. */
   readonly name: string
   readonly target: string | undefined
   readonly parent: Context
   readonly links?: Link[]
-  /** The attributes of both the span and the metric. They must not have many different values. */
+  /** The attributes of both the span and the metric. Their values must have low cardinality. */
   readonly attributes: Attributes
   readonly details: Attributes
 }
 
 const library = '@synod/client'
-/** In seconds, as the conventions advise. */
+/** The histogram buckets, in seconds, as recommended by OpenTelemetry's semantic conventions. */
 const explicitBucketBoundaries = [0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.75, 1, 2.5, 5, 7.5, 10]
 const histograms = new Map<string, Histogram>()
 let provider: MeterProvider | undefined
 
-/** Whether the process has set up an SDK. This check takes less than a tenth of a microsecond. */
+/** Whether the process has set up an OpenTelemetry SDK. This check takes less than a tenth of a microsecond. */
 export function hasTelemetry(): boolean {
   const tracers = trace.getTracerProvider()
   const hasTracers = !(tracers instanceof ProxyTracerProvider) || tracers.getDelegateTracer(library) !== undefined
@@ -55,7 +56,8 @@ export async function observeOperation<T>(operation: Operation, run: (span: Span
   const { metric, kind, name, target, parent, links = [], details } = operation
   const attributes: Attributes = { 'messaging.system': 'synod', 'messaging.operation.name': name, ...operation.attributes }
   const title = target === undefined ? name : `${name} ${target}`
-  // The tracer is looked up each time, because an SDK may be registered at any time, and by another copy of this API.
+  // The tracer is looked up each time, because an SDK may be registered at any time, even through another copy of the
+  // OpenTelemetry API.
   const span = trace.getTracer(library).startSpan(title, { kind, links, attributes: { ...attributes, ...details } }, parent)
   const begun = performance.now()
   try {

@@ -6,12 +6,12 @@ export type Token = string | (() => string | Promise<string>)
 export interface ConnectOptions {
   /**
    * The HTTP addresses of nodes, for instance `http://127.0.0.1:2113`. One address is enough, because each node reports
-   * the other nodes. At most 64 are allowed.
+   * the other nodes. At most 64 addresses are allowed.
    */
   readonly nodes: readonly string[]
   /**
-   * The token with which this client proves who it is, if the nodes require one (docs/security.md). A function is
-   * called for each new connection, so it can return a renewed token.
+   * The token with which this client proves who it is, if the nodes require one (docs/security.md). If you pass a
+   * function, it is called for each new connection, so it can return a renewed token.
    */
   readonly token?: Token | undefined
   /** How long an append is retried, in milliseconds. Retries use the same event ids. Defaults to 30,000. */
@@ -20,11 +20,14 @@ export interface ConnectOptions {
   readonly readTimeout?: number
   /** The maximum number of appends that are sent but not yet answered. Further appends wait. Defaults to 1,024. */
   readonly appendsInFlightMax?: number
-  /** The same limit in bytes of events. An append larger than this is sent alone. Defaults to 16 MiB. */
+  /**
+   * Like `appendsInFlightMax`, but limits the total size of the events, in bytes. An append larger than this is sent
+   * alone. Defaults to 16 MiB.
+   */
   readonly appendBytesInFlightMax?: number
   /** The maximum number of appends that wait to be sent. Further appends fail with a BusyError. Defaults to 16,384. */
   readonly appendsWaitingMax?: number
-  /** The same limit in bytes of events. Defaults to 64 MiB. */
+  /** Like `appendsWaitingMax`, but limits the total size of the events, in bytes. Defaults to 64 MiB. */
   readonly appendBytesWaitingMax?: number
   /**
    * The maximum number of bytes of events that a subscription buffers for its reader. The buffer may exceed this limit
@@ -71,7 +74,10 @@ const defaults: { -readonly [name in keyof ClientLimits]: number } = {
   subscriptionBytesMax: 2 * mebibyte,
 }
 
-/** Credit is a 32-bit number of bytes, and the platform's timers accept at most this many milliseconds. */
+/**
+ * The upper bound for every numeric option. Credit is sent as a 32-bit number of bytes, and the platform's timers
+ * accept at most this many milliseconds.
+ */
 const valueMax = 2 ** 31 - 1
 
 /** @throws InvalidArgumentError that names the option */
@@ -95,10 +101,10 @@ export function toTokenSource(token: unknown): (() => Promise<string>) | undefin
   return () => Promise.resolve(checked)
 }
 
-/** Error messages must not contain the token. */
+/** Validates a token. The error messages must not contain the token. */
 function checkToken(token: unknown): string {
   if (typeof token !== 'string') throw new InvalidArgumentError('token must be text, or a function that returns text')
-  // These characters are allowed in the name of a subprotocol.
+  // The token is sent as part of a WebSocket subprotocol name, which may only contain these characters.
   if (/^[\w!#$%&'*+.^`|~-]+$/.test(token)) return token
   throw new InvalidArgumentError('token is empty or has characters that no token has: a file, for example, may end with a line break')
 }

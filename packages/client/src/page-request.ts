@@ -21,7 +21,10 @@ export interface PageQuery {
 
 export interface Page {
   readonly events: readonly StoredRecord[]
-  /** For a filtered read: the position up to which this page and the earlier ones cover all events. */
+  /**
+   * For a filtered read: the position that the node has scanned to. This page and the earlier ones cover all events up
+   * to that position.
+   */
   readonly considered: number | undefined
   readonly isEnd: boolean
 }

@@ -1,14 +1,14 @@
 /**
- * An append in progress. The ids of its events are its identity: they are generated before the first attempt, and a
- * node that sees them again gives the answer it gave the first time. The client can therefore retry until a node gives
- * a final answer or the time is up.
+ * An append in progress. An append is identified by the ids of its events, which are generated before the first
+ * attempt. A node that sees the same ids again gives the same answer as the first time. The client can therefore retry
+ * until a node gives a final answer or the append times out.
  *
  * Not every refusal is final. An attempt is in doubt if its connection was lost before the answer came, or if the node
- * did not know the outcome. Such an attempt may be carried out even after a later attempt was refused. Some refusals
- * rule this out, because their cause persists unless events are hidden in the meantime: the stream exists although
- * `noStream` was expected, the stream is already past the expected revision, an event matches the condition, an event
- * was hidden, or the stream is tombstoned. Any other refusal that follows an attempt in doubt is reported as an unknown
- * outcome.
+ * did not know the outcome. Such an attempt may be carried out even after a later attempt was refused. So a refusal
+ * that follows an attempt in doubt is reported as an unknown outcome, except in these cases: the stream exists although
+ * `noStream` was expected, the stream is already past the expected revision, an event id conflicts with a stored event,
+ * an event matches the condition, an event in `visible` was hidden, or the stream is tombstoned. These causes persist
+ * unless events are hidden in the meantime, so the earlier attempt would be refused too.
  */
 import type { ClientMessage } from '@synod/client-protocol'
 import { formatUuid, recordIdOffset } from '@synod/event-record'
@@ -99,7 +99,10 @@ export class PendingAppend extends PendingRequest<Appended> {
   }
 }
 
-/** Whether the error also means that no earlier attempt at the same append can still succeed. */
+/**
+ * Whether the error is final. A final error means that the earlier attempts at the same append can no longer succeed
+ * either.
+ */
 function isFinal(error: ClientError): boolean {
   if (error instanceof WrongExpectedRevisionError) return error.violations.some(isFinalViolation)
   return ['event_id_conflict', 'condition_failed', 'event_hidden', 'stream_tombstoned'].includes(error.code)

@@ -14,7 +14,7 @@ export interface RequestOptions {
   readonly signal: AbortSignal | undefined
 }
 
-/** Says why a node could not handle the request, which has to be sent again after a pause. */
+/** Says why a node could not handle the request. The request has to be sent again after a pause. */
 export interface Refusal {
   readonly problem: string
   /** Whether other nodes should be preferred for a while. */
@@ -30,7 +30,7 @@ export abstract class PendingRequest<T> implements ConnectionRequest {
   // The lane manages the fields below.
   lane: RequestLane | undefined
   dueTick = 0
-  /** The connection on which the request is in flight, and its number there. */
+  /** The connection on which the request is in flight. `number` identifies the request on that connection. */
   connection: NodeConnection | undefined
   number = 0
   isAnswered = false
@@ -58,13 +58,13 @@ export abstract class PendingRequest<T> implements ConnectionRequest {
   /** Settles or fails the request, or returns the reason why it has to be sent again. */
   protected abstract judge(answer: AnswerMessage): Refusal | undefined
   /**
-   * Called when the connection was lost before the answer came, so the request may or may not have been carried out.
-   * The method may fail the request.
+   * Called when the connection was lost before the answer came, so the request may or may not have been carried out. An
+   * implementation may fail the request here. If it does not, the request is sent again.
    */
   protected abstract onDoubt(): void
   /**
-   * The error for the caller when the time is up. `why` says for how long the request was tried, and what the last
-   * problem was.
+   * Creates the error that the caller gets when the request times out. `why` says how long the request was tried, and
+   * what the last problem was.
    */
   abstract timeoutError(why: string): Error
 
@@ -85,7 +85,7 @@ export abstract class PendingRequest<T> implements ConnectionRequest {
     if (!this.#isSettled) this.lane?.onLost(this)
   }
 
-  /** Fails the request because the nodes refuse it. */
+  /** Fails the request because the nodes have refused it for good, for example because of an invalid token. */
   deny(error: ClientError): void {
     this.fail(error)
   }

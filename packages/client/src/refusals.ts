@@ -33,7 +33,7 @@ export interface RequestSubject {
   readonly group?: string | undefined
 }
 
-/** The errors that need nothing but the node's message. */
+/** The error classes that can be constructed from the node's message alone. */
 const errors = {
   condition_too_broad: ConditionTooBroadError,
   event_hidden: EventHiddenError,
@@ -56,7 +56,7 @@ export function isRetryable(code: string): boolean {
   return !final.includes(code)
 }
 
-/** Handles the codes that are not retryable, and `busy`. */
+/** Converts a refusal to an error. The refusal's code must be `busy`, or one that is not retryable. */
 export function toClientError(refused: RefusedMessage, { stream, group }: RequestSubject): ClientError {
   const { code, message } = refused
   if (Object.hasOwn(errors, code)) return new errors[code as keyof typeof errors](message)
@@ -71,7 +71,10 @@ interface ConflictDetails {
   readonly violations?: unknown
 }
 
-/** Returns undefined if the details are incomplete. The caller then reports a protocol violation. */
+/**
+ * Converts the details of a conflict to an error. Returns undefined if they are incomplete, in which case the caller
+ * reports a protocol violation.
+ */
 function toConflict(details: ConflictDetails): ClientError | undefined {
   const violations = Array.isArray(details.violations) ? details.violations.map(toViolation) : []
   if (violations.length === 0 || !violations.every((violation) => violation !== undefined)) return undefined

@@ -1,8 +1,8 @@
 /**
- * Sends requests of one kind. The number of requests in flight is limited, and so is the queue behind them. Requests
- * that a node was temporarily unable to serve all wait for the same pause, and are then sent again. Requests whose
- * connection was lost are sent again in their original order, before those that have not been sent yet. One timer
- * serves all paused requests; the timeouts of requests are counted by the ticker.
+ * Sends requests of one kind. The number of requests in flight is limited, and so is the queue behind them. If a node
+ * is temporarily unable to serve requests, they all wait out one shared pause and are then sent again. Requests whose
+ * connection was lost are sent again in their original order, before those that have not been sent yet. All paused
+ * requests share one timer. Request timeouts are measured by the client's `Ticker`.
  */
 import { BusyError, UnauthenticatedError } from './client-error.ts'
 import type { ClientCounters } from './client-status.ts'
@@ -55,7 +55,7 @@ export class RequestLane {
     this.#options = options
   }
 
-  /** The number of requests that are not settled. */
+  /** The number of requests that have neither succeeded nor failed yet. */
   get open(): number {
     return this.#open.size
   }
@@ -144,7 +144,8 @@ export class RequestLane {
   }
 
   /**
-   * Does not call `pump`. The connection's owner calls it once all requests of the lost connection have been notified.
+   * Called for a request whose connection was lost. Does not call `pump`: the connection's owner does that after
+   * notifying all the requests on that connection.
    */
   onLost(request: PendingRequest<unknown>): void {
     if (request.connection !== undefined) this.#leave(request, request.connection)
@@ -184,8 +185,8 @@ export class RequestLane {
   }
 
   /**
-   * Starts the pause for refused requests. The pause gets longer until some request is answered, and varies so that
-   * clients do not retry in step.
+   * Starts the pause before refused requests are retried. The pauses grow, up to a limit, until some request is
+   * answered. They are randomised so that clients do not retry in lockstep.
    */
   #rest(): void {
     if (this.#restTimer !== undefined) return

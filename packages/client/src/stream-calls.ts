@@ -1,6 +1,6 @@
 /**
- * The client's rarely used stream methods. Each makes one call. Nodes answer with JSON numbers, which become bigints
- * here.
+ * The client's rarely used stream methods. Each method makes one call to the cluster. Nodes answer with JSON numbers,
+ * which are converted to bigints here.
  */
 import { parseJsonExactly } from '@synod/codec'
 import { streamOrders } from '@synod/event-record'

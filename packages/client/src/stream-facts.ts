@@ -1,9 +1,12 @@
-/** The list of streams, a stream's properties and its metadata. */
+/** Types for listing streams, and for a stream's properties and metadata. */
 import type * as shared from '@synod/event-record'
 import type { EventType, RecordedEvent } from './event-types.ts'
 import type { Consistency, Expected, StreamOrder } from './vocabulary.ts'
 
-/** `lastEvent` is also undefined if its type is left out (`undeclared: 'skip'`). */
+/**
+ * Information about a stream. `lastEvent` is undefined if no event is visible. It is also undefined if the last event
+ * is skipped because its type is not declared (`undeclared: 'skip'`).
+ */
 export type StreamInfo<E extends EventType = EventType> = shared.StreamInfo<RecordedEvent<E>, bigint>
 
 export interface MetadataOptions {
@@ -25,8 +28,8 @@ export interface ListStreamsOptions extends StreamInfoOptions {
   /** Lists only the streams whose names begin with this string. */
   readonly prefix?: string
   /**
-   * `lastChange` begins with the stream that has the newest event; `name` sorts by name. Defaults to `name` if there is
-   * a prefix, and otherwise to `lastChange`.
+   * `lastChange` sorts the streams by their last event, newest first; `name` sorts them by name. Defaults to `name` if
+   * there is a prefix, and otherwise to `lastChange`.
    */
   readonly order?: StreamOrder
   /** The `cursor` of the previous page. The prefix and the order must be the same as for that page. */

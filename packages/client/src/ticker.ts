@@ -1,6 +1,7 @@
 /**
- * The client's only clock. Timeouts are counted in ticks. A process that was busy or suspended sees a single tick where
- * many were due. So it first reads the messages that have arrived in the meantime, and only then gives up on a node.
+ * The client's only clock. Timeouts are counted in ticks. If the process was busy or suspended and missed many ticks,
+ * they count as a single tick. This gives the client a chance to read the messages that arrived in the meantime, before
+ * it gives up on a node.
  */
 export const tickMilliseconds = 250
 
@@ -18,7 +19,7 @@ export class Ticker {
     return this.#now
   }
 
-  /** The first tick at which at least this many milliseconds will have passed. */
+  /** Returns the first tick by which at least `milliseconds` will have passed. */
   after(milliseconds: number): number {
     return this.#now + 1 + Math.ceil(milliseconds / tickMilliseconds)
   }
@@ -36,12 +37,12 @@ export class Ticker {
   }
 }
 
-/** The longest pause, in ticks, before an address that failed is dialled again, or a refused request is tried again. */
+/** The longest pause, in ticks, before the client redials a failed address or retries a refused request. */
 export const restTicksMax = 2000 / tickMilliseconds
 
 /**
- * How many ticks to wait after this many failures in a row. The wait doubles from 1 to `restTicksMax`. Up to half of it
- * is random, so that clients do not retry in step.
+ * Returns how many ticks to wait after this many consecutive failures. The wait starts at 1 and doubles with each
+ * failure, up to `restTicksMax`. Up to half of the wait is random, so that clients do not retry in lockstep.
  */
 export function restTicks(failures: number): number {
   return Math.ceil(Math.min(2 ** Math.max(0, failures - 1), restTicksMax) * (0.5 + Math.random() / 2))

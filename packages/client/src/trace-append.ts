@@ -6,11 +6,14 @@ import { addedMetadata, type AddedMetadata } from './with-metadata.ts'
 
 interface TracedWrite {
   readonly stream: string
-  /** The events have not been checked yet, and the caller may use plain JavaScript. */
+  /** Loosely typed, because the events have not been validated yet and may come from plain JavaScript. */
   readonly events: readonly ({ readonly type?: unknown } | null | undefined)[]
 }
 
-/** Runs `append` in a span of its own. `append` gets metadata that names the span, and adds it to the events. */
+/**
+ * Runs `append` in its own span. `append` is passed metadata that identifies the span, and adds that metadata to the
+ * events.
+ */
 export function traceAppend(
   writes: readonly TracedWrite[],
   append: (metadata: AddedMetadata | undefined) => Promise<Appended>,
@@ -41,7 +44,10 @@ export function traceAppend(
   })
 }
 
-/** Returns the same name for all streams of a category, because a category may have any number of streams. */
+/**
+ * Returns the destination name and attributes for tracing a stream. All streams of a category get the same `name`,
+ * because a category may have any number of streams.
+ */
 export function destinationOf(stream: string): { readonly name: string; readonly attributes: Attributes } {
   const category = categoryOf(stream)
   if (category === stream) return { name: stream, attributes: { 'messaging.destination.name': stream } }

@@ -6,7 +6,7 @@ export type { Consistency, Direction, EventFilter, EventQuery, QueryItem, Stream
 export type AppendCondition = shared.AppendCondition<bigint>
 export type Appended = shared.Appended<bigint>
 export type AppendViolation = shared.AppendViolation<bigint>
-/** Every RecordedEvent is also an EventPlace. */
+/** Identifies an event by its place in the store. Every RecordedEvent is also an EventPlace. */
 export type EventPlace = shared.EventPlace<bigint>
 export type Expected = shared.Expected<bigint>
 export type StreamCheck = shared.StreamCheck<bigint>

@@ -1,12 +1,15 @@
 /**
- * Metadata that the client adds to events, because the code that appends them does not know it: who sent the request, or
- * which event is being handled. The metadata is propagated through everything that a call awaits. Browsers cannot
- * propagate it, so nothing is added there.
+ * Metadata that the client adds to events automatically, such as who sent the request or which event is being handled.
+ * The code that appends the events does not have this information. The metadata is propagated through everything that a
+ * call awaits. Browsers cannot propagate it, so no metadata is added in a browser.
  */
 
 export type AddedMetadata = Readonly<Record<string, unknown>>
 
-/** The part of an AsyncLocalStorage that is used here. Browsers have none, and this package imports nothing from Node. */
+/**
+ * The part of AsyncLocalStorage that is used here. It is declared locally because browsers have no AsyncLocalStorage,
+ * and this package imports nothing from Node.
+ */
 interface CallStorage {
   getStore(): AddedMetadata | undefined
   run<T>(metadata: AddedMetadata, run: () => T): T
@@ -21,8 +24,8 @@ const storage = hooks && new hooks.AsyncLocalStorage()
 
 /**
  * Adds metadata to all events that are appended while `run` runs, even after an `await`. If an event already has one of
- * the keys, it keeps its own value. Metadata that is not a JSON object stays as it is. A key whose value is undefined
- * adds nothing.
+ * the keys, it keeps its own value. If an event's own metadata is not a JSON object, it is left unchanged. A key whose
+ * value is undefined adds nothing.
  */
 export function withMetadata<T>(metadata: AddedMetadata, run: () => T): T {
   const known = Object.entries(metadata).filter(([, value]) => value !== undefined)

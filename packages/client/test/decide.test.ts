@@ -35,7 +35,7 @@ describe('decisions on a stream', { concurrent: true }, () => {
     const client = world.client(nodes) as Client<SeatEvent>
     const opened = await client.decide('s', { ...seats, decide: () => [{ type: 'Opened', data: { seats: 2 } }] })
     expect(opened).toMatchObject({ state: 2, appended: { position: 1n, revision: 0n, revisions: [0n] }, attempts: 1 })
-    // The new events are the same as in a read, except for the clock.
+    // `decide` returns the new events just as a read does, except for `recordedAt`.
     const [read] = await all(client.readStream('s'))
     expect(opened.events).toEqual([{ ...read, recordedAt: expect.any(Date) as Date }])
     let reads = 0

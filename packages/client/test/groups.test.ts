@@ -283,7 +283,7 @@ describe('consuming', { concurrent: true }, () => {
     expect(dispatcher.joined[0]?.message).toMatchObject({ group: 'g', consumer: 'me', creditBytes: 200 })
     const second = (await iterator.next()).value!
     expect(await Promise.all([delivery.ack(), second.ack()])).toEqual([true, true])
-    // Acknowledgements of one turn are sent in one message.
+    // Acknowledgements made in the same turn of the event loop are sent in one message.
     expect(nodes[0].messages('acknowledge')).toHaveLength(1)
     ;(await iterator.next()).value?.nack('park', 'broken')
     await until(() => expect(dispatcher.rejected).toEqual([{ position: 3, rejection: 'park', reason: 'broken' }]))
@@ -439,7 +439,7 @@ describe('handling', { concurrent: true }, () => {
       signal: ending.signal,
     })
     await dispatcher.assign(1)
-    // There are three partitions: 1 4 7, 2 5 8, 3 6 9.
+    // The events fall into three partitions: (1, 4, 7), (2, 5, 8) and (3, 6, 9).
     dispatcher.deliver(1, [1, 2, 3, 4, 5, 6, 7, 8, 9], (position) => position % 3)
     const order: number[] = []
     while (order.length < 6) {

@@ -145,7 +145,7 @@ describe('retrying', { concurrent: true }, () => {
     const hex = (node: ScriptedNode): string[] =>
       node.messages('append').flatMap(({ writes: [write] }) => (write?.stream === 'a' ? write.records.map(bytesToHex) : []))
     const again = hex(nodes[1]!).length > 0 ? hex(nodes[1]!) : hex(nodes[2]!)
-    // The node adds the time to its own copy, so both attempts send exactly the same bytes.
+    // The node adds the timestamp to its own copy of a record, so both attempts send exactly the same bytes.
     expect(again).toEqual(hex(nodes[0]))
     expect(client.status().counters).toMatchObject({ retries: 256 })
   })
@@ -315,7 +315,7 @@ describe('when the time is up', { concurrent: true }, () => {
       refuseThen()
       expect(await rejection(client.append('a', event, { expected }))).toBeInstanceOf(WrongExpectedRevisionError)
     }
-    // The stream may still reach this revision, and then the first attempt may succeed.
+    // The stream may still reach the expected state, in which case the first attempt may yet succeed.
     for (const [stream, expected] of [
       ['a', 7n],
       ['b', 'streamExists'],

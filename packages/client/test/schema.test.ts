@@ -44,7 +44,7 @@ describe('events declared as a union', () => {
       readonly name: string
       readonly parts?: readonly Tree[]
     }
-    // The compiler accepts the first functions and refuses the others. They are never called.
+    // The compiler accepts the first two functions and rejects the rest. None of them is ever called.
     const declared = [
       () => connect<{ type: 'T'; data: Tree; metadata?: { by: string } }>({ nodes: [] }),
       () => connect<{ type: 'T'; data: Uint8Array } | { type: 'U'; data: unknown } | { type: 'V'; data: [1, null] }>({ nodes: [] }),
@@ -73,7 +73,7 @@ describe('events declared as a union', () => {
       expectTypeOf(event.type).toEqualTypeOf<'Left'>()
       expectTypeOf(event.data.student).toBeString()
     }
-    // The compiler does not know the types in this filter.
+    // Without `as const`, the compiler does not know which event types this filter selects.
     const loose = { items: [{ types: ['CourseOpened'] }] }
     for await (const event of client.readAll({ filter: loose })) expectTypeOf(event).toEqualTypeOf<RecordedEvent<CourseEvent>>()
     for await (const event of client.readAll()) expectTypeOf(event).toEqualTypeOf<RecordedEvent<CourseEvent>>()

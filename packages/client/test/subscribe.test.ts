@@ -184,7 +184,8 @@ describe('subscribing', { concurrent: true }, () => {
     // Other subscriptions on the same connection continue.
     expect(await takeEvents(client.subscribe(), 1000)).toHaveLength(1000)
     await client.append('b', { type: 'T', data: 1 })
-    // 1,001 events are from the other subscription. The first one gets no more than its credit.
+    // The second subscription accounts for 1,001 of the events. The first subscription receives no more than its credit
+    // allows.
     expect(client.status().counters.eventsReceived).toBeLessThan(1002 + 60)
     expect(nodes[0].handshakes).toBe(1)
     const [{ request } = { request: 0 }] = nodes[0].messages('subscribe')
@@ -208,7 +209,7 @@ describe('subscribing', { concurrent: true }, () => {
     await until(() => expect(client.status().counters.eventsReceived).toBeGreaterThan(40))
     const [home, other] = nodes[0].messages('subscribe').length > 0 ? [nodes[0], nodes[1]!] : [nodes[1]!, nodes[0]]
     home.kill()
-    // The reader has enough events, so the client requests no more.
+    // The client has buffered enough events for the reader, so it does not request more.
     await client.append('b', { type: 'T', data: 1 })
     expect(other.messages('subscribe')).toEqual([])
     while (events.length < 200) {
@@ -362,7 +363,7 @@ describe('subscribing', { concurrent: true }, () => {
       connection.send({ kind: 'events', request: message.request, events: nodes[0].store.events.slice(0, 3) })
       return true
     }
-    // The event is not after the position from which the subscription resumed.
+    // The subscription resumes after position 2, but the node sends an earlier event.
     expect(await rejection(messages(world.client(nodes).subscribe({ after: 2n }), 1))).toBeInstanceOf(ProtocolViolationError)
   })
 })

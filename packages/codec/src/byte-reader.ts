@@ -1,6 +1,6 @@
 /**
  * Reads what a ByteWriter has written. Every length is checked against the remaining bytes before anything is
- * allocated, so a false length does no harm. Every failure is a MalformedError.
+ * allocated, so a bogus length does no harm. Every failure is a MalformedError.
  */
 import type { Bytes } from './bytes.ts'
 import { decodeName, decodeText } from './decode-text.ts'
@@ -13,8 +13,8 @@ export class ByteReader {
   #entries = 0
 
   /**
-   * `entriesMax` limits the entries of all lists together. Set it for input from strangers, because entries cost more
-   * time and memory than their encoded size suggests.
+   * `entriesMax` limits the total number of entries across all lists. Set it for untrusted input, because entries cost
+   * more time and memory than their encoded size suggests.
    */
   constructor(bytes: Bytes, entriesMax = Number.POSITIVE_INFINITY) {
     this.#bytes = bytes
@@ -76,9 +76,9 @@ export class ByteReader {
   }
 
   /**
-   * Reads the count of a list whose items take at least `itemBytesMin` bytes each, and refuses a count
-   * that cannot fit into the remaining bytes. `itemBytesMin` must be at least 1: if items could be empty,
-   * any count would be plausible.
+   * Reads the number of items in a list. Each item takes at least `itemBytesMin` bytes, so this method throws if that
+   * many items cannot fit into the remaining bytes. `itemBytesMin` must be at least 1: if items could be empty, any
+   * count would pass the check.
    */
   count(itemBytesMin = 1): number {
     const count = this.u32()

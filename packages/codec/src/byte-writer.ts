@@ -7,7 +7,10 @@ import type { Bytes } from './bytes.ts'
 const encoder = new TextEncoder()
 /** Up to this length, a loop over ASCII characters is faster than calling the encoder. */
 const asciiCharactersMax = 64
-/** Writers for small results share a buffer of `sharedBytes`. Each writer may take up to `roomBytesMax` of it. */
+/**
+ * Writers with small results share one buffer of `sharedBytes` bytes. Each writer may reserve up to `roomBytesMax`
+ * bytes of that buffer.
+ */
 const sharedBytes = 16 * 1024
 const roomBytesMax = 1024
 
@@ -76,7 +79,7 @@ export class ByteWriter {
     return this
   }
 
-  /** An integer from 0 to 2^53 - 1 in eight bytes: slots, positions, milliseconds. */
+  /** Writes an integer from 0 to 2^53 - 1 in eight bytes. Used for slots, positions and milliseconds. */
   u53(value: number): this {
     if (!(value >= 0 && Number.isSafeInteger(value))) throw outOfRange(value, Number.MAX_SAFE_INTEGER)
     const at = this.#grow(8)
@@ -117,8 +120,8 @@ export class ByteWriter {
     }
     if (!text.isWellFormed()) throw new RangeError('text with a lone surrogate cannot be written as UTF-8')
     const lengthAt = this.length
-    // Most texts are ASCII, so the first attempt reserves one byte per character. A character takes at most three
-    // bytes.
+    // Most texts are ASCII, so the first attempt reserves one byte per character. If the text does not fit, the second
+    // attempt reserves three bytes for each remaining character, which is the most that a character can take.
     const read = this.u32(0).#encode(text, length)
     if (read < length) this.#encode(text.slice(read), (length - read) * 3)
     return this.setU32(lengthAt, this.length - lengthAt - 4)
@@ -147,7 +150,7 @@ export class ByteWriter {
     return isCopied ? this.#buffer.slice(this.#start, this.#at) : this.#buffer.subarray(this.#start, this.#at)
   }
 
-  /** Writes as much of the text as fits into this many bytes. Returns the number of characters that were written. */
+  /** Writes as much of the text as fits into `bytes` bytes. Returns the number of characters that were written. */
   #encode(text: string, bytes: number): number {
     const at = this.#grow(bytes)
     const { read, written } = encoder.encodeInto(text, this.#buffer.subarray(at, this.#at))

@@ -3,7 +3,7 @@ import { MalformedError } from './malformed-error.ts'
 
 // `ignoreBOM` keeps a leading U+FEFF, which is part of the text here. Without it, the decoder would silently remove it.
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
-/** Names with more bytes are not cached. */
+/** Names longer than this many bytes are not cached. */
 const nameBytesMax = 64
 /** The cached names. The length is a power of two. */
 const names = Array.from({ length: 16_384 }, () => '')
@@ -26,7 +26,8 @@ export function decodeText(bytes: Bytes): string {
  */
 export function decodeName(bytes: Bytes, from: number, end: number): string {
   if (from === end) return ''
-  // FNV-1a. If somebody deliberately sends texts that collide, the only effect is that they are decoded again.
+  // FNV-1a. If an attacker sends texts with colliding hashes, the only effect is that those texts miss the cache and
+  // are decoded again.
   let hash = 0x811c_9dc5 | 0
   for (let at = from; at < end; at++) hash = Math.imul(hash ^ bytes[at]!, 0x0100_0193)
   const place = (hash ^ (hash >>> 15)) & (names.length - 1)
@@ -35,7 +36,7 @@ export function decodeName(bytes: Bytes, from: number, end: number): string {
   for (let at = from; isKnown && at < end; at++) isKnown = bytes[at] === known.charCodeAt(at - from)
   if (isKnown) return known
   const text = decodeText(bytes.subarray(from, end))
-  // Only ASCII has one byte of UTF-8 for each character.
+  // Cache only ASCII texts. A text is ASCII if and only if it has as many characters as UTF-8 bytes.
   if (text.length === end - from && text.length <= nameBytesMax) names[place] = text
   return text
 }

@@ -1,6 +1,6 @@
 /**
- * Binary search: returns the first of the whole numbers from `low` to `high` - 1 for which the condition holds, or
- * `high` if there is none. If the condition holds for a number, it has to hold for all higher ones.
+ * Binary search: returns the first integer from `low` to `high` - 1 for which the condition holds, or `high` if there
+ * is none. If the condition holds for a number, it has to hold for all higher ones.
  */
 export function firstWhere(low: number, high: number, condition: (at: number) => boolean): number {
   let [from, to] = [low, high]

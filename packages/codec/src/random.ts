@@ -18,7 +18,9 @@ export function drawRandom(random: RandomState): number {
   return ((bits ^ (bits >>> 14)) >>> 0) / 0x1_0000_0000
 }
 
-/** Returns a function that draws numbers in [0, 1). The same text gives the same numbers on every machine. */
+/**
+ * Returns a function that generates random numbers in [0, 1). The same seed gives the same numbers on every machine.
+ */
 export function seededRandom(seed: string): () => number {
   let hash = 0x811c_9dc5 // FNV-1a
   for (let at = 0; at < seed.length; at++) hash = Math.imul(hash ^ seed.charCodeAt(at), 0x0100_0193)
@@ -26,7 +28,7 @@ export function seededRandom(seed: string): () => number {
   return () => drawRandom(random)
 }
 
-/** Returns a function that draws whole numbers from 0 to `sides` - 1. */
+/** Returns a function that generates random integers from 0 to `sides` - 1. */
 export function seededDice(seed: number): (sides: number) => number {
   const random = seededRandom(String(seed))
   return (sides) => Math.floor(random() * sides)

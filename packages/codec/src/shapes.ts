@@ -23,7 +23,7 @@ export const u32: Shape<number> = { write: (writer, value) => writer.u32(value),
 
 export const string: Shape<string> = { write: (writer, value) => writer.string(value), read: (reader) => reader.string() }
 
-/** Text with a limit in bytes, which is checked only when the text is read. */
+/** A string of at most `bytesMax` bytes. The limit is checked only when reading. */
 export function text(bytesMax?: number): Shape<string> {
   return { write: (writer, value) => writer.string(value), read: (reader) => reader.string(bytesMax), size: (value) => value.length * 3 }
 }
@@ -56,7 +56,10 @@ export function choice<const W extends string>(...words: readonly W[]): Shape<W>
   }
 }
 
-/** Makes reading fail with a MalformedError if `fault` returns a description of a problem with the value. */
+/**
+ * Adds validation to a shape. `fault` returns a description of the problem if a value is invalid, and reading then
+ * fails with a MalformedError.
+ */
 export function checked<T>(shape: Shape<T>, fault: (value: T) => string | undefined): Shape<T> {
   return {
     ...shape,
@@ -81,8 +84,8 @@ export function optional<T>({ write, read, size }: Shape<T>): Shape<T | undefine
 }
 
 /**
- * `itemBytesMin` is the size of the smallest possible item. It lets the reader refuse a false count before it allocates
- * anything.
+ * A list of items. `itemBytesMin` is the size of the smallest possible item. It lets the reader reject a bogus item
+ * count before allocating anything.
  */
 export function list<T>(item: Shape<T>, itemBytesMin: number): Shape<readonly T[]> {
   return {
@@ -135,7 +138,7 @@ export function messages<M extends { readonly kind: string }>(
 ): Codec<M>
 export function messages(what: string, kinds: Readonly<Record<string, Fields<Record<string, unknown>>>>): Codec<{ readonly kind: string }> {
   const shapes = Object.entries(kinds).map(([kind, fields], place) => {
-    // The kind is a field like the others, so that a decoded message does not have to be copied to add it.
+    // Treat `kind` as an ordinary field, so that the decoder does not have to copy each message just to add `kind`.
     const own: Shape<unknown> = { write: (writer) => writer.u8(place), read: () => kind }
     return [kind, record<Record<string, unknown>>({ kind: own, ...fields })] as const
   })

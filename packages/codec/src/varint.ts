@@ -1,7 +1,10 @@
-/** Numbers from 0 to 2^53 - 1 in as few bytes as they need: seven bits per byte, with the lowest bits first. */
+/**
+ * The maximum size of a varint. A varint encodes a number from 0 to 2^53 - 1 in as few bytes as possible: seven bits
+ * per byte, with the lowest bits first.
+ */
 export const varintBytesMax = 8
 
-/** Returns the offset after the number. */
+/** Writes `value` at the offset `from`. Returns the offset just past the bytes written. */
 export function writeVarint(bytes: Uint8Array, from: number, value: number): number {
   let at = from
   let large = value
@@ -21,7 +24,7 @@ export class VarintReader {
     this.at = at
   }
 
-  /** Returns NaN if the bytes end before the number does. */
+  /** Reads the next number. Returns NaN if the input ends before the number is complete. */
   next(): number {
     const first = this.#bytes[this.at]
     if (first !== undefined && first < 128) {

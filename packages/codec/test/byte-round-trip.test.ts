@@ -91,7 +91,8 @@ describe('values are decoded as they were encoded', () => {
   )
 
   test('name returns the same text as string, whatever names were read before', () => {
-    // There are more names than places in the cache. The UTF-8 of `é` has the same numbers as the characters `Ã©`.
+    // There are more names than the cache can hold. The UTF-8 bytes of `é` equal the character codes of `Ã©`, so the
+    // cache could confuse the two.
     const names = Array.from({ length: 20_000 }, (_, number) => [`s-${number}`, `é${number}`, `Ã©${number}`]).flat()
     const bytes = encode([...names, ...names, '', 'x'.repeat(65)].map((value) => ({ kind: 'string', value })))
     const [byName, byString] = [new ByteReader(bytes), new ByteReader(bytes)]

@@ -1,4 +1,4 @@
-/** The acceptor. An answer leaves the node only when the state that it reveals is durable. */
+/** The acceptor. It sends an answer only after the state reported in that answer is durable. */
 import { bytesEqual, type NodeId } from '@synod/codec'
 import {
   ballotText,

@@ -1,6 +1,6 @@
 /**
- * The core. It passes each input to the parts, finishes slots that other nodes have left undecided, and answers reads
- * with the highest index that a quorum reports.
+ * The core of Fast Paxos. It passes each input on to its components, finishes slots that other nodes have left
+ * undecided, and answers reads with the highest index that a quorum reports.
  */
 import { drawRandom, type NodeId, type RandomState } from '@synod/codec'
 import type { Effect, Input, Protocol, ProtocolOptions } from '@synod/consensus'
@@ -87,7 +87,7 @@ export class FastPaxos implements Protocol<FastPaxosMessage> {
     learner.onLearned = (index, entry) => this.#offers.onLearned(index, entry)
   }
 
-  /** Continues from the state in the store. Throws a MalformedError if a different protocol has written that state. */
+  /** Resumes from the state in the store. Throws a MalformedError if that state was written by a different protocol. */
   static open(options: ProtocolOptions, quorums: FastQuorums, settings: Settings): FastPaxos {
     const window = recoverWindow(options)
     const { decidedThrough, slots } = window
@@ -157,7 +157,7 @@ export class FastPaxos implements Protocol<FastPaxosMessage> {
       case 'learn':
         return learner.learn(input.index, input.entry)
       case 'stepDown':
-        // Nothing to do, because there is no leader.
+        // Nothing to do, because Fast Paxos has no leader.
         return
     }
   }
@@ -224,7 +224,7 @@ export class FastPaxos implements Protocol<FastPaxosMessage> {
     if (sequence !== undefined) this.#sendStatus(sequence)
     const confirmed = this.#reads.confirmed((nodes) => quorums.phase1(nodes))
     if (confirmed === undefined) return
-    // Every acknowledged entry was accepted by a fast or a classic quorum, and that quorum overlaps the quorum that has
+    // Every acknowledged entry was accepted by a fast or a classic quorum, which overlaps the quorum that has just
     // answered. So no acknowledged entry is above `confirmed.high`.
     this.#state.wantTo = Math.max(this.#state.wantTo, confirmed.high)
     for (const { id } of confirmed.origins) outbox.settleRead(id, confirmed.high)
@@ -236,7 +236,10 @@ export class FastPaxos implements Protocol<FastPaxosMessage> {
     outbox.send(outbox.others, { kind: 'status', boot: options.boot, sequence, decidedThrough: window.decidedThrough })
   }
 
-  /** Finishes slots whose proposer may be dead, but only after a while, because most proposers are alive. */
+  /**
+   * Starts rounds for undecided slots whose proposer may be dead. Waits a while before each round, because the proposer
+   * is usually still alive.
+   */
   #closeMissing(): void {
     const { clock, learner, random, settings, window } = this.#core
     const { missing, wantTo } = this.#state
@@ -245,8 +248,8 @@ export class FastPaxos implements Protocol<FastPaxosMessage> {
     if (learner.knownThrough >= from && !learner.isFruitless) return
     const to = Math.min(Math.max(wantTo, window.acceptedHigh), from + settings.windowMax)
     for (let index = from; index <= to; index++) {
-      // A round for the first undecided slot is always allowed: every node has room for that slot, and later slots may
-      // have to wait for it.
+      // At most `repairsMax` rounds may run at a time. The first undecided slot is exempt: every node has room for that
+      // slot, and later slots may have to wait for it.
       if (index > from && this.#rounds.size >= settings.repairsMax) return
       if (window.isDecided(index) || this.#rounds.has(index)) continue
       const due =

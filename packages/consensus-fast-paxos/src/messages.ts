@@ -11,8 +11,8 @@ export type FastPaxosMessage =
   | { readonly kind: 'accept'; readonly ballot: Ballot; readonly index: Index; readonly entry: Bytes }
   | { readonly kind: 'accepted'; readonly ballot: Ballot; readonly index: Index }
   /**
-   * `ballot` was refused because the sender has promised `promised`: a higher ballot or, in a fast round, the first
-   * ballot that arrived.
+   * The sender refused `ballot` because it has already promised another ballot. `promised` is either a higher ballot
+   * or, in a fast round, the first ballot that arrived.
    */
   | { readonly kind: 'nack'; readonly ballot: Ballot; readonly index: Index; readonly promised: Ballot }
   // Decisions. `chosen` does not contain the entry, because nodes that accepted it under this ballot already have it.

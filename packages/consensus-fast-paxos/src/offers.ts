@@ -1,10 +1,10 @@
 /**
- * Assigns a slot to every offer. Normally, the node that receives an offer takes the next slot that it believes to be
- * free. If two nodes take the same slot, their proposals collide. After a collision, one member assigns the slots for
- * all nodes: the first member in the configuration that answers quickly. A node goes back to choosing its own slots
- * when the other nodes have not proposed anything for a while. Asking for a slot costs two more message delays, but
- * avoids collisions. Safety does not depend on how slots are assigned, because a classic round resolves every
- * collision.
+ * Assigns a slot to every offer (an entry that this node has been asked to propose). Normally, the node that receives
+ * an offer takes the next slot that it believes to be free. If two nodes take the same slot, their proposals collide.
+ * After a collision, a single member assigns the slots for all nodes. This is the first member in the configuration
+ * that responds quickly. A node goes back to choosing its own slots when the other nodes have not proposed anything for
+ * a while. Asking for a slot costs two more message delays, but avoids collisions. Safety does not depend on how slots
+ * are assigned, because a classic round resolves every collision.
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import { bytesEqual } from '@synod/codec'
@@ -29,7 +29,8 @@ export interface OffersState {
   sequence: number
   asked: { node: NodeId; at: number; waitMs: number } | undefined
   /**
-   * The last slots that this node has assigned to each node, so that a request that arrives twice gets the same answer.
+   * The last grant of slots that this node has sent to each node. It is kept so that a duplicate request gets the same
+   * answer.
    */
   granted: Map<NodeId, Grant>
 }
@@ -84,11 +85,12 @@ export class Offers {
   onTick(): void {
     const { clock, learner, settings, window } = this.#core
     const state = this.#state
-    // A node may leave some of its assigned slots unused. Reuse these slots instead of waiting for them.
+    // The window is full, but a node may have left some of its assigned slots unused. Reuse those slots instead of
+    // waiting for that node to fill them.
     if (state.named >= this.#lastWithRoom) state.named = Math.max(learner.knownThrough, window.acceptedHigh)
     const late = state.queue.filter(({ until }) => until <= clock.now)
     state.queue = state.queue.filter(({ until }) => until > clock.now)
-    // An offer that was never sent in an accept message has not reached any node, so it is refused.
+    // An offer that was never sent in an accept message has not reached any node, so it is settled as `refused`.
     for (const offer of [...late, ...this.#rounds.expire(clock.now)]) this.#settle(offer, offer.isProposed ? 'abandoned' : 'refused')
     if (state.asked === undefined || clock.now - state.asked.at < state.asked.waitMs) return
     if (state.asked.waitMs * 2 < settings.retransmitMs) return this.#ask(state.asked.node, state.asked.waitMs * 2)
@@ -139,8 +141,9 @@ export class Offers {
   }
 
   /**
-   * Takes the next free slot. Skips slots that other nodes know to be decided, even if the decisions are missing here.
-   * Returns undefined if the window has no room, because other nodes would ignore proposals for later slots.
+   * Takes the next free slot. Skips slots that other nodes know to be decided, even if this node has not learned those
+   * decisions yet. Returns undefined if the window has no room, because other nodes would ignore proposals for later
+   * slots.
    */
   #nextFree(): Index | undefined {
     const { learner, window } = this.#core

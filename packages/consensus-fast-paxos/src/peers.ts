@@ -7,7 +7,10 @@ import type { NodeId } from '@synod/codec'
 import type { Core } from './core.ts'
 
 export interface PeerState {
-  /** When each peer last answered a message that this node sent during its current boot. */
+  /**
+   * When each peer last answered this node. An answer is ignored if it replies to a message from an earlier boot of
+   * this node.
+   */
   heardAt: Map<NodeId, number>
   slow: Map<NodeId, { until: number; pauseMs: number }>
 }

@@ -6,8 +6,8 @@ import { parseSettings } from './settings.ts'
 import { survivors } from './survivors.ts'
 
 /**
- * Lamport's Fast Paxos. settings.ts describes the options. Throws a RangeError that names the option if an option is
- * invalid.
+ * Lamport's Fast Paxos. The options are described in settings.ts. If an option is invalid, throws a RangeError that
+ * names it.
  */
 export const protocol: ProtocolFactory<FastPaxosMessage> = (options) => {
   const settings = parseSettings(options)

@@ -1,8 +1,8 @@
 import { coreDefaults, numericOptions, type SlotSettings } from '@synod/consensus/core-parts'
 
 /**
- * The options of Fast Paxos. `windowBytesMax` also covers offers that this node has given up on, but that may still be
- * decided.
+ * The options of Fast Paxos. An offer is an entry that this node has been asked to propose. Even an abandoned offer
+ * counts towards `windowBytesMax` while it can still be decided.
  */
 export interface Settings extends SlotSettings {
   /**
@@ -21,7 +21,7 @@ const defaults: Settings = {
   repairsMax: 16,
 }
 
-/** Throws a RangeError that names the option if an option is invalid. */
+/** If an option is invalid, throws a RangeError that names it. */
 export function parseSettings(options: unknown): Settings {
   const settings = numericOptions('fast paxos', defaults, options)
   const { heldMax, windowMax } = settings

@@ -26,8 +26,8 @@ interface Round {
   sentAt: number
   waitMs: number
   /**
-   * How many times another node has won, and the time of the next attempt. `retryAt` is 0 while this round may still
-   * succeed.
+   * `lost` counts how many times this node has lost to another node in this slot. `retryAt` is the time of the next
+   * attempt, or 0 while this round may still succeed.
    */
   lost: number
   retryAt: number
@@ -60,8 +60,8 @@ export class SlotRounds {
   }
 
   /**
-   * The size of the proposed entries that do not belong to an open offer. Most of them belong to abandoned offers whose
-   * slots are still undecided.
+   * The total size of the proposed entries that do not belong to an open offer. Most of these entries come from
+   * abandoned offers whose slots are still undecided.
    */
   get bytesWithoutOffer(): number {
     let bytes = 0
@@ -73,7 +73,7 @@ export class SlotRounds {
     return this.#state.rounds.has(index)
   }
 
-  /** Starts a round for an undecided slot that has none. Without an offer, it proposes a no-op. */
+  /** Starts a round for an undecided slot that does not have one yet. Without an offer, the round proposes a no-op. */
   start(index: Index, offer?: Offer): void {
     const { options, quorums } = this.#core
     const common = { yes: new Map<NodeId, Vote>(), no: new Set<NodeId>(), sentAt: 0, waitMs: 0, lost: 0, retryAt: 0 }
@@ -111,7 +111,8 @@ export class SlotRounds {
     round.yes.set(from, { ballot: accepted, entry })
     const { options, quorums } = this.#core
     if (!quorums.phase1(new Set(round.yes.keys()))) return
-    // If any value may be proposed, prefer this node's own offer, and then an entry of another node.
+    // If no earlier vote forces a value, propose this node's own offer or, failing that, an entry that another node has
+    // proposed.
     const reported = [...round.yes.values()].find((vote) => vote.ballot.round > 0)
     const chosen = forcedVote(quorums, round.yes) ?? round.offer ?? reported
     this.#propose(index, round, ballot, chosen?.entry ?? options.noop)
@@ -128,8 +129,8 @@ export class SlotRounds {
       learner.learn(index, round.entry, { mustHold: true, chosenAt: ballot })
       outbox.send(outbox.others, { kind: 'chosen', ballot, index })
     } else if (round.phase === 'Fast') {
-      // Wait for the remaining nodes several times as long as the first ones took to answer, so that no node is left
-      // out just because the whole cluster is slow.
+      // Give the remaining nodes several times as long as the first nodes took to answer. That way, no node is marked
+      // as slow just because the whole cluster is slow.
       if (quorums.phase2(yes))
         round.waitMs = Math.min(Math.max(settings.fastTimeoutMs, (clock.now - round.sentAt) * 4), waitMsMax(settings, round.entry))
       this.#recoverCollision(index, round)
@@ -155,7 +156,8 @@ export class SlotRounds {
   onTick(): void {
     const { clock, learner } = this.#core
     for (const [index, round] of this.#state.rounds) {
-      // The decision may be on its way from a peer.
+      // If the slot is known to be decided, just wait for its entry to arrive from a peer. But if the last fetch
+      // returned nothing, keep the round going.
       if (index <= learner.knownThrough && !learner.isFruitless) continue
       if (round.retryAt > 0 && clock.now >= round.retryAt) this.#prepare(index, round)
       else if (clock.now - round.sentAt >= round.waitMs) this.#onTimeout(index, round)
@@ -176,8 +178,8 @@ export class SlotRounds {
   }
 
   /**
-   * Starts a classic round if the fast one can no longer succeed. A node whose entry has the votes of a majority starts
-   * immediately, and the others wait.
+   * Starts a classic round if the fast one can no longer succeed. If a majority has voted for this node's entry, the
+   * classic round starts immediately. Otherwise, it starts after a pause.
    */
   #recoverCollision(index: Index, round: Round): void {
     const { clock, outbox, quorums, random } = this.#core

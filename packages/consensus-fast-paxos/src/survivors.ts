@@ -4,9 +4,10 @@ import type { NodeId } from '@synod/codec'
 import { possibleVotes } from './forced-vote.ts'
 
 /**
- * As in Paxos, the entry with the highest ballot may have been chosen. But if all votes for a slot are from the fast
- * round, several entries may have votes. In that case, an entry may have been chosen if its voters and the lost nodes
- * together form a fast quorum. The entry with the most votes comes first, because it is the most likely one.
+ * Selects the entries to keep for a slot after nodes have been lost. As in Paxos, the entry with the highest ballot may
+ * have been chosen. But if all votes for a slot are from the fast round, several entries may have votes. In that case,
+ * an entry may have been chosen if the nodes that voted for it, plus the lost nodes, form a fast quorum. The entry with
+ * the most votes comes first, because it is the most likely to have been chosen.
  */
 export const survivors = survivingVotes((votes, { voters, stored }) => {
   if ([...votes.values()].some(({ decided }) => decided)) return [highestVote(votes)]

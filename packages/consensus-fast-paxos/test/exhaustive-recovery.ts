@@ -1,9 +1,9 @@
 /**
- * Tries every run of one slot with a fast round, two values in it, and two classic rounds. Messages may be lost,
- * duplicated and late, and every acceptor is opened again from its disk before each message. The acceptors are the real
- * core. The coordinator uses the real `forcedVote` for every sufficient set of promises, and tries every value if any
- * value may be proposed. Members are equivalent, so states that differ only in the order of the members are counted
- * once.
+ * Explores every run of one slot that has a fast round with two competing values, and two classic rounds. Messages may
+ * be lost, duplicated or delayed. The acceptors run the real core, and each is reopened from its disk before every
+ * message. The coordinator calls the real `forcedVote` for every sufficient set of promises. If it is free to propose
+ * any value, it tries each one. Members are interchangeable, so states that differ only in the order of the members are
+ * counted once.
  */
 import { majorityAndFast, type FastQuorums } from '@synod/consensus/quorums'
 import { decodeSlotHeader, forcedVote, protocol, type FastPaxosMessage, type Vote } from '@synod/consensus-fast-paxos'
@@ -13,7 +13,7 @@ const values = [new Uint8Array([1]), new Uint8Array([2])] as const
 type Value = 0 | 1
 type ClassicRound = 2 | 3
 
-/** An acceptor, with its slot on disk and all answers that it has given. */
+/** The state of an acceptor: the slot as stored on its disk, and all the answers that it has given. */
 interface Acceptor {
   readonly row: StoredSlot | undefined
   readonly fastVotes: readonly Value[]
@@ -23,7 +23,7 @@ interface Acceptor {
 }
 
 interface State {
-  /** The states of the acceptors, as numbers in ascending order. */
+  /** The states of the acceptors, sorted in ascending order. Each state is represented by its index in `known`. */
   readonly acceptors: readonly number[]
   /** The value that was proposed in each classic round. */
   readonly proposed: Readonly<Partial<Record<ClassicRound, Value>>>
@@ -155,7 +155,10 @@ function promise(acceptor: Acceptor, round: ClassicRound): Acceptor {
   return { ...acceptor, row, promises: { [round]: { ballot: accepted, entry }, ...acceptor.promises } }
 }
 
-/** Opens the real core from its slot on disk and passes it one message. Its writes are durable before it answers. */
+/**
+ * Opens the real core with `row` as its stored slot, and passes it one message. The core's writes are durable before it
+ * answers.
+ */
 function tell(
   row: StoredSlot | undefined,
   message: FastPaxosMessage,

@@ -1,4 +1,4 @@
-/** A lab with Fast Paxos nodes. */
+/** The test cluster of `@synod/consensus/lab`, set up with Fast Paxos nodes. */
 import { Lab, type Packet } from '@synod/consensus/lab'
 import { protocol, type FastPaxosMessage } from '@synod/consensus-fast-paxos'
 import { Oracle } from './oracle.ts'

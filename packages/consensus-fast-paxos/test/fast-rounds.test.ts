@@ -72,7 +72,7 @@ test('bug 25: an offer that lost a fast round moves on only when its slot is kno
   // Each value has one vote, and n3 has seen neither.
   lab.flow(({ to, message }) => to !== 'n3' && (message.kind === 'accept' || message.kind === 'nack'))
   lab.pool = []
-  // n3 finishes the slot, and hears only of n1's value. It may propose any value, and proposes that one.
+  // n3 finishes the slot, and hears only of n1's value. It is free to propose any value, and proposes n1's.
   lab.node('n3').step({ kind: 'want', from: 1, to: 1 })
   for (let turn = 0; turn < 40; turn++) {
     lab.tick(25, ['n3'])

@@ -24,7 +24,7 @@ export class Oracle extends AnyOracle<FastPaxosMessage> {
   readonly #accepted = new Map<string, { entry: string; nodes: Set<string> }>()
   /** For each node and index (`node/index`), the entry that the node voted for in the fast round. */
   readonly #fastVotes = new Map<string, string>()
-  /** For each node and index (`node/index`), the highest promise that has left the node. */
+  /** For each node and index (`node/index`), the highest promise that the node has sent. */
   readonly #promised = new Map<string, Ballot>()
   readonly chosen = new Map<number, string>()
   /** The index at which each entry is decided. */
@@ -71,7 +71,7 @@ export class Oracle extends AnyOracle<FastPaxosMessage> {
     super.onDecide(node, index, entry)
   }
 
-  /** Bugs 4, 5 and 8: after a promise has left the node, no lower vote or promise may leave it. */
+  /** Bugs 4, 5 and 8: once a node has sent a promise, it must not send a vote or promise with a lower ballot. */
   override onRelease(node: string, message: FastPaxosMessage): void {
     if (message.kind !== 'promise' && message.kind !== 'accepted') return
     const key = `${node}/${message.index}`

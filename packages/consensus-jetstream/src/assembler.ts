@@ -1,7 +1,7 @@
 /**
  * Reassembles entries that were published in parts. The parts of one publisher are in order, but parts of several
- * publishers may be interleaved. The result depends only on the messages in the stream. So all nodes complete the same
- * entries at the same messages, no matter where they started reading.
+ * publishers may be interleaved. The result depends only on the messages in the stream. So all nodes agree on which
+ * message completes which entry, no matter where they started reading.
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import type { StreamMessage } from './stream-message.ts'
@@ -15,9 +15,11 @@ interface Incomplete {
   newest: number
 }
 
-/** An unfinished entry is dropped when this many messages have come after its newest part. */
+/** An unfinished entry is dropped once this many messages have arrived since its newest part. */
 const partsApartMax = 16_384
-/** The maximum size of an entry, which is several times the largest entry that the log offers. */
+/**
+ * The maximum size of a reassembled entry. It is several times the size of the largest entry that the log ever submits.
+ */
 const entryBytesMax = 64 * 1024 * 1024
 
 export class Assembler {
@@ -47,8 +49,8 @@ export class Assembler {
   }
 
   /**
-   * Returns where a new reader has to start. A reader that starts there and reads through the message `sequence` has
-   * the same unfinished entries as this reader.
+   * Returns the sequence number at which a new reader has to start. After reading from there through message
+   * `sequence`, the new reader has the same unfinished entries as this one.
    */
   readFrom(sequence: number): number {
     let from = sequence

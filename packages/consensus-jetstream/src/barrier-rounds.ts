@@ -1,9 +1,9 @@
 /**
- * Linearizable reads without a message in the stream. A node asks the others for the last index in their stores. An
- * acknowledged entry is durable on a majority of the nodes, so in any majority, at least one store contains it. But the
- * highest answer may be too high: a single node may have entries that the stream has since lost, and that will never be
- * delivered. So a node that is behind waits a moment for more answers, and uses an index that enough nodes have
- * reached.
+ * Implements linearizable reads without publishing a message to the stream. A node asks its peers for the last index in
+ * their stores. An acknowledged entry is durable on a majority of the nodes, so in any majority, at least one store
+ * contains it. But the highest answer may be too high: a single node may have entries that the stream has since lost.
+ * Those entries will never be delivered. So a node that is behind waits a moment for more answers, and uses an index
+ * that enough nodes have reached.
  */
 import { LogError, type Index } from '@synod/log'
 import type { NodeId } from '@synod/codec'
@@ -14,7 +14,7 @@ export interface BarrierRoundsOptions {
   readonly boot: number
   readonly peers: readonly NodeId[]
   readonly scheduler: Scheduler
-  /** The last durable index of this node's own store. */
+  /** Returns the highest index that is durable in this node's own store. */
   readonly durable: () => Index
   readonly send: (to: NodeId, message: ReplicaMessage) => void
 }
@@ -49,8 +49,8 @@ export class BarrierRounds {
   }
 
   /**
-   * Barriers in the same turn share a round, which begins after the turn. Rejects with a LogError `unavailable` if no
-   * majority answers.
+   * Returns the index that a linearizable read has to wait for. All calls in the same turn of the event loop share one
+   * round, which begins after that turn. Rejects with a LogError `unavailable` if no majority answers.
    */
   barrier(): Promise<Index> {
     this.#joined ??= new Promise((resolve, reject) => {
@@ -100,7 +100,7 @@ export class BarrierRounds {
   #finish(id: number, { answers, cancel, resolve }: Round, isLate = false): boolean {
     const { peers, durable } = this.#options
     if (answers.size + 1 < Math.floor((peers.length + 1) / 2) + 1) return false
-    // The number of peers that may lack an acknowledged entry.
+    // The maximum number of nodes that can be missing an acknowledged entry.
     const minority = Math.floor(peers.length / 2)
     const index = [durable(), ...answers.values()].toSorted((left, right) => left - right)[minority]!
     if (index > durable() && answers.size < peers.length && !isLate) return false

@@ -11,8 +11,8 @@ export interface EntryHeader {
   /** The sequence number of the message that completed the entry. */
   readonly sequence: number
   /**
-   * The message at which a reader has to start in order to continue after this entry: the first part of an unfinished
-   * entry, or `sequence`.
+   * The sequence number from which to read the stream when resuming after this entry. If some entries are still
+   * unfinished, this is where the oldest of them begins. Otherwise it equals `sequence`.
    */
   readonly readFrom: number
   /** The digest of the message at `sequence`. */
@@ -49,8 +49,8 @@ export function digestOf(message: Bytes): Bytes {
 }
 
 /**
- * Returns the chained digest after an entry. `digest` is the digest of the message that completed the entry. It is
- * enough to identify the entry.
+ * Returns the chained digest after an entry. `digest` is the digest of the message that completed the entry. That
+ * message alone is enough to identify the entry.
  */
 export function nextChain(previous: Bytes, sequence: number, digest: Bytes): Bytes {
   return digestOf(new ByteWriter(digestBytes * 2 + 8).raw(previous).u53(sequence).raw(digest).finish())

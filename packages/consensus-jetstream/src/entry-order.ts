@@ -1,6 +1,7 @@
 /**
- * Turns the messages of the stream into entries. The entries have the same indexes on every node, without gaps. An
- * entry is ordered by its last part. Markers (stream-message.ts) and unfinished entries have no index.
+ * Turns the messages of the stream into entries. The entries have the same indexes on every node, without gaps. If an
+ * entry is split over several messages, its last part determines its place in the order. Markers (stream-message.ts)
+ * and unfinished entries have no index.
  *
  * Reading always starts at or before the last known message, which must still be there, unchanged. In this way, a node
  * notices if the stream has lost its newest messages, or was purged or recreated.
@@ -14,9 +15,12 @@ import { decodeMessage, type StreamMessage } from './stream-message.ts'
 
 export interface Taken {
   readonly message: StreamMessage
-  /** The index of the last entry at or before the message. */
+  /** The index of the last entry that was completed by this message or an earlier one. */
   readonly reached: Index
-  /** Absent for a marker, for a part that does not complete an entry, and for an entry that the store already has. */
+  /**
+   * The entry that the message completes. Absent for a marker, for a part that does not complete an entry, and for an
+   * entry that the store already has.
+   */
   readonly decided?: DecidedEntry
 }
 
@@ -34,7 +38,7 @@ interface LastMessage {
 export class EntryOrder {
   readonly #voters: ReadonlySet<NodeId>
   readonly #assembler = new Assembler()
-  /** The index of the last entry that was in the store at the start. */
+  /** The index of the last entry that the store held when this object was created. */
   readonly #storedThrough: Index
   #index: Index = 0
   #chain = chainStart
@@ -43,8 +47,8 @@ export class EntryOrder {
   #next = 1
 
   /**
-   * Continues after the last entry in the store. If that entry's header is unknown, all messages are read and counted
-   * again.
+   * Resumes after the last entry in the store. If that entry's header is unknown, the stream is reread from the start,
+   * and its entries are counted again.
    */
   constructor(voters: readonly NodeId[], storedThrough: Index, header: Bytes | undefined) {
     this.#voters = new Set(voters)
@@ -63,8 +67,8 @@ export class EntryOrder {
   }
 
   /**
-   * The chained digest of the entries that were in the store at the start. Undefined while these entries are being
-   * counted again.
+   * The chained digest of the entries that the store held when this object was created. Undefined while these entries
+   * are being reread from the stream and recounted.
    */
   get storedChain(): Bytes | undefined {
     return this.#storedChain
@@ -75,7 +79,7 @@ export class EntryOrder {
     return this.#next > this.sequence
   }
 
-  /** Starts reading again, and returns the sequence number of the first message to read. */
+  /** Restarts reading, and returns the sequence number of the first message to read. */
   begin(): number {
     this.#assembler.clear()
     this.#next = this.#last?.readFrom ?? 1
@@ -83,8 +87,9 @@ export class EntryOrder {
   }
 
   /**
-   * Returns undefined for messages that were not published by a voter, and for those that have already been processed.
-   * Throws a BrokenEpochError, or another Error if a newer version published the message.
+   * Processes the next message of the stream. Returns undefined if the message was not published by a voter, or has
+   * already been processed. Throws a BrokenEpochError if a message is missing or has changed. Throws a different Error
+   * if the message was published by a newer version.
    */
   take({ sequence, data }: SequencedMessage): Taken | undefined {
     if (sequence !== this.#next) throw new BrokenEpochError(`message ${this.#next} is missing, and message ${sequence} came instead`)

@@ -55,7 +55,7 @@ export class EntryWriter {
     return this.#bytes <= writingBytesMax ? undefined : new Promise((resolve) => (this.#onRoom = resolve))
   }
 
-  /** Writes the decided index separately if there have been no entries for a while. */
+  /** Writes the decided index on its own if nothing has been written for a while. */
   onTick(decidedThrough: Index): void {
     if (decidedThrough > this.#savedThrough && this.#options.scheduler.now() - this.#savedAt >= saveMs) void this.write([], decidedThrough)
   }
@@ -67,7 +67,7 @@ export class EntryWriter {
     void write.finally(() => this.#writes.delete(write))
   }
 
-  /** Resolves the promise that `write` returned, because no more entries will be written. */
+  /** Unblocks a caller that is waiting for the promise from `write`. Called when no more entries will be written. */
   stopWaiting(): void {
     this.#onRoom()
   }

@@ -5,7 +5,8 @@ import { parseOptions } from './options.ts'
 import { sequencedLoglet } from './sequenced-factory.ts'
 
 /**
- * The environment variable `NATS_URL` names the servers. Throws a RangeError if this variable or an option is invalid.
+ * Creates the factory for JetStream loglets. The servers are read from the environment variable `NATS_URL`. Throws a
+ * RangeError if this variable or an option is invalid.
  */
 export function loglet(options: unknown): LogletFactory {
   const parsed = parseOptions(options)

@@ -1,6 +1,7 @@
 /**
- * Reads a stream over one connection until the connection is lost. It uses a push consumer with heartbeats, which
- * reveal a silent server, and with flow control, which makes the server wait for a slow reader.
+ * Reads a stream over one connection until the connection is lost. It uses a push consumer with heartbeats and flow
+ * control. The heartbeats reveal a server that has gone silent, and flow control makes the server wait for a slow
+ * reader.
  */
 import { createInbox, type Msg, type NatsConnection } from '@nats-io/transport-node'
 import type { JetstreamStream } from './jetstream-stream.ts'
@@ -39,11 +40,14 @@ class Reading {
   readonly #from: number
   #messages: SequencedMessage[] = []
   /**
-   * The consumer's number for the last message. The consumer numbers its messages, so a gap means that a message was
-   * lost.
+   * The consumer sequence number of the last message received. The consumer numbers its messages consecutively, so a
+   * gap means that a message was lost.
    */
   #delivered = 0
-  /** The subject on which the server is waiting for an answer before it sends more messages. */
+  /**
+   * Set while the server is stalled by flow control. The server sends no more messages until it gets a reply on this
+   * subject.
+   */
   #stalled: string | undefined
   readonly #resume: (stalled: string) => void
   #ended: string | undefined
@@ -108,9 +112,9 @@ class Reading {
 }
 
 /**
- * Reads the sequence numbers from the subject for acknowledgements:
- * `$JS.ACK.[<domain>.<account>.]<stream>.<consumer>.<deliveries>.<stream sequence>.<consumer
- * sequence>.<time>.<pending>[.<random>]`
+ * Parses the sequence numbers out of a message's reply subject, which JetStream provides for acknowledgements:
+ * `$JS.ACK.[<domain>.<account>.]<stream>.<consumer>.<deliveries>` followed by
+ * `.<stream sequence>.<consumer sequence>.<time>.<pending>[.<random>]`.
  */
 function placeOf(reply: string): { readonly sequence: number; readonly delivered: number } {
   const words = reply.split('.')

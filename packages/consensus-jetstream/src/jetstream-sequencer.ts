@@ -1,6 +1,6 @@
 /**
- * JetStream as the sequencer. It uses one connection to the NATS servers, which is reopened whenever it is lost, and
- * abandoned if the server does not answer.
+ * A sequencer that is backed by JetStream. It uses one connection to the NATS servers. The connection is dropped if the
+ * server does not answer, and is reopened whenever it is lost.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { createInbox, type Msg, type NatsConnection } from '@nats-io/transport-node'
@@ -19,8 +19,8 @@ const messageBytesMax = 1024 * 1024
 const unansweredMax = 4096
 const prepareMsMax = 5000
 /**
- * Servers that have lost their leader elect another one within about ten seconds. Until then, they do not create
- * streams.
+ * How long `prepare` keeps retrying during an election. NATS servers that have lost their leader elect a new one within
+ * about ten seconds, and do not create streams until then.
  */
 const electionMsMax = 30_000
 
@@ -28,8 +28,8 @@ interface Link {
   readonly connection: NatsConnection
   readonly stream: JetstreamStream
   /**
-   * The messages that the server has not answered yet: the subject for the answer, and the function to call if the
-   * server refuses the message.
+   * The published messages that the server has not answered yet. Maps each message's reply subject to the function to
+   * call if the server refuses the message.
    */
   readonly published: Map<string, (why: string) => void>
   readonly inbox: string
@@ -48,7 +48,7 @@ async function prepare(configuration: Configuration, options: JetstreamOptions, 
   try {
     for (const startedAt = performance.now(); ; await sleep(prepareAgainMs)) {
       try {
-        // The first call may do no more than create the stream. The second one shows that the stream's leader answers.
+        // The first call might only create the stream. The second call confirms that the stream's leader is responding.
         await sequencer.newest(true)
         await sequencer.newest(false)
         return
@@ -114,7 +114,7 @@ class JetstreamSequencer implements Sequencer {
     for (const message of messages) {
       const reply = `${link.inbox}.${++this.#replies}`
       link.published.set(reply, refuse)
-      // Lost messages are never answered, so the number of unanswered ones has to be limited.
+      // Limit the number of unanswered messages that are tracked, because a lost message never gets an answer.
       for (const oldest of link.published.keys()) {
         if (link.published.size <= unansweredMax) break
         link.published.delete(oldest)
@@ -163,7 +163,10 @@ class JetstreamSequencer implements Sequencer {
     this.#servers = [...this.#servers.slice(1), ...this.#servers.slice(0, 1)]
   }
 
-  /** Only refusals matter here, because an accepted message counts only when it is read back from the stream. */
+  /**
+   * Handles the server's answer to a published message. Only refusals matter here, because an accepted message counts
+   * only once it has been read back from the stream.
+   */
   #onAnswer(published: Link['published'], message: Msg): void {
     const refuse = published.get(message.subject)
     published.delete(message.subject)

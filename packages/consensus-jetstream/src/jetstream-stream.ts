@@ -1,6 +1,6 @@
 /**
  * The stream of an epoch: its name, its settings, and how it is created. The stream keeps all messages, because any
- * node may have to start at the first one. Its settings forbid deleting individual messages.
+ * node may have to read it from the beginning. Its settings forbid deleting individual messages.
  */
 import { hash } from 'node:crypto'
 import {
@@ -20,9 +20,9 @@ import type { Configuration } from '@synod/log'
 import { SequencerError } from './sequencer.ts'
 
 /**
- * Returns the name of the stream, which is also its only subject. After a forced end, there may be two epochs with the
- * same number, in two branches of the log. Their streams have different names, because the incarnations of the voters
- * are part of the name.
+ * Returns the name of the stream, which is also its only NATS subject. After an epoch has been ended by force, there
+ * may be two epochs with the same number, in two branches of the log. Their streams have different names, because the
+ * name includes a hash of the voters' incarnations.
  */
 export function streamName({ cluster, epoch, voters }: Configuration): string {
   const lives = voters.map(({ node, incarnation }) => `${node} ${incarnation}`).toSorted()
@@ -44,7 +44,7 @@ const keepsEverything = {
   deny_purge: true,
 } as const satisfies Partial<StreamConfig>
 
-/** The settings of an ephemeral consumer, which disappears when its server or its reader does. */
+/** The settings of an ephemeral consumer, which is removed when its server or its reader goes away. */
 const readOnly = {
   deliver_policy: DeliverPolicy.StartSequence,
   ack_policy: AckPolicy.None,
@@ -63,13 +63,13 @@ export class JetstreamStream {
     this.name = name
     this.#replicas = replicas
     this.#manager = jetstreamManager(connection, { checkAPI: false, timeout: answerMsMax })
-    // A failure is reported to each later caller.
+    // Avoids an unhandled rejection. The error still reaches every caller that awaits the manager later.
     this.#manager.catch(() => undefined)
   }
 
   /**
-   * Returns the sequence number of the newest message, as the stream's leader reports it. Rejects with a
-   * SequencerError.
+   * Returns the sequence number of the newest message, as the stream's leader reports it. If `make` is true, a missing
+   * stream is created. Rejects with a SequencerError.
    */
   async newest(make: boolean): Promise<number> {
     const manager = await this.#manager
@@ -88,8 +88,8 @@ export class JetstreamStream {
   }
 
   /**
-   * Makes the server send all messages to the subject, starting at the sequence number `from`. The server keeps sending
-   * as long as the subject has a subscriber.
+   * Asks the server to deliver the stream's messages to the NATS subject `subject`, starting at the sequence number
+   * `from`. The server keeps sending as long as the subject has a subscriber.
    */
   async deliver(from: number, subject: string, heartbeatMs: number): Promise<void> {
     const manager = await this.#manager
@@ -122,10 +122,10 @@ export class JetstreamStream {
   }
 }
 
-/** Returns the name of a setting that somebody has changed, if there is one. */
+/** Returns the name of a stream setting that differs from `keepsEverything`, or undefined if there is none. */
 function whatIsWrong(config: StreamConfig): string | undefined {
   const names = Object.keys(keepsEverything) as (keyof typeof keepsEverything)[]
-  // Without limits, the stream discards nothing, so `discard` does not matter.
+  // The `discard` policy does not matter, because a stream without limits never discards anything.
   return names.find((name) => name !== 'discard' && config[name] !== keepsEverything[name])
 }
 
@@ -137,8 +137,8 @@ function isMissing(error: unknown): boolean {
 const clusterNotAvailable = 10008
 
 /**
- * Whether the error means that the servers have no leader yet. They either say so, or do not answer because they are
- * waiting for the old leader.
+ * Whether the error means that the NATS servers have no leader yet. In that state they either report that they are
+ * unavailable, or time out because they are still waiting for the old leader.
  */
 export function isElecting(error: unknown): boolean {
   const cause = error instanceof SequencerError ? error.cause : undefined

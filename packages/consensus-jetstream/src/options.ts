@@ -1,9 +1,9 @@
 import type { Capabilities } from '@synod/log'
 
 /**
- * `consensus.options` in the config file. They are part of the epoch's configuration, and are the same on every node.
- * The servers and their credentials are not options: each node reads them from its own environment variable `NATS_URL`,
- * so that one node cannot decide where another sends its password.
+ * The options under `consensus.options` in the config file. They are part of the epoch's configuration, and are the
+ * same on every node. The NATS servers and their credentials are not among the options. Each node reads them from its
+ * own `NATS_URL` environment variable, so that no node can control where another node sends its password.
  */
 export interface JetstreamOptions {
   /** The number of servers that store the stream. With 1, appends fail while that server is down. Default 3. */
@@ -11,18 +11,18 @@ export interface JetstreamOptions {
   /**
    * - `quorumDisk` (default): an append is acknowledged when a majority of the nodes have it in their own stores.
    * - `external`: an append is acknowledged when this node has read it from the stream and has it in its own store.
-   *   JetStream syncs its files only every two minutes. So acknowledged events may be lost if all of its servers lose
+   *   JetStream syncs its files only every two minutes. So acknowledged events may be lost if all NATS servers lose
    *   power at the same time.
    */
   readonly durability: Capabilities['durability']
   /**
-   * If an entry has not been read back within this time, it is offered again. In milliseconds, from 100 to 60,000.
-   * Default 3000.
+   * If an entry has not been read back from the stream within this time, it is offered to the stream again. In
+   * milliseconds, from 100 to 60,000. Default 3000.
    */
   readonly offerMsMax: number
   /**
-   * How long a server may take to connect or to answer, and the time between two probes. In milliseconds, from 100 to
-   * 60,000. Default 1000.
+   * How long to wait for a NATS server to accept a connection or to answer. This is also the interval between pings. In
+   * milliseconds, from 100 to 60,000. Default 1000.
    */
   readonly answerMsMax: number
 }

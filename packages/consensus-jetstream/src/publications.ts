@@ -1,6 +1,7 @@
 /**
  * The entries that this node has published and whose outcome is not known yet. An acknowledgement from the stream is
- * not enough: an entry gets its index only when it is read back, and is decided even later (sequenced-loglet.ts).
+ * not enough: an entry only gets its index when it is read back from the stream, and is decided some time after that
+ * (sequenced-loglet.ts).
  */
 import type { Bytes } from '@synod/codec'
 import { LogError, type Index } from '@synod/log'
@@ -34,7 +35,7 @@ export interface PublicationsOptions {
 }
 
 const offersMax = 256
-/** The timeouts are long enough if the connection to the stream is at least this fast. */
+/** The slowest connection to the stream that the timeouts allow for, in bytes per millisecond. */
 const bytesPerMsMin = 2048
 const offeredBytesMax = 64 * 1024 * 1024
 
@@ -71,7 +72,10 @@ export class Publications {
     })
   }
 
-  /** Publishes a marker, and resolves with the index that the stream had reached when it stored the marker. */
+  /**
+   * Publishes a marker (a message without an entry). Resolves with the index of the last entry before the marker in the
+   * stream.
+   */
   marker(): Promise<Index> {
     this.#joined ??= new Promise((resolve, reject) => {
       this.#options.scheduler.defer(() => {

@@ -1,7 +1,7 @@
 /**
- * Tracks the stores of the other nodes. An entry counts as durable on a peer if the peer reports it together with the
- * same chained digest. The digest is necessary because two nodes may have different entries at the same index if the
- * stream has lost its newest messages.
+ * Tracks the stores of the other nodes. An entry counts as durable on a peer if the peer reports its index with the
+ * same chained digest as this node has. The index alone is not enough: if the stream has lost its newest messages, two
+ * nodes may have different entries at the same index.
  */
 import { type Bytes, bytesEqual, type NodeId } from '@synod/codec'
 import type { DurableEntries, Index } from '@synod/log'
@@ -31,7 +31,7 @@ interface Peer {
   disagrees: boolean
   broken: boolean
   heardAt: number
-  /** Reports about indexes that this node has not reached, in ascending order. */
+  /** The peer's reports for indexes that this node has not reached yet, in ascending order. */
   readonly ahead: Report[]
   looksUp: boolean
 }
@@ -42,8 +42,8 @@ const reportMs = 500
 const askMs = 100
 const aheadMax = 64
 /**
- * If there is no progress for this long, this node assumes that the other nodes cannot read the stream. This is longer
- * than the offer timeout.
+ * If `through` is stuck for this long, this node assumes that the other nodes cannot read the stream. The value is
+ * longer than the offer timeout.
  */
 const standstillMsMax = 5000
 
@@ -51,11 +51,17 @@ export class Replicas {
   readonly #options: ReplicasOptions
   readonly #peers: ReadonlyMap<NodeId, Peer>
   readonly #majority: number
-  /** The chained digest of the last durable entry. While it is unknown, nothing is reported or compared. */
+  /**
+   * The chained digest of the last durable entry. While it is unknown, this node sends its reports with index 0, and
+   * does not compare its entries with those of its peers.
+   */
   #chain: Bytes | undefined
   #broken = false
   #saidAt = -Infinity
-  /** The last value of `through`, and the last time at which it rose or no entries were waiting. */
+  /**
+   * `#reached` is the last seen value of `through`. `#reachedAt` is the last time that `through` either advanced or had
+   * caught up with this node's durable entries.
+   */
   #reached: Index = 0
   #reachedAt: number
 
@@ -91,7 +97,9 @@ export class Replicas {
     return heard.length + 1 >= this.#majority
   }
 
-  /** Whether a majority of the voters have the same entries as this node, or are making progress. */
+  /**
+   * Whether a majority of the voters have the same entries as this node, or are making progress in catching up with it.
+   */
   get isMajorityFollowing(): boolean {
     return this.#options.scheduler.now() - this.#reachedAt < standstillMsMax
   }
@@ -100,7 +108,10 @@ export class Replicas {
     return [...this.#peers].filter(([, { broken }]) => broken).map(([peer]) => peer)
   }
 
-  /** Whether `onDurable` has been called, so that this node can report its own entries. */
+  /**
+   * Whether `onDurable` has been called yet. Until then, this node does not know its own chained digest and cannot
+   * report its entries.
+   */
   get knowsOwn(): boolean {
     return this.#chain !== undefined
   }
@@ -111,7 +122,10 @@ export class Replicas {
     return this.#peers.size + 1 - disagreeing.length < this.#majority
   }
 
-  /** Called when more entries are durable here, with the chained digest of the last one. */
+  /**
+   * Called when more entries have become durable on this node. `chain` is the chained digest of the last of these
+   * entries.
+   */
   onDurable(chain: Bytes): void {
     this.#chain = chain
     this.#say(false)
@@ -128,7 +142,7 @@ export class Replicas {
     const peer = this.#peers.get(from)
     if (peer === undefined) return
     const now = this.#options.scheduler.now()
-    // The peer may have just started, so send it a report immediately.
+    // The peer has been silent and may have just started, so send it a report immediately.
     if (now - peer.heardAt >= silenceMsMax) this.#report(from, false)
     peer.heardAt = now
     if (report.broken && !peer.broken) this.#options.onBroken(from)
@@ -136,7 +150,8 @@ export class Replicas {
     peer.reported = Math.max(peer.reported, report.index)
     if (report.index <= this.#options.entries.durable) this.#compare(from, peer, report)
     else {
-      // If there are too many reports, replace the newest one, because this node will reach the older ones first.
+      // If the queue is full, replace the newest report. The older ones are kept because this node will reach their
+      // indexes first.
       if (peer.ahead.length >= aheadMax) peer.ahead.pop()
       if ((peer.ahead.at(-1)?.index ?? 0) < report.index) peer.ahead.push(report)
       if (report.asks) this.#report(from, false)

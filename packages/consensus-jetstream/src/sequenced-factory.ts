@@ -10,7 +10,7 @@ export interface SequencedOptions {
   readonly offerMsMax: number
 }
 
-/** Turns any engine that numbers messages and stores them into a loglet. */
+/** Builds a loglet on top of any engine that numbers and stores messages. */
 export function sequencedLoglet({ name, sequencers, durability, offerMsMax }: SequencedOptions): LogletFactory {
   const capabilities: Capabilities = { leader: false, durability }
   return {

@@ -1,7 +1,7 @@
 /**
- * A loglet that gets its order from a stream outside the cluster. Each node writes the entries from the stream into its
- * own store. An entry is decided when it is durable there and, with the durability `quorumDisk`, also in the stores of
- * a majority of the voters. With `quorumDisk`, no acknowledged entry is lost if the stream loses its newest messages.
+ * A loglet whose entries are ordered by a stream outside the cluster. Each node writes the entries from the stream into
+ * its own store. An entry is decided once it is durable in that store. With the durability `quorumDisk`, it must also
+ * be durable on a majority of the voters, so no acknowledged entry is lost if the stream loses its newest messages.
  *
  * If the stream has lost messages that this node has already read, the epoch is broken at this node. From then on, the
  * node reports this and takes no part in the epoch. It never withdraws entries that it has delivered.
@@ -115,8 +115,8 @@ export class SequencedLoglet implements Loglet {
   }
 
   offer(entry: Bytes): Promise<'offered' | 'refused' | 'abandoned'> {
-    // Without a majority, the entry could not be acknowledged. The log would offer it again and again, and the stream
-    // would keep every copy.
+    // Refuse the entry if there is no majority, because it could not be acknowledged. If it were published, the log
+    // would offer it again and again, and the stream would keep every copy.
     if (this.#closed || this.#broken !== undefined || !this.#status.available) return Promise.resolve('refused')
     return this.#publications.offer(entry)
   }
@@ -207,7 +207,7 @@ export class SequencedLoglet implements Loglet {
 
   /**
    * Delivers the entries that have become decided, and reports a changed status. This continues even in a broken epoch,
-   * because an operator who ends the epoch by force has to see how far each node has got.
+   * because an operator who ends the epoch by force needs to see each node's progress.
    */
   #advance(): void {
     if (this.#closed) return
@@ -258,15 +258,15 @@ export class SequencedLoglet implements Loglet {
   }
 
   #onDisagreement(peer: NodeId, index: Index): void {
-    // As long as this node may still belong to a majority with the same entries, the epoch counts as broken only at the
-    // peer.
+    // If this node could still be part of a majority with identical entries, it carries on. The epoch then counts as
+    // broken only at the peer.
     if (this.#isQuorum && !this.#replicas.isOddOneOut) return
     this.#break(`${peer} and this node have read different entries, at or before index ${index}`)
   }
 
   /**
-   * With the durability `external`, a node may have acknowledged the lost entries on its own, so all nodes have to
-   * stop.
+   * Called when a peer reports that the stream has lost messages. With the durability `external`, all nodes have to
+   * stop, because a single node may have acknowledged the lost entries on its own.
    */
   #onPeerBroken(peer: NodeId): void {
     if (!this.#isQuorum) this.#break(`${peer} has read entries that the stream no longer has`)

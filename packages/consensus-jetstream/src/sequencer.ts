@@ -1,7 +1,7 @@
 /**
- * The port for the engine that orders messages: a stream that numbers them from 1 and keeps all of them. The engine may
- * lose a message before storing it in the stream, store a message twice, or lose the newest messages later. The loglet
- * can handle all of this.
+ * The interface to the engine that orders messages. The engine provides a stream that numbers the messages from 1 and
+ * keeps all of them. The engine may lose a message before storing it in the stream, store a message twice, or lose the
+ * newest messages later. The loglet can handle all of this.
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import type { Configuration } from '@synod/log'
@@ -17,14 +17,15 @@ export interface Sequencer {
   /** The largest message that the stream accepts, in bytes. */
   readonly messageBytesMax: number
   /**
-   * Sends the messages in the given order. Only reading the stream shows whether they have arrived. Returns false if
-   * there is no connection and nothing was sent. `onRefused` is called at most once, if the engine reports that it has
-   * not accepted one of the messages.
+   * Sends the messages in the given order. The only way to know whether they have arrived is to read the stream.
+   * Returns false if there is no connection and nothing was sent. `onRefused` is called at most once, if the engine
+   * reports that it has not accepted one of the messages.
    */
   publish(messages: readonly Bytes[], onRefused: (why: string) => void): boolean
   /**
-   * Returns the sequence number of the newest message, or 0 for an empty stream. The answer comes from the leader, not
-   * from a replica that may be behind. With `make`, a missing stream is created. Rejects with a SequencerError.
+   * Returns the sequence number of the newest message, or 0 for an empty stream. The answer comes from the stream's
+   * leader, not from a replica that may be behind. If `make` is true, the stream is created if it does not exist.
+   * Rejects with a SequencerError.
    */
   newest(make: boolean): Promise<number>
   /**
@@ -47,8 +48,8 @@ export interface SequencerFactory {
   /** The engine's mode as operators see it, for example `R3`. */
   readonly mode: string
   /**
-   * Creates the stream unless it exists. Rejects with an error that says what to do. Several nodes may call this at the
-   * same time.
+   * Creates the stream unless it exists. On failure, rejects with an error that says how to fix the problem. Several
+   * nodes may call this at the same time.
    */
   prepare(configuration: Configuration): Promise<void>
   open(options: SequencerOptions): Sequencer

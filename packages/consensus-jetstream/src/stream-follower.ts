@@ -1,7 +1,7 @@
 /**
- * Reads the stream continuously. It first checks that the stream exists and has all known messages. After that, it
- * reads the stream, starting at the last known message, and starts again if the connection is lost. It also checks the
- * stream every second, because a stream without a leader does not close the connection.
+ * Reads the stream continuously. It first checks that the stream exists and still has all messages that this node has
+ * already read. It then reads from the last of those messages, and starts over if the connection is lost. It also
+ * checks the stream every second, because a stream without a leader does not close the connection.
  */
 import type { Scheduler } from '@synod/scheduler'
 import { BrokenEpochError, type EntryOrder, type Taken } from './entry-order.ts'
@@ -28,10 +28,10 @@ const againMs = 50
 const suspicionMs = 10_000
 /**
  * If the stream has more messages but none arrive for this long, reading starts again. JetStream may have chosen a
- * replica that was behind, and such a replica does not continue after it has caught up.
+ * replica that was behind, and such a replica does not resume delivery even after it has caught up.
  */
 const stallMs = 2500
-/** A single late answer does not count as a failure yet. */
+/** The stream counts as unusable after this many consecutive failures. A single late answer is tolerated. */
 const failuresMax = 2
 
 export class StreamFollower {
@@ -39,13 +39,16 @@ export class StreamFollower {
   readonly #running: Promise<unknown>
   readonly #pauses = new Set<() => void>()
   #isReading = false
-  /** When the follower began to wait for messages. Undefined while it is processing messages. */
+  /** When this reader began to wait for messages. Undefined while it is processing messages. */
   #waitingSince: number | undefined
   #reading = new AbortController()
   #failures = 0
   #why: string | undefined = 'the stream has not been read yet'
   #shortSince: number | undefined
-  /** Whether the stream has been too short at any time since reading started. If so, reading has to start again. */
+  /**
+   * True if, at any time since reading started, the stream had fewer messages than expected. In that case, reading has
+   * to restart.
+   */
   #isDoubted = false
   #closed = false
 
@@ -61,7 +64,10 @@ export class StreamFollower {
     return this.#why ?? 'the stream is being read again, starting at the last known message'
   }
 
-  /** Close the sequencer before you await this, because reading only ends when the sequencer is closed. */
+  /**
+   * Stops reading and waits for the reader to finish. Close the sequencer before you await this, because reading only
+   * ends when the sequencer is closed.
+   */
   async close(): Promise<void> {
     this.stop()
     await this.#running
@@ -153,7 +159,8 @@ export class StreamFollower {
       this.#options.onBroken(error.message)
     } else if (error instanceof SequencerError) {
       this.#why = error.message
-      // After an outage, the new leader of the stream has the full `suspicionMs` to catch up.
+      // After an outage, restart the count of how long the stream has been too short. This gives the stream's new
+      // leader the full `suspicionMs` to catch up.
       if (++this.#failures >= failuresMax) this.#shortSince = undefined
     } else {
       this.stop()

@@ -5,8 +5,8 @@
  *
  *   message = mark u8 · version u8 · from string · boot u53 · nonce u53 · number u53 · part u32 · parts u32 · bytes
  *
- * A marker is a message that carries no entry (`parts` is 0), and gets no index. It shows how far the stream had got
- * when the marker was published.
+ * A marker is a message that carries no entry (`parts` is 0), and gets no index. It is used to find out where the
+ * stream ended when the marker was published.
  */
 import { ByteReader, type Bytes, ByteWriter, type NodeId, nodeIdBytesMax, unlessMalformed } from '@synod/codec'
 
@@ -28,7 +28,7 @@ export interface StreamMessage extends Publisher {
 
 const mark = 0xd5
 const version = 1
-/** The maximum number of bytes that a message has in addition to its content. */
+/** The maximum size of a message's header, in bytes. */
 const headBytesMax = 2 + 4 + nodeIdBytesMax + 3 * 8 + 2 * 4
 
 /** Splits the entry into messages of at most `messageBytesMax` bytes. */
@@ -45,8 +45,9 @@ export function encodeMarker(publisher: Publisher, number: number): Bytes {
 }
 
 /**
- * Returns undefined if the message does not come from a node. Throws an Error if it comes from a node with a newer
- * version: if this node skipped the message, its entries would differ from those of the other nodes.
+ * Decodes a message from the stream. Returns undefined if it was not published by a node. Throws an Error if its
+ * format version is not the one that this node uses. Skipping such a message would leave this node with different
+ * entries from the other nodes.
  */
 export function decodeMessage(data: Bytes): StreamMessage | undefined {
   if (data[0] !== mark) return undefined

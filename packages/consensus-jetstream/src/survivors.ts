@@ -8,10 +8,11 @@ type Readers = readonly (readonly [NodeId, readonly StoredHeader[]])[]
 const chainOf = ({ header }: StoredHeader): string => bytesToHex(decodeHeader(header).chain)
 
 /**
- * All nodes read the same stream, so their entries differ only if the stream has lost messages and received others in
- * their place. An acknowledged entry is in the stores of a majority. So the result begins with the entries that most of
- * the survivors have. The remaining survivors may have other entries. Such an entry is added at the end if the nodes
- * that have it may have formed a majority together with the lost nodes.
+ * Selects the entries to keep when an epoch is ended by force. All nodes read the same stream, so their entries differ
+ * only if the stream has lost messages and received others in their place. An acknowledged entry is in the stores of a
+ * majority. So the surviving nodes are grouped by the entries they have, and the result begins with the entries of the
+ * largest group. The differing entries of a smaller group are added at the end, but only if that group and the lost
+ * nodes together could have formed a majority.
  */
 export const survivors: SurvivorRules = {
   vote: (header) => bytesToHex(decodeHeader(header).chain),
@@ -45,7 +46,7 @@ function byChain(readers: Readers, index: Index): readonly Readers[] {
   const groups = new Map<string, Readers>()
   for (const reader of readers) {
     const [, slots] = reader
-    // Indexes have no gaps, so the offset of the slot is known.
+    // Indexes have no gaps, so the slot's position in the array can be computed from its index.
     const slot = slots[index - (slots[0]?.index ?? index)]
     if (slot !== undefined) groups.set(chainOf(slot), [...(groups.get(chainOf(slot)) ?? []), reader])
   }

@@ -110,7 +110,7 @@ class Logs {
   }
 }
 
-/** The machine flushes nothing, so everything is applied again after a start. */
+/** Returns a state machine that never flushes, so the whole log is applied again after each start. */
 function listMachine(list: string[]): StateMachine<number> {
   return {
     open: () => Promise.resolve(0),
@@ -198,7 +198,7 @@ test.each(['n1', 'n3'])(
     for (const id of members) await logs.crash(id)
     stream!.losePower()
     stream!.heal()
-    // n3 never had the entry, and has another one ordered before n1 returns.
+    // n3 never had the entry. It proposes a different one, which the stream orders before n1 returns.
     for (const id of ['n2', 'n3']) await logs.start(id)
     await logs.until(() => logs.logs.get('n3')!.status().state === 'serving')
     void logs.logs.get('n3')!.propose(command('another'))

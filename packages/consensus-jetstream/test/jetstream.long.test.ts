@@ -17,7 +17,7 @@ afterEach(async () => {
   vi.unstubAllEnvs()
 })
 
-/** The package reads NATS_URL when the loglet is created. */
+/** Returns a loglet factory for these servers. The package reads NATS_URL when the loglet is created. */
 function logletAt({ servers }: RestartableNats, options: object = {}): LogletFactory {
   vi.stubEnv('NATS_URL', servers.map((server) => `nats://${server}`).join())
   return loglet(options)

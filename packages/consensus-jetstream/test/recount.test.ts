@@ -3,7 +3,7 @@ import type { LogletFactory, RecoveredEpoch } from '@synod/log'
 import { LogletCluster } from '@synod/log/loglet-conformance'
 import { expect, test } from 'vitest'
 
-/** Lets the store know the decided index but have no entries, as after a snapshot. */
+/** Makes the store appear to have a decided index but no entries, as it does after a snapshot. */
 function withoutHeaders(factory: LogletFactory): LogletFactory {
   return {
     ...factory,

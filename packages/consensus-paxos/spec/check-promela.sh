@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Checks every state of each .pml file in this folder with spin, and then checks that spin finds each planted error.
-# Takes a few seconds, and needs a C compiler. Uses the spin that SPIN names, or the one on the PATH, or Debian's package,
-# which it downloads once into the user's cache folder, without root rights.
+# Takes about 15 seconds, and needs a C compiler. Uses the spin that SPIN names, or the one on the PATH, or Debian's
+# package, which it downloads once into the user's cache folder, without root rights.
 set -euo pipefail
 here="$(cd "$(dirname "$0")" && pwd)"
 

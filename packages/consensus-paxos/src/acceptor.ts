@@ -1,6 +1,6 @@
 /**
- * The acceptor of both modes. With a leader, one promise covers all slots. Without a leader, each slot has its own
- * promise. An answer leaves the node only when the state that it reveals is durable.
+ * The Paxos acceptor, used in both modes (`multi` and `basic`). With a leader, one promise covers all slots. Without a
+ * leader, each slot has its own promise. An answer leaves the node only when the state that it reveals is durable.
  */
 import { bytesEqual, type NodeId } from '@synod/codec'
 import {
@@ -68,7 +68,7 @@ export class Acceptor {
       if (slot.index <= window.decidedThrough || this.#accept(from, ballot, slot, operations)) indexes.push(slot.index)
     }
     if (operations.length > 0) window.persist(operations)
-    // The leader does not need votes for slots that it knows to be decided.
+    // Answer only if some slot is above `commit`. The leader does not need votes for slots that it knows to be decided.
     if (indexes.some((index) => index > commit)) this.#outbox.answer(from, { kind: 'accepted', ballot, indexes })
   }
 

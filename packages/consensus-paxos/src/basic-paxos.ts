@@ -1,9 +1,10 @@
 /**
- * Paxos without a leader: any node proposes, and each slot needs a full round. An offer is proposed for the first slot
- * that is not known to be decided. The offer moves to another slot only when the first one is *known* to have a
- * different entry. Until then, another node may still finish the first attempt. If phase 1 reports an accepted entry,
- * the round proposes that entry. Otherwise, it proposes the offer, or a no-op if there is none. A round ends early if a
- * peer knows the decision.
+ * Paxos without a leader: any node proposes, and each slot needs a full round. An offer (an entry that this node wants
+ * to add to the log) is proposed for the first slot that is not known to be decided. The offer moves on to another slot
+ * only once a different entry is *known* to be decided in its current slot. Moving it sooner would be unsafe, because
+ * another node could still get the offer chosen in that slot. If phase 1 reports an accepted entry, the round proposes
+ * that entry. Otherwise, it proposes the offer, or a no-op if there is no offer. A round ends early if a peer knows the
+ * decision.
  */
 import { type Bytes, bytesEqual, drawRandom, type NodeId } from '@synod/codec'
 import { type Ballot, ballotText, compareBallots, duelMs, noBallot, type Role, sameBallot } from '@synod/consensus/core-parts'
@@ -13,7 +14,7 @@ import type { PaxosMessage } from './messages.ts'
 
 interface Round {
   phase: 'Preparing' | 'Accepting' | 'BackingOff'
-  /** Each attempt has a new ballot. */
+  /** The ballot of the current attempt. Each attempt uses a new ballot. */
   ballot: Ballot
   /** The nodes that promised this ballot or, in phase 2, that accepted the entry. */
   yes: Set<NodeId>
@@ -23,7 +24,7 @@ interface Round {
   best: { ballot: Ballot; entry: Bytes } | undefined
   sentAt: number
   waitMs: number
-  /** How many times another node has won, and the time of the next attempt. */
+  /** `lost` counts the attempts in which another node outbid this one. `retryAt` is the time of the next attempt. */
   lost: number
   retryAt: number
 }
@@ -42,9 +43,9 @@ export interface BasicState {
   /** The waiting offers. They are proposed one at a time and in order. */
   offers: QueuedOffer[]
   offerBytes: number
-  /** The slot for which the first offer is proposed. */
+  /** The slot in which the first entry of `offers` is being proposed. */
   offerIndex: Index | undefined
-  /** When each peer last answered a message that this node sent during its current boot. */
+  /** When each peer last answered this node. Answers to messages from an earlier boot of this node are ignored. */
   heardAt: Map<NodeId, number>
   statusAt: number
   /** Every slot up to this index has to be decided, because a read or the runtime needs it. */
@@ -54,8 +55,8 @@ export interface BasicState {
   /** The first undecided slot when `#repair` last ran. */
   nextIndex: Index
   /**
-   * If the slot `nextIndex` is still undecided at this time, its proposer may be dead. In that case, this node finishes
-   * the slots that have accepted entries.
+   * The deadline for the slot `nextIndex` to be decided. After the deadline, the slot's proposer may be dead, so this
+   * node runs its own rounds to finish the slots that have accepted entries.
    */
   closeAt: number
 }
@@ -197,8 +198,8 @@ export class BasicPaxos implements Mode {
   }
 
   /**
-   * Chooses a slot for the first offer. Skips slots that other nodes know to be decided, even if the decisions are
-   * missing here.
+   * Chooses a slot for the first queued offer. Skips slots that other nodes know to be decided, even if this node does
+   * not have those decisions yet.
    */
   #placeOffer(): void {
     const { learner, window } = this.#core
@@ -265,8 +266,8 @@ export class BasicPaxos implements Mode {
   }
 
   /**
-   * If the nodes that have not refused do not form a quorum, the round is lost. The next attempt begins after a random
-   * pause, which grows with each lost round.
+   * Handles a refusal. The round is lost once so many nodes have refused that the rest cannot form a quorum. The next
+   * attempt begins after a random pause, which grows with each lost round.
    */
   #onNack(from: NodeId, { ballot, index, promised }: Extract<PaxosMessage, { kind: 'nack' }>): void {
     this.#noteRound(promised)
@@ -279,8 +280,8 @@ export class BasicPaxos implements Mode {
     const left = new Set(options.members.filter((node) => !round.no.has(node)))
     const mayWin = round.phase === 'Preparing' ? options.quorums.phase1(left) : options.quorums.phase2(left)
     if (!mayWin) round.phase = 'BackingOff'
-    // If the nodes that have not refused form a quorum, they get a little longer to answer. But they may be down, so a
-    // retry is scheduled in any case.
+    // If the nodes that have not refused could still form a quorum, give them a little longer to answer. They may be
+    // down, though, so schedule a retry either way.
     round.retryAt = clock.now + backOff + (mayWin ? settings.heartbeatMs : 0)
   }
 
@@ -296,15 +297,15 @@ export class BasicPaxos implements Mode {
   #drive(index: Index, round: Round): void {
     const { clock, learner, settings, outbox, window, options } = this.#core
     const { now } = clock
-    // The decision is on its way from a peer.
+    // Nothing to do if the decision is already on its way from a peer.
     if (index <= learner.knownThrough && !learner.isFruitless) return
     if (round.no.size > 0 && now >= round.retryAt) return this.#startRound(index, round.lost)
     if (round.phase === 'BackingOff') return
     if (now - round.sentAt < round.waitMs) return
     round.sentAt = now
     round.waitMs = Math.min(round.waitMs * 2, settings.retransmitMs * 8)
-    // This node does not resend the request to itself if its own answer is only waiting for the disk. It does resend
-    // the request if it ignored the first one because its window was full.
+    // This node is one of the recipients. Skip it if it has already handled the request, and its answer is just waiting
+    // for the disk. If it ignored the request because its window was full, it needs the request again.
     const own = round.phase === 'Preparing' ? window.promisedAt(index) : window.get(index)?.accepted
     const isUnderWay = own !== undefined && sameBallot(own, round.ballot)
     const silent = options.members.filter((node) => !round.yes.has(node) && (node !== options.self || !isUnderWay))
@@ -320,7 +321,8 @@ export class BasicPaxos implements Mode {
   }
 
   /**
-   * Starts rounds for missing slots that are needed, but only after a moment, because most decisions arrive anyway.
+   * Starts rounds for the slots whose decisions this node needs but does not have. It waits briefly first, because most
+   * decisions arrive without a repair.
    * Specified: LogRepair.tla, Repair.
    */
   #repair(): void {
@@ -328,7 +330,7 @@ export class BasicPaxos implements Mode {
     const state = this.#state
     const from = window.decidedThrough + 1
     if (state.nextIndex !== from || clock.now >= state.closeAt) {
-      // The proposer may have died before it sent the decision.
+      // The slot is still undecided after the timeout. Its proposer may have died before sending the decision.
       if (state.nextIndex === from) this.#want(window.acceptedHigh)
       state.nextIndex = from
       state.closeAt = clock.now + settings.electionTimeoutMs * (1 + drawRandom(random))
@@ -342,8 +344,8 @@ export class BasicPaxos implements Mode {
   }
 
   /**
-   * Ends the offers that have waited too long. An offer that was never sent in an accept message has not reached any
-   * node, so it is refused. All other offers are abandoned.
+   * Gives up on the offers that have waited too long. An offer that was never sent in an accept message has not reached
+   * any node, so its outcome is `refused`. The outcome of any other expired offer is `abandoned`.
    */
   #expireOffers(): void {
     const { clock, outbox } = this.#core

@@ -1,8 +1,8 @@
 /**
- * Elects the leader. A node that hears from no leader first asks the others whether it would win (pre-vote). Nodes that
- * hear from a leader refuse, so a node that returns after a network failure does not disturb the cluster. Then the
- * candidate runs phase 1 for all undecided slots. Only the promises decide who leads. Pre-votes and timeouts merely
- * avoid unnecessary elections.
+ * Elects the leader. When a node has not heard from a leader, it first asks the other nodes whether it would win an
+ * election (pre-vote). Nodes that are still in contact with a leader say no, so a node that rejoins after a network
+ * failure does not disrupt the cluster. After winning the pre-vote, the candidate runs phase 1 for all undecided slots.
+ * Only the promises decide who leads. Pre-votes and timeouts merely avoid unnecessary elections.
  */
 import { drawRandom, type NodeId } from '@synod/codec'
 import { type Ballot, ballotText, compareBallots, sameBallot, type ReportedSlot } from '@synod/consensus/core-parts'
@@ -14,10 +14,13 @@ export interface ElectionState {
   phase: 'None' | 'PreVoting' | 'Preparing'
   /** The highest round of all ballots that this node has seen. */
   highestRound: number
-  /** The node becomes a candidate when it has not heard from a leader for `timeoutMs` since `quietSince`. */
+  /**
+   * The election timer. It started at `quietSince` and runs for `timeoutMs`. If it expires before the node hears from a
+   * leader, the node becomes a candidate.
+   */
   quietSince: number
   timeoutMs: number
-  /** Identifies the current pre-vote, because answers to earlier ones do not count. */
+  /** Identifies the current pre-vote, so that answers to earlier pre-votes can be ignored. */
   nonce: number
   grants: Set<NodeId>
   candidacy: Candidacy | undefined
@@ -26,7 +29,7 @@ export interface ElectionState {
 interface Candidacy {
   readonly ballot: Ballot
   readonly from: Index
-  /** The nodes that promised, and the index up to which each of them knows all decisions. */
+  /** Maps each node that has promised to the index up to which that node knows all decisions. */
   promised: Map<NodeId, Index>
   /** The vote with the highest ballot that was reported for each index. */
   reported: Map<Index, ReportedSlot>
@@ -101,7 +104,10 @@ export class Election {
     if (options.quorums.phase1(state.grants)) this.prepare()
   }
 
-  /** Refuses the pre-vote if this node hears from a leader, because an election would disturb that leader. */
+  /**
+   * Answers a pre-vote request. Refuses it if this node is still in contact with a leader, because an election would
+   * disrupt that leader.
+   */
   onPreVote(from: NodeId, { boot, nonce, decidedThrough }: Extract<PaxosMessage, { kind: 'preVote' }>, hearsLeader: boolean): void {
     const { outbox, settings, window } = this.#core
     const isFit = window.decidedThrough - decidedThrough <= settings.farBehindMax

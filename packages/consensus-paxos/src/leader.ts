@@ -1,12 +1,12 @@
 /**
- * The leader of Multi-Paxos. It first finishes the slots that phase 1 reported. It fetches the decided ones. For each
- * of the others, it proposes the entry that was accepted under the highest ballot, or a no-op if there is none. Reads
- * wait until these slots are decided, but new offers immediately get later slots. `Leadership` contains the rules for
- * staying the leader.
+ * The leader of Multi-Paxos. A new leader first finishes the slots that phase 1 reported. It fetches the slots that are
+ * already decided. For each undecided slot, it proposes the entry that was accepted under the highest ballot, or a
+ * no-op if there is none. Reads wait until these slots are decided, but new offers immediately get later slots.
+ * `Leadership` decides when the leader steps down.
  *
- * At first, a new entry goes only to a quorum. The other nodes get it after the decision, so that they do not use
- * processor time that the decision needs. If the entry is still undecided at the next tick, everybody gets it. From
- * then on, new entries go first to the nodes whose votes decided that entry.
+ * At first, a new entry goes only to a quorum. The other nodes get it once it is decided, so that they do not compete
+ * for CPU time with the nodes that are deciding it. If the entry is still undecided at the next tick, it is sent to all
+ * nodes. The nodes whose votes then decide it become the quorum that gets new entries first.
  */
 import { type Bytes, bytesEqual, type NodeId } from '@synod/codec'
 import {
@@ -28,8 +28,8 @@ interface Proposal {
   readonly entry: Bytes
   readonly votes: Set<NodeId>
   /**
-   * Where the entry was offered, which is also where the answer has to go. Undefined for an entry that a new leader
-   * proposes again.
+   * The node and request that offered the entry. The answer is sent there. Undefined for an entry that a new leader
+   * re-proposes.
    */
   readonly origin: Origin | undefined
   /** The nodes that have not been sent the entry yet. */
@@ -51,7 +51,10 @@ export interface LeaderState extends LeadershipState {
   later: readonly NodeId[]
   /** Decided entries that some nodes have not been sent yet. */
   behind: (ProposedSlot & { readonly to: readonly NodeId[] })[]
-  /** According to a promise, everything up to this index is decided. These slots are fetched, not proposed. */
+  /**
+   * A promise in phase 1 reported that everything up to this index is decided. The leader fetches these slots instead
+   * of proposing entries for them.
+   */
   readonly recoveredThrough: Index
   /** The decided index that each follower last reported. */
   followers: Map<NodeId, Index>
@@ -80,8 +83,8 @@ export class Leader {
   }
 
   /**
-   * Starts to lead after phase 1. `promised` contains the decided index of each node. `reported` contains the entry
-   * with the highest ballot for each later slot.
+   * Takes over as leader after phase 1. `promised` contains the decided index of each node that promised. For each slot
+   * after those indexes, `reported` contains the entry that was accepted with the highest ballot.
    */
   begin(ballot: Ballot, promised: ReadonlyMap<NodeId, Index>, reported: ReadonlyMap<Index, ReportedSlot>): void {
     const { clock, learner, window, options } = this.#core
@@ -118,7 +121,10 @@ export class Leader {
     this.#pump(leading)
   }
 
-  /** Returns false if the window is full, or if this node does not lead or is about to hand over. */
+  /**
+   * Proposes an offered entry. Returns false if the limit on undecided entries or their bytes is reached, if this node
+   * is not the leader, or if it is about to hand over leadership.
+   */
   offer(entry: Bytes, origin: Origin): boolean {
     const { settings, window } = this.#core
     const leading = this.#held.leading
@@ -155,8 +161,8 @@ export class Leader {
   }
 
   /**
-   * If the decided entry is not the one that this node proposed, another node has a higher ballot, and this node must
-   * stop leading.
+   * Called when a slot is decided. If the decided entry is not the one that this node proposed, another node must have
+   * a higher ballot, so this node steps down.
    */
   onLearned(index: Index, entry: Bytes): void {
     const leading = this.#held.leading
@@ -199,7 +205,7 @@ export class Leader {
     if (this.#held.leading !== undefined) this.#leadership.leave(this.#held.leading)
   }
 
-  /** Stops leading, and answers all waiting requests with an unknown outcome. */
+  /** Stops leading. Waiting offers are answered with an unknown outcome, and waiting reads are refused. */
   end(): void {
     const leading = this.#held.leading
     if (leading === undefined) return
@@ -235,12 +241,13 @@ export class Leader {
 
   #onChosen(leading: LeaderState, index: Index, { entry, later, votes }: Proposal): void {
     const { learner, outbox } = this.#core
-    // If the entry went to all nodes, those that have not voted yet are the slowest. They will get new entries later.
+    // If the entry went to all nodes, those that have not voted yet are the slowest. From now on, they get new entries
+    // after the other nodes.
     if (later.length === 0) leading.later = outbox.others.filter((node) => !votes.has(node))
     learner.learn(index, entry, { mustHold: true, chosenAt: leading.ballot })
   }
 
-  /** Sends new proposals in order, until too many bytes are waiting for an answer. */
+  /** Sends new proposals in order, until the limit on unanswered bytes is reached. */
   #pump(leading: LeaderState): void {
     const { settings, clock, options } = this.#core
     let slots: ProposedSlot[] = []
@@ -257,7 +264,7 @@ export class Leader {
       if (proposal === undefined) continue
       const size = proposal.entry.length
       if (leading.sentBytes > 0 && leading.sentBytes + size > settings.messageBytesMax) break
-      // A node that offered an entry also needs it, to answer its client.
+      // Do not delay the entry for the node that offered it. That node needs the entry to answer its client.
       proposal.later = proposal.origin !== undefined && leading.later.includes(proposal.origin.node) ? [] : leading.later
       if (bytes + size > settings.messageBytesMax || proposal.later !== later) flush()
       later = proposal.later
@@ -269,7 +276,10 @@ export class Leader {
     flush()
   }
 
-  /** If a quorum has not accepted an entry since the last tick, sends the entry to the remaining nodes as well. */
+  /**
+   * Finds the entries that were sent before this tick but that a quorum has not accepted yet, and sends them to the
+   * remaining nodes.
+   */
   #sendToAll(leading: LeaderState): void {
     const { clock, outbox } = this.#core
     const due = [...leading.proposals].filter(([, { later, sentAt }]) => later.length > 0 && sentAt < clock.now)
@@ -301,8 +311,9 @@ export class Leader {
       let bytes = 0
       for (const [index, proposal] of due) {
         if (proposal.votes.has(node)) continue
-        // This node does not resend the proposal to itself if its own vote is only waiting for the disk. It does resend
-        // the proposal if it ignored the first one because its window was full.
+        // The leader is an acceptor too. Do not resend the proposal to the leader's own acceptor if it has already
+        // accepted and its vote is only waiting for the disk. Do resend if the acceptor ignored the proposal because
+        // its window was full.
         const held = window.get(index)
         if (node === options.self && held !== undefined && sameBallot(held.accepted, leading.ballot)) continue
         if (slots.length > 0 && bytes + proposal.entry.length > settings.messageBytesMax) break
@@ -319,8 +330,8 @@ export class Leader {
   }
 
   /**
-   * Sends an accept message without waiting for the disk. This is safe because no other boot of this node ever uses
-   * this ballot.
+   * Sends an accept message without waiting for the disk. This is safe because this node never reuses a ballot after a
+   * restart.
    */
   #sendAccept(leading: LeaderState, to: readonly NodeId[], slots: readonly ProposedSlot[]): void {
     const commit = this.#core.window.decidedThrough

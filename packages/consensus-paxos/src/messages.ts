@@ -19,7 +19,8 @@ export type PaxosMessage =
       readonly decidedThrough: Index
       readonly slots: readonly ReportedSlot[]
     }
-  // Phase 2. `commit` is the leader's decided index, or 0 without a leader. The slots are in ascending order.
+  // Phase 2. `commit` is the index up to which the leader knows all decisions, or 0 in the leaderless mode. The slots
+  // are in ascending order.
   | { readonly kind: 'accept'; readonly ballot: Ballot; readonly commit: Index; readonly slots: readonly ProposedSlot[] }
   | { readonly kind: 'accepted'; readonly ballot: Ballot; readonly indexes: readonly Index[] }
   /** `ballot` was refused because the sender has promised the higher ballot `promised`. */
@@ -29,7 +30,7 @@ export type PaxosMessage =
   | { readonly kind: 'chosen'; readonly ballot: Ballot; readonly index: Index }
   | { readonly kind: 'decision'; readonly index: Index; readonly entry: Bytes }
   | { readonly kind: 'ahead'; readonly decidedThrough: Index }
-  // Only used with a leader.
+  // These messages are only used in the mode that has a leader.
   | { readonly kind: 'preVote'; readonly boot: number; readonly nonce: number; readonly decidedThrough: Index }
   | {
       readonly kind: 'preVoteReply'
@@ -54,6 +55,7 @@ export type PaxosMessage =
   | { readonly kind: 'read'; readonly boot: number; readonly id: number }
   | { readonly kind: 'readReply'; readonly boot: number; readonly id: number; readonly index?: Index }
   | { readonly kind: 'takeOver'; readonly ballot: Ballot }
-  // Only used without a leader. `high` is the highest index for which the sender has an accepted or decided entry.
+  // These messages are only used in the leaderless mode. `high` is the highest index for which the sender has an
+  // accepted or decided entry.
   | { readonly kind: 'status'; readonly boot: number; readonly sequence: number; readonly decidedThrough: Index }
   | { readonly kind: 'statusAck'; readonly boot: number; readonly sequence: number; readonly decidedThrough: Index; readonly high: Index }

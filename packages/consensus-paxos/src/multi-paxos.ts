@@ -15,14 +15,15 @@ export interface MultiState {
   leading: LeaderState | undefined
   /** The ballot of the current leader, or `noBallot` if there is none. */
   leaderBallot: Ballot
-  /** The time at which the leader last sent anything new. */
+  /** When this node last received a new message from the leader. */
   heardAt: number
   /**
-   * The newest heartbeat and slot that have arrived under the highest ballot. Older messages may be late, so they do
-   * not show that the leader is alive.
+   * The highest ballot seen from a leader, with the highest heartbeat number and slot index received for that ballot. A
+   * message that is not newer than these values may have been delayed, so it does not prove that the leader is still
+   * alive.
    */
   newest: { ballot: Ballot; sequence: number; index: Index }
-  /** Offers and barriers that the leader has to answer. */
+  /** The offers and barriers that this node has forwarded to the leader and that have not been answered yet. */
   requests: RequestState
 }
 
@@ -58,8 +59,8 @@ export class MultiPaxos implements Mode {
     const { options, clock, window } = this.#core
     this.#state.heardAt = clock.now
     const isFirst = options.firstLeader === options.self && window.promised.round === 0
-    // A new cluster has no leader, so this node starts an election early. If the cluster is already running, pre-votes
-    // avoid a needless election.
+    // Start the first election early, because a new cluster has no leader yet. This is harmless if the cluster is
+    // already running, because the pre-vote prevents a needless election.
     this.#election.rest(isFirst || options.quorums.phase1(new Set([options.self])) ? 0 : 0.5)
   }
 
@@ -122,7 +123,10 @@ export class MultiPaxos implements Mode {
     if (!this.#leader.read({ node: self, boot, id })) this.#requests.forward(this.#heardLeader(), id, { kind: 'read', boot, id })
   }
 
-  /** Fetches the missing decisions, because only the leader may propose entries for missing slots. */
+  /**
+   * Fetches the missing decisions up to `to`. A follower cannot fill the gaps by proposing entries, because only the
+   * leader may propose.
+   */
   onWant(to: Index): void {
     const { node } = this.#state.leaderBallot
     this.#core.learner.fetch(to, node === '' ? undefined : node)
@@ -217,8 +221,9 @@ export class MultiPaxos implements Mode {
   }
 
   /**
-   * Handles the ballot of a leader's message. If this node knows a higher ballot, tells the sender and returns false.
-   * The message counts as a sign that the leader is alive only if `news` shows that it is not a delayed old message.
+   * Checks the ballot of a message from a leader. If this node knows a higher ballot, sends a `nack` and returns false.
+   * `news` holds the message's heartbeat number or slot index, which is used to recognise delayed messages, which do
+   * not prove that the leader is still alive.
    */
   #follow(from: NodeId, ballot: Ballot, news: { readonly sequence?: number; readonly index?: Index } = {}): boolean {
     if (from !== ballot.node) return false
@@ -239,7 +244,9 @@ export class MultiPaxos implements Mode {
   }
 
   /**
-   * Whether the message is the first one under its ballot, or has a newer heartbeat or slot than all previous messages.
+   * Whether the message is newer than all earlier messages from leaders. It is newer if its ballot is higher than
+   * `newest.ballot`. With an equal ballot, its heartbeat number or slot index must be the highest so far. A message
+   * with a lower ballot is never new.
    */
   #isNew(ballot: Ballot, { sequence = 0, index = 0 }: { readonly sequence?: number; readonly index?: Index }): boolean {
     const { newest } = this.#state
@@ -252,7 +259,7 @@ export class MultiPaxos implements Mode {
     return true
   }
 
-  /** Stops leading if this node leads under a lower ballot. */
+  /** Steps down if this node is the leader and its own ballot is lower than `ballot`. */
   #yieldTo(ballot: Ballot): void {
     const { leading } = this.#state
     if (leading !== undefined && compareBallots(leading.ballot, ballot) < 0) this.#stopLeading('a higher ballot')

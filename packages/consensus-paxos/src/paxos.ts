@@ -1,6 +1,6 @@
 /**
- * The core, which passes each input to the parts of its mode. Messages from the node to itself are handled within the
- * same step, except for promises and votes, which wait until they are durable.
+ * The Paxos core. It passes each input to the parts that implement the configured mode. Messages from the node to
+ * itself are handled within the same step, except for promises and votes, which wait until they are durable.
  */
 import type { NodeId, RandomState } from '@synod/codec'
 import type { Effect, Input, Protocol, ProtocolOptions } from '@synod/consensus'

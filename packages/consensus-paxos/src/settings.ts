@@ -6,9 +6,9 @@ export interface Settings extends SlotSettings {
   /** A node that is more than this many slots behind gets no pre-votes until it has caught up. */
   readonly farBehindMax: number
   /**
-   * The maximum size of the entries in one accept message. A larger entry is sent alone. The same limit applies to the
-   * leader's unanswered entries, and to the entries that it resends to a peer in one tick. The limit is small, because
-   * heartbeats wait behind these messages.
+   * The maximum total size of the entries in one accept message. An entry that exceeds the limit is sent on its own.
+   * The limit also applies to the entries that the leader has in flight, and to the entries that it resends to a peer
+   * in one tick. It is kept small because heartbeats queue behind these messages.
    */
   readonly messageBytesMax: number
 }
@@ -22,7 +22,10 @@ const defaults: Omit<Settings, 'mode'> = {
   repairsMax: 16,
 }
 
-/** Without a leader, an offer may need several attempts, because nodes compete for slots. */
+/**
+ * The defaults for the leaderless mode. The offer timeout is longer, because nodes compete for slots and an offer may
+ * need several attempts.
+ */
 const basicDefaults: typeof defaults = { ...defaults, offerTimeoutMs: 3_000 }
 
 /** Throws a RangeError that names the option if an option is invalid. */

@@ -52,7 +52,8 @@ test('a round ends if a peer knows the decision', () => {
   lab.flow((packet) => among('n2', 'n3')(packet))
   expect(lab.node('n2').delivered).toBe(101)
   lab.pool = []
-  // n1 has received no status, so it begins a round. The answer reports the decision, not the accepted value.
+  // n1 has received no status message, so it begins a round. Its peers answer that the slot is decided, instead of
+  // reporting the value that they accepted.
   lab.node('n1').step({ kind: 'want', from: 101, to: 101 })
   for (let turn = 0; turn < 20 && lab.packets('prepare').length === 0; turn++) lab.tick(25, ['n1'])
   lab.pool = lab.pool.filter(({ message }) => message.kind === 'prepare')
@@ -90,7 +91,7 @@ test('an offer whose first attempt got no answer is not tried at another slot', 
   const id = lab.node('n1').offer(value('v'))
   lab.flow((packet) => packet.message.kind === 'prepare' || packet.message.kind === 'promise')
   expect(lab.packets('accept').length).toBe(2)
-  // No more messages pass. The offer is abandoned, not refused, and is not proposed for another slot.
+  // No more messages are delivered. The offer is abandoned, not refused, and is not proposed for another slot.
   for (let turn = 0; turn < 140; turn++) lab.tick(25, ['n1'])
   expect(lab.node('n1').offers.get(id)).toBe('abandoned')
   expect(new Set(lab.packets('accept').flatMap(({ message }) => message.slots.map(({ index }) => index)))).toEqual(new Set([101]))

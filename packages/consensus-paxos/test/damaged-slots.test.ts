@@ -102,7 +102,7 @@ test('a node waits at its start for a slot that its epoch needs, if only a peer 
   await cluster.converge()
 })
 
-/** Reclaims the first piece, except for a few bytes of each slot. Returns its last slot. */
+/** Reclaims the first piece, except for a few bytes of each slot. Returns the last slot of the piece. */
 async function reclaim(id: string): Promise<number> {
   const { space } = cluster.node(id).log
   await cluster.until(() => space.pieces(space.reclaimableThrough()).length > 0)

@@ -1,4 +1,4 @@
-/** Three proposers without a leader compete at random. Everything that they issue and accept is recorded. */
+/** Three proposers without a leader compete at random. Every proposal that a node issues or accepts is recorded. */
 import type { Effect } from '@synod/consensus'
 import { decodeSlotHeader, type Ballot, type PaxosMessage } from '@synod/consensus-paxos'
 import fc from 'fast-check'
@@ -16,7 +16,10 @@ export interface Accepted extends Proposal {
   readonly node: string
 }
 
-/** A lab, with all proposals that its nodes issued (as accept messages) and accepted (in a write), in order. */
+/**
+ * A lab that records, in order, every proposal that its nodes issue (by sending an accept message) or accept (by
+ * writing it).
+ */
 export class Observed {
   readonly lab = new Lab({ mode: 'basic' })
   readonly issued: { readonly proposal: Proposal; readonly acceptedBefore: readonly Accepted[] }[] = []

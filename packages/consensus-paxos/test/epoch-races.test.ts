@@ -14,8 +14,8 @@ afterEach(async () => {
 
 describe('a node seals an epoch, begins the next one, and dies before any other node knows of the seal', () => {
   /**
-   * Returns the leader, which is the only node that knows the seal. For `hearingMs`, the other nodes receive only
-   * messages of the next epoch.
+   * Makes the leader seal the epoch without any other node learning of the seal. The other nodes receive the leader's
+   * messages of the next epoch for `hearingMs`, and then the leader crashes.
    */
   async function sealedByOne(hearingMs: number, answers: boolean): Promise<{ leader: string; others: readonly string[] }> {
     cluster = await LogCluster.open()
@@ -53,7 +53,7 @@ describe('a node seals an epoch, begins the next one, and dies before any other 
 
 test('an answer to an earlier process does not count as an answer to a question of the current one', async () => {
   cluster = await LogCluster.open()
-  // The answers of n1 and n2 arrive again later.
+  // The answers from n1 and n2 are duplicated, and the copies may arrive late.
   cluster.faults.set({ to: 'n3', kind: '0' }, { duplicateRate: 1, delayMsMax: 200, stragglerRate: 0.5, stragglerMsMax: 3000 })
   let sequence = 0
   for (let round = 0; round < 20; round++) {
@@ -128,7 +128,7 @@ test('a delayed change gives the vote to the current incarnation of a node, not 
   cluster = await LogCluster.openFive()
   const replaced: Change = { kind: 'replace', node: 'n5' }
   await cluster.wipe('n5')
-  // n1 can let n5 learn, but it cannot seal the epoch.
+  // n1 can make n5 a learner, but it cannot seal the epoch.
   cluster.faults.set({ from: 'n1', kind: '3' }, { cut: true })
   const waiting = cluster.node('n1').log.reconfigure(replaced)
   await cluster.until(() => cluster.node('n5').log.status().role === 'learner')

@@ -1,6 +1,6 @@
 /**
- * Tests that end an epoch by force after a majority was lost. No acknowledged entry that a survivor voted for may be
- * lost, whichever survivor is asked to end the epoch.
+ * Tests that end an epoch by force after a majority was lost. If a survivor voted for an acknowledged entry, that entry
+ * must be kept, no matter which survivor is asked to end the epoch.
  */
 import { afterEach, expect, test } from 'vitest'
 import { command, LogCluster } from './log-cluster.ts'
@@ -18,7 +18,10 @@ const force = (id: string, without: readonly string[]): Promise<unknown> =>
 interface Survivors {
   /** The first leader, which has entries that were never decided. */
   readonly former: string
-  /** A node that has an acknowledged entry in the same slot, but does not know that the entry is decided. */
+  /**
+   * A node that has accepted a different entry for the same slot as `former`. That entry was acknowledged, but the node
+   * does not know that it is decided.
+   */
   readonly voter: string
   readonly lost: readonly string[]
 }

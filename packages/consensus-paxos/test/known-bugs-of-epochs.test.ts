@@ -21,7 +21,7 @@ const modes = ['multi', 'basic'] as const
 const add = (node: string): Extract<Change, { kind: 'add' }> => ({ kind: 'add', node, address: node, url: `http://${node}` })
 const numbered = (count: number): string[] => Array.from({ length: count }, (_, at) => `${at + 1}`)
 
-/** Small pieces, so that there is a boundary every few slots. */
+/** Pieces are small, so that a new piece begins every few slots. */
 const pieceBytes = 300
 
 describe('bug 16: a command that is offered again is executed once, in whichever epoch it is decided', () => {

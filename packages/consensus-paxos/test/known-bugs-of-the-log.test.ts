@@ -86,8 +86,8 @@ describe.each(['multi', 'basic'] as const)('bug 7: a wiped node does not vote (%
 
 describe('bug 16: a command is executed at most once', () => {
   /**
-   * The time from the proposal to the crash: before any message, between the phases, after the decision, and after the
-   * answer.
+   * The delays between the proposal and the crash, in milliseconds. They place the crash before any message, between
+   * the phases, after the decision, and after the answer.
    */
   const moments = [0, 1, 2, 3, 4, 5, 8, 40]
   const cases = moments.flatMap((ms) => (['multi', 'basic'] as const).map((mode) => ({ mode, ms })))

@@ -138,8 +138,8 @@ test('bug 5: a node’s own promise and vote count only when they are durable', 
 test('bug 8: a promise to an earlier boot does not count for the next one', () => {
   const lab = new Lab({})
   /**
-   * n1 becomes a candidate, and gets its only pre-vote from the node `grants`. Only its prepare messages remain in the
-   * pool.
+   * Makes n1 a candidate, with the node `grants` giving it its only pre-vote. Afterwards, only n1's prepare messages
+   * remain in the pool.
    */
   const stand = (grants: string): Ballot => {
     for (let turn = 0; turn < 200 && lab.packets('prepare').length === 0; turn++) {
@@ -173,7 +173,7 @@ test('bug 9: an accepted value is not learned from a commit under another ballot
   for (let turn = 0; turn < 10; turn++) lab.tick(25, ['n2'])
   expect(lab.node('n2').delivered).toBe(0)
   expect(lab.fetches).toEqual([{ by: 'n2', from: 1, to: 1, peer: 'n3' }])
-  // An entry that was accepted under the ballot of the commit is learned.
+  // In contrast, a node does learn an entry that it accepted under the same ballot as the commit.
   lab.inject('n1', 'n3', { kind: 'accept', ballot: ballot(9, 'n1'), commit: 0, slots: [{ index: 1, entry: value('kept') }] })
   lab.inject('n1', 'n2', { kind: 'accept', ballot: ballot(9, 'n1'), commit: 0, slots: [{ index: 1, entry: value('kept') }] })
   lab.sync()
@@ -310,8 +310,8 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])('bug 21: proposers do not duel forever even 
   lab.flow(({ message }) => message.kind !== 'accept')
   const second = lab.node('n2').offer(value('n2'))
   const fates = (): unknown[] => [lab.node('n1').offers.get(first), lab.node('n2').offers.get(second)]
-  // A refused node may prepare again before the other node's accept message arrives. Without random waits, this could
-  // go on forever.
+  // A node whose ballot was refused may prepare again before the other node's accept message arrives. Without random
+  // waits, this could go on forever.
   for (let turn = 0; turn < 300 && fates().includes('open'); turn++) {
     lab.flow(({ message }) => message.kind !== 'accept')
     const [oldest] = lab.packets('accept')

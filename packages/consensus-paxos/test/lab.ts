@@ -1,4 +1,4 @@
-/** A lab with Paxos nodes. */
+/** The test cluster of `@synod/consensus/lab`, set up with Paxos nodes. */
 import { Lab as AnyLab, type LabNode as AnyNode, type Packet as AnyPacket } from '@synod/consensus/lab'
 import { protocol, type PaxosMessage } from '@synod/consensus-paxos'
 import { Oracle } from './oracle.ts'

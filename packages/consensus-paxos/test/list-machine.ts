@@ -1,6 +1,6 @@
 /**
- * A machine that keeps all commands in a list, and answers each with its place in the list. It flushes the list every
- * few slots. Flushed data is durable immediately.
+ * A state machine that appends each command to a list, and returns the command's place in that list. It flushes the
+ * list every few slots. Flushed data is durable immediately.
  */
 import type { Bytes } from '@synod/codec'
 import type { Envelope, MachineSnapshots, StateMachine } from '@synod/log'
@@ -50,7 +50,7 @@ export class ListMachine implements StateMachine<number> {
   }
 }
 
-/** Returns the whole state as one page. */
+/** Returns a snapshot implementation that puts the whole state in one page. */
 function snapshotsOf(disk: Flushed): MachineSnapshots {
   return {
     async take(onPage) {

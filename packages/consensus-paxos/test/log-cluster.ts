@@ -58,7 +58,7 @@ export const to = (protocolOptions: string): Change => ({ kind: 'switch', protoc
 export class LogCluster {
   readonly members: string[] = ['n1', 'n2', 'n3']
   readonly scheduler = new VirtualScheduler()
-  /** The kind of a frame is its epoch. */
+  /** Network faults. The `kind` by which a fault selects frames is the frame's epoch. */
   readonly faults = new Faults({ kindOf: (frame) => `${new DataView(frame.buffer, frame.byteOffset).getUint32(epochAt)}` })
   /** How long a write takes at each node. Defaults to one millisecond. */
   readonly writeMs = new Map<string, number>()
@@ -122,7 +122,7 @@ export class LogCluster {
     return node
   }
 
-  /** `knows` contains the nodes in its config, including itself. */
+  /** Starts a node. `knows` lists the nodes in its config, including the node itself. */
   async start(id: string, knows: readonly string[] = this.members, keepsHistory = false): Promise<void> {
     const { log: disk, machine: flushed, incarnation } = this.disks(id)
     const founders = ['n1', 'n2', 'n3']
@@ -191,7 +191,10 @@ export class LogCluster {
     this.#disks.set(id, { ...disks, machine })
   }
 
-  /** Sends a frame to all other members that claims to be from `id`. Without `epoch`, the frame belongs to no epoch. */
+  /**
+   * Sends all other members a forged frame that appears to come from `id`. If `epoch` is omitted, the frame belongs to
+   * no epoch.
+   */
   async impersonate(id: string, channel: number, body: Uint8Array, epoch = 0): Promise<void> {
     const addresses = new Map(this.members.map((node) => [node, node === id ? 'stranger' : node]))
     const transport = await this.#network.factory.open({ self: id, addresses })

@@ -104,7 +104,7 @@ test.each(['next', 'later'])(
     await cluster.crash('n2')
     const ends = copies.map(({ epochs }) => epochs.get(1)?.decidedThrough ?? 0)
     const { space } = cluster.node('n1').log
-    // The log of the node ends right before a piece that is reclaimed, or long before it.
+    // n2's log is set back so that it ends either right before a reclaimed piece or long before that piece.
     const piece = space.pieces(space.reclaimableThrough()).find(({ from }) => from > 10 && ends.includes(from - 1))!
     for (const id of ['n1', 'n3']) await cluster.wait(cluster.node(id).log.space.reclaim(piece, (async function* () {})()))
     cluster.disks('n2').log.setBack(copies[which === 'next' ? ends.indexOf(piece.from - 1) : 0]!, 'a copy was restored')

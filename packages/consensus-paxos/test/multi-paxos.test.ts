@@ -57,7 +57,7 @@ describe('a follower', () => {
     lab.tick(100)
     lab.flow()
     const id = lab.node('n2').offer(value('y'))
-    // Ids begin again with each boot.
+    // Offer ids start over with each boot.
     lab.inject('n1', 'n2', { ...reply.message, id })
     expect(lab.node('n2').offers.get(id)).toBe('open')
   })

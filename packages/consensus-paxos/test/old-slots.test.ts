@@ -1,7 +1,4 @@
-/**
- * Tests the option `keptSlotsMin`, with which old slots are freed automatically. Nodes that were away must still catch
- * up.
- */
+/** Tests the option `keptSlotsMin`, which frees old slots automatically. Nodes that were away must still catch up. */
 import { afterEach, expect, test } from 'vitest'
 import { LogCluster } from './log-cluster.ts'
 

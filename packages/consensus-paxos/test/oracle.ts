@@ -23,7 +23,7 @@ export class Oracle extends AnyOracle<PaxosMessage> {
   /** The accepted entry for each index and ballot (`index/ballot`), and the nodes that have had it on disk. */
   readonly #accepted = new Map<string, { entry: string; nodes: Set<string> }>()
   readonly #chosen = new Map<number, Set<string>>()
-  /** The highest promise that has left each node. Without a leader, each slot has its own promise. */
+  /** The highest promise that each node has sent. Without a leader, each slot has its own promise. */
   readonly #promised = new Map<string, Ballot>()
   readonly #scope: 'suffix' | 'slot'
 
@@ -63,7 +63,7 @@ export class Oracle extends AnyOracle<PaxosMessage> {
     super.onDecide(node, index, entry)
   }
 
-  /** Bugs 3, 4, 5 and 8: after a promise has left the node, no lower vote or promise may leave it. */
+  /** Bugs 3, 4, 5 and 8: once a node has sent a promise, it must not send a vote or promise with a lower ballot. */
   override onRelease(node: string, message: PaxosMessage): void {
     if (message.kind !== 'promise' && message.kind !== 'accepted') return
     const indexes = message.kind === 'promise' ? [message.index] : message.indexes

@@ -71,7 +71,7 @@ describe('3 the state machine', () => {
     lab.flow()
     const offers = ['a', 'b', 'c', 'd', 'e'].map((entry) => lab.node('n1').offer(value(entry)))
     expect(offers.map((id) => lab.node('n1').offers.get(id))).toEqual(['open', 'open', 'open', 'open', 'refused'])
-    // The first message is lost, and the other entries are chosen.
+    // The accept messages for the first entry are lost. The other entries are chosen.
     lab.pool = lab.pool.filter(({ message }) => message.kind !== 'accept' || message.slots[0]!.index !== 1)
     lab.flow()
     expect([1, 2, 3, 4].map((index) => lab.decided(index))).toEqual([undefined, 'b', 'c', 'd'])

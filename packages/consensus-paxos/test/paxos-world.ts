@@ -1,4 +1,4 @@
-/** A world (`@synod/consensus/lab`) with Paxos nodes. */
+/** The `World` test cluster of `@synod/consensus/lab`, set up with Paxos nodes. */
 import { World } from '@synod/consensus/lab'
 import { protocol, type PaxosMessage } from '@synod/consensus-paxos'
 import { Oracle } from './oracle.ts'

@@ -185,7 +185,7 @@ describe('changing the members', () => {
     ).toEqual(['n4', 'n5', 'n6'])
     await cluster.converge()
     for (const id of ['n4', 'n5', 'n6']) expect(cluster.node(id).list).toEqual(['1', '2', '3', '4', '5', '6'])
-    // The first members are no longer needed, not even when the others start.
+    // The founding members are no longer needed, even when the new members restart.
     for (const id of ['n4', 'n5', 'n6']) await cluster.crash(id)
     for (const id of ['n4', 'n5', 'n6']) await cluster.start(id)
     expect(await cluster.propose('n6', '7')).toMatchObject({ fate: 'answered' })

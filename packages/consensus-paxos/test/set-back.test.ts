@@ -39,7 +39,7 @@ for (const mode of ['multi', 'basic'] as const) {
     await cluster.until(() => cluster.members.every((id) => cluster.node(id).log.status().state === 'serving'))
     await cluster.converge()
     for (const id of cluster.members) expect(cluster.node(id).list).toEqual(numbers(30))
-    // The node has a vote again.
+    // Check that n2 has its vote back: without n3, there is no quorum unless n2 votes.
     await cluster.crash('n3')
     await append('n2', 31, 32)
     await cluster.converge()
@@ -104,7 +104,7 @@ test('if nothing reveals it, the different histories are found, and that of the 
   await cluster.start('n3')
   await cluster.until(() => cluster.node('n2').log.status().state === 'serving')
   for (let sequence = 1; sequence <= 30; sequence++) await cluster.propose('n2', `other ${sequence}`)
-  // n2 has the history of the majority, but no other node can confirm it for a while.
+  // n2 has the same history as the majority, but for a while no other node can confirm that.
   await cluster.crash('n3')
   await cluster.start('n1')
   await cluster.scheduler.run(5_000)

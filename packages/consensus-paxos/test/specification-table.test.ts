@@ -1,4 +1,4 @@
-// Checks that the table in spec/README.md, the modules and the comments in the code refer to the same rules.
+// Checks that the table in spec/README.md, the TLA+ modules and the comments in the code refer to the same rules.
 import { globSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 

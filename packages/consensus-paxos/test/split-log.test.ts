@@ -110,7 +110,7 @@ test('two epochs with the same number never mix', async () => {
 test('members that find each other while one of them ends the epoch by force keep what they acknowledge meanwhile', async () => {
   cluster.faults.set({ kind: '1' }, { cut: true })
   await cluster.until(() => cluster.members.every((id) => status(id).state === 'unavailable'))
-  // The other nodes have reported their entries, but the seal is not durable yet.
+  // Slow down n1's writes, so that the seal is not yet durable after the other nodes have reported their entries.
   cluster.writeMs.set('n1', 6000)
   const forced = cluster.node('n1').log.reconfigure({ kind: 'force' })
   forced.catch(() => undefined)
@@ -130,7 +130,8 @@ test('members follow a forced end although they cannot read their stores at firs
   const read = Reflect.get(stores, 'read') as LogStore['read']
   let failures = 0
   const reading = vi.spyOn(stores, 'read').mockImplementation(function (this: LogStore, epoch, from, to) {
-    // With this range, a member reads its votes, to compare them with those that the forced end has taken.
+    // Fail only reads with this range. A member uses it to read its own votes and compare them with the votes that the
+    // forced end adopted.
     if (to !== Number.MAX_SAFE_INTEGER || status('n1').epoch !== 2 || failures === 2) return read.call(this, epoch, from, to)
     failures++
     throw new StoreError('unavailable', 'the database does not answer')

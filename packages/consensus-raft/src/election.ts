@@ -1,7 +1,8 @@
 /**
- * Elects the leader. A node that hears from no leader first asks the others whether it would win (pre-vote; Ongaro's
- * thesis, section 9.6). Nodes that hear from a leader refuse, so a node that returns after a network failure does not
- * disturb the cluster. Only the votes decide who leads.
+ * Elects the leader. When a node has not heard from a leader, it first asks the other nodes whether it would win an
+ * election (pre-vote; Ongaro's thesis, section 9.6). Nodes that are still in contact with a leader say no, so a node
+ * that rejoins after a network failure does not disrupt the cluster. A pre-vote is not binding: only the real votes
+ * decide who leads.
  */
 import { drawRandom, type NodeId } from '@synod/codec'
 import type { Core } from './core.ts'
@@ -9,10 +10,13 @@ import type { MessageOf } from './messages.ts'
 
 export interface ElectionState {
   phase: 'None' | 'PreVoting' | 'Voting'
-  /** The node becomes a candidate when it has not heard from a leader for `timeoutMs` since `quietSince`. */
+  /**
+   * The election timer. It started at `quietSince` and runs for `timeoutMs`. If it expires before the node hears from a
+   * leader, the node becomes a candidate.
+   */
   quietSince: number
   timeoutMs: number
-  /** Identifies the last request for votes, because answers to earlier ones do not count. */
+  /** Identifies the latest request for votes, so that answers to earlier requests can be ignored. */
   nonce: number
   askedAt: number
   answered: Set<NodeId>

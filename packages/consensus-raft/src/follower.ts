@@ -1,7 +1,7 @@
 /**
- * A follower accepts entries from its leader if they continue its own log. The leader also reports up to which index
- * its log is decided. The follower applies that index only to the part of its own log that is known to match the
- * leader's. The runtime fetches slots that are too old for the leader to send.
+ * A follower accepts entries from its leader if they continue its own log. The leader also sends its decided index. The
+ * follower marks entries up to that index as decided, but only where its own log is known to match the leader's. Slots
+ * that are too old for the leader to send are fetched by the runtime.
  */
 import { invariant } from '@synod/consensus/core-parts'
 import type { Index } from '@synod/log'
@@ -14,17 +14,18 @@ export interface FollowerState {
   leader: NodeId | undefined
   heardAt: number
   /**
-   * The highest sequence number in this term. Older messages may be late, so they do not show that the leader is alive.
+   * The highest sequence number received from the leader in this term. A message with a lower number may have been
+   * delayed, so it does not prove that the leader is still alive.
    */
   sequence: number
   /** The index up to which this node's log is known to match the current leader's. */
   matched: Index
-  /** Everything up to this index is decided, and `peer` knows the decisions. */
+  /** The index to catch up to. Everything up to it is decided, and `peer` has those decisions. */
   target: Index
   peer: NodeId | undefined
   /**
-   * `seenThrough` is the decided index at the last tick. If it has not risen by `fetchAt`, the missing entries are
-   * fetched.
+   * `seenThrough` is the decided index as of the last tick. `fetchAt` is a deadline: if the decided index has not
+   * advanced by then, this node fetches the missing entries.
    */
   seenThrough: Index
   fetchAt: number
@@ -83,11 +84,13 @@ export class Follower {
 
   onAppend(from: NodeId, { term, sequence, commit, ...sent }: MessageOf<'append'>): void {
     const { log, outbox } = this.#core
-    // Only the last decided entry of this node has to be compared. If it matches, so do all earlier entries.
+    // Skip the entries that are already decided here. Only the last of them has to be compared with the leader's log:
+    // if it matches, so do all earlier entries.
     const known = Math.max(0, log.decidedThrough - sent.previous)
     if (known > sent.entries.length) {
-      // The message is old, or the leader does not know which entries this node has fetched. If the message has no
-      // entries, the leader is asking how far this node has got, so answer.
+      // All entries in the message are already decided here. Either the message is old, or the leader does not know
+      // which entries this node has fetched. A message without entries still needs an answer, because the leader uses
+      // it to ask how much of the log this node has.
       const hint = log.decidedThrough + 1
       if (sent.entries.length === 0) outbox.send([from], { kind: 'conflict', term, sequence, previous: sent.previous, hint, hintTerm: 0 })
       return
@@ -105,8 +108,8 @@ export class Follower {
       while (ownTerm !== undefined && hint - 1 > log.decidedThrough && log.termAt(hint - 1) === ownTerm) hint--
       outbox.send([from], { kind: 'conflict', term, sequence, previous, hint, hintTerm: ownTerm ?? 0 })
     }
-    // In the remaining case, the slot was decided under another leader, and the sender does not know yet that it no
-    // longer leads.
+    // If neither branch was taken, the entry at `previous` was decided under another leader. The sender does not know
+    // yet that it is no longer the leader.
     this.onCommit(commit, from)
   }
 
@@ -139,7 +142,7 @@ export class Follower {
     } else if (clock.now >= state.fetchAt) {
       state.fetchAt = clock.now + settings.electionTimeoutMs
       this.fetch(state.target)
-      // If the peer does not answer, it may be dead. So the next fetch may go to any peer.
+      // The peer may be dead and never answer this fetch. Forget the peer, so that the next fetch can go to any peer.
       state.peer = undefined
     }
   }

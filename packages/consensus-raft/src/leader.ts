@@ -12,7 +12,10 @@ import { Replication, startReplication, type ReplicationState } from './replicat
 export interface LeaderState extends LeadershipState {
   /** The progress of each member, including this node. */
   members: ReplicationState
-  /** The nodes that are waiting for their entry to be decided, by the index of the entry, in ascending order. */
+  /**
+   * The origin of each offered entry that is still waiting to be decided. Keyed by the entry's index, in ascending
+   * order.
+   */
   origins: Map<Index, Origin>
 }
 
@@ -54,7 +57,10 @@ export class Leader {
     this.#leadership.beat(leading)
   }
 
-  /** Returns false if the window is full, or if this node does not lead or is about to hand over. */
+  /**
+   * Appends an offered entry to the log. Returns false if the window is full, if this node is not the leader, or if it
+   * is about to hand over leadership.
+   */
   offer(entry: Bytes, origin: Origin): boolean {
     const { log, settings } = this.#core
     const leading = this.#held.leading
@@ -103,7 +109,7 @@ export class Leader {
     if (this.#held.leading !== undefined) this.#leadership.leave(this.#held.leading)
   }
 
-  /** Stops leading, and answers all waiting requests with an unknown outcome. */
+  /** Stops leading. Waiting offers are answered with an unknown outcome, and waiting reads are refused. */
   end(): void {
     const leading = this.#held.leading
     if (leading === undefined) return
@@ -126,7 +132,7 @@ export class Leader {
   #append(entry: Bytes): void {
     const { log, options, outbox } = this.#core
     log.write(log.last, [{ term: log.term, entry }])
-    // Even the node's own copy counts only when it is durable.
+    // Even the leader's own copy of the entry counts towards the quorum only once it is durable.
     outbox.answer(options.self, { kind: 'appended', term: log.term, match: log.last })
   }
 }

@@ -1,5 +1,6 @@
 /**
- * The messages between nodes. `term` is the sender's current term. A receiver in a lower term enters the sender's term.
+ * The messages between nodes. `term` is the sender's current term. If the receiver's term is lower, the receiver adopts
+ * the sender's term.
  */
 import type { Bytes } from '@synod/codec'
 import type { Index } from '@synod/log'
@@ -10,8 +11,8 @@ export interface LogEntry {
 }
 
 export type RaftMessage =
-  // Messages of elections. A pre-vote contains the term in which the sender would become a candidate, but does not make
-  // any node enter that term. Answers repeat the boot and the nonce.
+  // Election messages. A pre-vote contains the term in which the sender would become a candidate, but does not make any
+  // node enter that term. A `vote` echoes the `boot` and `nonce` of its request.
   | {
       readonly kind: 'requestVote'
       readonly term: number
@@ -29,8 +30,8 @@ export type RaftMessage =
       readonly granted: boolean
       readonly decidedThrough: Index
     }
-  // Messages about the log. `commit` is the leader's decided index. `sequence` counts all messages of a leader within
-  // its term.
+  // Messages about the log. `commit` is the leader's decided index. `sequence` numbers all messages that a leader sends
+  // within its term.
   | {
       readonly kind: 'append'
       readonly term: number
@@ -43,8 +44,9 @@ export type RaftMessage =
   /** The sender has the leader's log on disk up to the index `match`. */
   | { readonly kind: 'appended'; readonly term: number; readonly match: Index }
   /**
-   * The sender's entry at `previous` has the term `hintTerm` instead of the expected one. The first entry of that term
-   * is at `hint`. If `hintTerm` is 0, the sender simply needs the entries starting at `hint`.
+   * Rejects an `append`. The sender's entry at `previous` has the term `hintTerm` instead of the expected term. The
+   * sender's first entry with `hintTerm` is at `hint`. A `hintTerm` of 0 is a special case: it only means that the
+   * sender needs the entries starting at `hint`.
    */
   | {
       readonly kind: 'conflict'

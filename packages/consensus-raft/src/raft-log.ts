@@ -24,7 +24,8 @@ export interface LogState {
   /** The entries after the base, in ascending order and without gaps. */
   entries: Map<Index, HeldEntry>
   /**
-   * The first slot in the store that does not belong to the log. The next write removes this slot and all later ones.
+   * The first stale slot: one that is still in the store, but is no longer part of the log. The next write removes this
+   * slot and all later ones.
    */
   staleFrom: Index | undefined
   decidedThrough: Index
@@ -33,7 +34,10 @@ export interface LogState {
 const termKey = 'term'
 const version = 1
 
-/** The terms of an entry and of its predecessor. They show whether stored entries follow on from the earlier log. */
+/**
+ * The terms of an entry and of its predecessor. They are used to check that stored entries connect to the log before
+ * them.
+ */
 export interface EntryTerms {
   readonly term: number
   readonly previousTerm: number
@@ -58,8 +62,8 @@ export function recoverLog({ recovered, members }: ProtocolOptions): LogState {
   const state: LogState = { term: baseTerm, votedFor: undefined, base, entries: new Map(), staleFrom: undefined, decidedThrough }
   const [first] = window
   if (first !== undefined && decodeTerms(first.header).previousTerm !== baseTerm) {
-    // A snapshot has replaced the entries before `window` with different ones, so the entries in `window` can never be
-    // decided.
+    // The stored entries in `window` were appended after entries that a snapshot has since replaced with different
+    // ones. So the stored entries can never be decided.
     state.staleFrom = first.index
   } else {
     let [before, bytesThrough] = [baseTerm, 0]
@@ -77,7 +81,7 @@ export function recoverLog({ recovered, members }: ProtocolOptions): LogState {
   const reader = new ByteReader(stored)
   const [term, votedFor] = [reader.u53(), members[reader.u16() - 1]]
   reader.end()
-  // A snapshot may have contained decisions from a later term than the stored one.
+  // Ignore the stored term and vote if a snapshot has brought decisions from a later term.
   return term < baseTerm ? state : { ...state, term, votedFor }
 }
 
@@ -114,7 +118,7 @@ export class RaftLog {
     return this.#state.decidedThrough
   }
 
-  /** Returns undefined if the entry is not in memory. */
+  /** Returns the term of the entry at this index, or undefined if the entry is not in memory. */
   termAt(index: Index): number | undefined {
     const { base, entries } = this.#state
     return index === base.index ? base.term : entries.get(index)?.term
@@ -125,7 +129,10 @@ export class RaftLog {
     return this.#bytesThrough(to) - this.#bytesThrough(from)
   }
 
-  /** Returns the entries that begin at `from`: as many as fit into `bytesMax`, but at least one if there is one. */
+  /**
+   * Returns as many entries as fit into `bytesMax`, starting at `from`. The first entry is included even if it is too
+   * large.
+   */
   slice(from: Index, bytesMax: number): LogEntry[] {
     const slice: LogEntry[] = []
     for (let index = from; index <= this.last; index++) {
@@ -159,8 +166,8 @@ export class RaftLog {
   }
 
   /**
-   * Writes a leader's entries after `previous`. Both logs are the same up to that index. If an existing entry differs,
-   * it is removed together with all later ones.
+   * Writes a leader's entries after `previous`. This log must already match the leader's up to that index. If an
+   * existing entry differs, it is removed together with all later ones.
    */
   write(previous: Index, entries: readonly LogEntry[]): void {
     const known = entries.findIndex(({ term }, at) => this.termAt(previous + 1 + at) !== term)
@@ -179,9 +186,9 @@ export class RaftLog {
   }
 
   /**
-   * Adds the next decided entry, which came from a peer. The same write marks it as decided, because this node may not
-   * know the term in which it was decided. Without that mark, a leader of an older term could overwrite the entry after
-   * a restart.
+   * Adds the next decided entry, which came from a peer. The entry is stored and marked as decided in a single write,
+   * because this node may not know the term in which it was decided. Without that mark, a leader of an older term could
+   * overwrite the entry after a restart.
    */
   learn(index: Index, learned: LogEntry): void {
     const operations = this.termAt(index) === learned.term ? [this.#operation(index, learned.entry)] : this.#replace(index, [learned])

@@ -1,6 +1,7 @@
 /**
- * The core. It passes each input to the parts, and tells them when the term changes. Messages from the node to itself
- * are handled within the same step, except for votes and acknowledgements, which wait until they are durable.
+ * The Raft core. It passes each input to its parts, and tells them when the term changes. Messages from the node to
+ * itself are handled within the same step. The exceptions are votes and acknowledgements, which wait until the state
+ * that they report is durable.
  */
 import { type Bytes, type NodeId, type RandomState, unlessMalformed } from '@synod/codec'
 import type { Effect, Input, Protocol, ProtocolOptions } from '@synod/consensus'
@@ -73,7 +74,8 @@ export class Raft implements Protocol<RaftMessage> {
     const { members, recovered, seed, self } = options
     return new Raft(options, settings, {
       clock: { now: 0, isRunning: false },
-      // The members need different random numbers, because members with the same timeouts would split every vote.
+      // Each member needs its own random sequence. With identical election timeouts, every election would end in a
+      // split vote.
       random: { state: (seed + members.indexOf(self)) | 0 },
       outbox: startOutbox(options),
       log: recoverLog(options),
@@ -137,8 +139,8 @@ export class Raft implements Protocol<RaftMessage> {
     if (!clock.isRunning) {
       clock.isRunning = true
       const isFirst = options.firstLeader === options.self && log.term === 0
-      // A new cluster has no leader, so this node starts an election early. If the cluster is already running,
-      // pre-votes avoid a needless election.
+      // Shorten the first election timeout, because a new cluster has no leader yet. This is harmless if the cluster is
+      // already running, because the pre-vote prevents a needless election.
       this.#election.rest(isFirst || options.quorums.phase1(new Set([options.self])) ? 0 : 0.5)
     }
     this.#requests.expire(clock.now)
@@ -210,8 +212,8 @@ export class Raft implements Protocol<RaftMessage> {
   }
 
   /**
-   * If the decided entry differs from the one in this log, another node leads in a higher term, and this node must stop
-   * leading.
+   * Handles a decided entry that was fetched from a peer. If it differs from the entry in this node's log, another node
+   * must be leading in a higher term, so this node steps down.
    */
   #onLearn({ index, header, entry }: Extract<Input<RaftMessage>, { kind: 'learn' }>): void {
     const { log, outbox } = this.#core
@@ -259,7 +261,7 @@ export class Raft implements Protocol<RaftMessage> {
   }
 }
 
-/** Returns undefined if the header, which came from a peer, is malformed. */
+/** Reads the term from a header that a peer has sent. Returns undefined if the header is malformed. */
 function readTerm(header: Bytes): number | undefined {
   return unlessMalformed(() => decodeTerms(header).term)
 }

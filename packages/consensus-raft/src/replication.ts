@@ -1,7 +1,7 @@
 /**
  * Sends the leader's log to the followers. Several messages may be unanswered at the same time, up to a limit in
- * entries and bytes. If a follower stops answering, the leader sends no more entries. It only asks how far the follower
- * has got, and continues from there after an answer.
+ * entries and bytes. If a follower stops answering, the leader stops sending it entries and only asks how much of the
+ * log it has. Once the follower answers, the leader resumes from that point.
  */
 import type { Index } from '@synod/log'
 import type { NodeId } from '@synod/codec'
@@ -14,9 +14,15 @@ interface Progress {
   /** The next entry to send. The entries after `sentFrom` and before `next` were sent, but are not acknowledged. */
   next: Index
   sentFrom: Index
-  /** `conflict` replies to messages up to this sequence number have already been handled. */
+  /**
+   * A `conflict` reply is ignored as stale if it answers a message with this sequence number or a lower one. Those
+   * conflicts have already been handled.
+   */
   sequence: number
-  /** Whether the member does not answer, or first has to fetch entries that the leader no longer has in memory. */
+  /**
+   * Whether sending entries to this member is paused. Either the member is not answering, or it first has to fetch
+   * entries that the leader no longer has in memory.
+   */
   isAway: boolean
   /** When the leader began to wait for an acknowledgement. */
   askedAt: number
@@ -62,8 +68,8 @@ export class Replication {
   }
 
   /**
-   * If a follower has sent no acknowledgement for `retransmitMs`, asks it how far it has got. Entries are sent again
-   * only if they are missing.
+   * Probes each follower that has sent no acknowledgement for `retransmitMs`, to find out which entries it has. Only
+   * the missing entries are resent.
    */
   onTick(members: ReplicationState): void {
     const { clock, log, outbox, settings } = this.#core
@@ -101,9 +107,9 @@ export class Replication {
   }
 
   /**
-   * Sends entries starting at `next`, or none if `bytesMax` is 0. Returns how many were sent. The message does not have
-   * to wait for the disk, because this term has no other leader, and this node will not lead in the same term again
-   * after a crash.
+   * Sends entries starting at `next`, or none if `bytesMax` is 0. Returns how many were sent. The entries may be sent
+   * before they are on this node's disk. That is safe because the term has no other leader, and after a crash this node
+   * never leads in the same term again.
    */
   #send(to: readonly NodeId[], next: Index, bytesMax: number): number {
     const { log, outbox, reads } = this.#core

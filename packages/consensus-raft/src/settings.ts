@@ -1,13 +1,14 @@
 import { coreDefaults, numericOptions, type CoreSettings } from '@synod/consensus/core-parts'
 
 /**
- * The options of Raft. `windowMax` also limits the unacknowledged entries of each follower, and the decided entries
- * that are kept for followers that are slightly behind.
+ * The options of Raft. Here, `windowMax` also limits how many unacknowledged entries each follower can have, and how
+ * many decided entries are kept in memory for followers that are slightly behind.
  */
 export interface Settings extends CoreSettings {
   /**
-   * The maximum size in bytes of the entries in one message. The same limit applies to each follower's unacknowledged
-   * entries. A larger entry is sent alone. The limit is small, because heartbeats wait behind these messages.
+   * The maximum total size of the entries in one message, in bytes. The same limit applies to the total size of a
+   * follower's unacknowledged entries. An entry that exceeds the limit is sent on its own. The limit is kept small
+   * because heartbeats queue behind these messages.
    */
   readonly messageBytesMax: number
 }

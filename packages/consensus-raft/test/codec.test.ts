@@ -10,7 +10,7 @@ const { codec } = new Lab().node('n1').running
 const number = fc.oneof(fc.nat(), fc.maxSafeNat())
 const entry = fc.uint8Array({ maxLength: 40 })
 const kind = <K extends RaftMessage['kind']>(name: K): fc.Arbitrary<K> => fc.constant(name)
-/** Append messages in which terms never decrease, and none is higher than the leader's. */
+/** Generates append messages. The terms of their entries never decrease, and never exceed the leader's term. */
 const append = fc.array(fc.tuple(fc.integer({ min: 1, max: 1_000 }), entry), { maxLength: 6 }).chain((all) => {
   const terms = all.map(([term]) => term).toSorted((one, other) => one - other)
   const entries = all.map(([, bytes], at) => ({ term: terms[at]!, entry: bytes }))

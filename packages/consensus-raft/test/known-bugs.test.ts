@@ -33,7 +33,8 @@ test('bug 11: an entry of an older term is not decided by counting (figure 8)', 
   lab.sync()
   lab.node('n5').crash()
   lab.pool = []
-  // c: n1 leads again and sends its old entry to n3 and n4, so a majority has it, but no entry of its new term.
+  // c: n1 leads again and sends its old entry to n3 and n4. A majority now has that entry, but no majority has an entry
+  // from n1's new term.
   lab.node('n1').open()
   lab.tick(2_000, ['n2', 'n3', 'n4'])
   lab.pool = []
@@ -127,7 +128,7 @@ describe('bug 12: outdated messages do not count', () => {
     lab.sync()
     lab.inject('n3', 'n2', { kind: 'appended', term: 1, match: 3 })
     expect(lab.node('n2').delivered).toBe(1)
-    // n2 becomes a candidate again, and receives only earlier answers.
+    // n2 becomes a candidate again, but receives only the votes from its previous election.
     lab.node('n2').crash()
     lab.node('n2').open()
     lab.pool = []

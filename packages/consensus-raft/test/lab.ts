@@ -1,4 +1,4 @@
-/** A lab and a world with Raft nodes. */
+/** The `Lab` and `World` test clusters of `@synod/consensus/lab`, set up with Raft nodes. */
 import { Lab as AnyLab, World, type Packet as AnyPacket } from '@synod/consensus/lab'
 import { protocol, type RaftMessage } from '@synod/consensus-raft'
 import { Oracle } from './oracle.ts'

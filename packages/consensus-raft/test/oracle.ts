@@ -16,7 +16,10 @@ export class Oracle extends AnyOracle<RaftMessage> {
   readonly #entries = new Map<string, string>()
   /** For each index and entry (`index/entry`), the nodes that have had the entry on disk. */
   readonly #holders = new Map<string, Set<string>>()
-  /** The leader of each term, and for each node and term (`node/term`) the candidate that the node voted for. */
+  /**
+   * `#leaders` holds the leader of each term. `#votes` holds the candidate that each node voted for in each term
+   * (`node/term`).
+   */
   readonly #leaders = new Map<number, string>()
   readonly #votes = new Map<string, string>()
 
@@ -60,7 +63,8 @@ export class Oracle extends AnyOracle<RaftMessage> {
     const isCandidate = message.kind === 'requestVote' && !message.isPreVote
     const voter = isCandidate ? `${node}/${message.term}` : undefined
     if (voter !== undefined) this.#vote(voter, node)
-    // A pre-vote is not a vote. The node that answers is still in a lower term than the one in question.
+    // A pre-vote does not count as a vote. A node that grants one is still in a lower term than the term that the
+    // candidate asked about.
     if (message.kind === 'vote' && message.granted && this.#asked.has(`${to}/${message.boot}/${message.nonce}`))
       this.#vote(`${node}/${message.term}`, to)
     if (isCandidate) this.#asked.add(`${node}/${message.boot}/${message.nonce}`)

@@ -59,7 +59,8 @@ test('a suffix that does not continue the snapshot below it is not part of the l
   // With `open(1)`, they continue another log, so the equal term at index 5 proves nothing.
   expect(persisted(open(2))).toEqual(['meta'])
   expect(persisted(open(1))).toEqual(['truncateFrom', 'meta', 'slot'])
-  // The snapshot was decided in a term that this node has never entered, so earlier messages are outdated.
+  // The snapshot was decided in term 2, which this node has never entered. Messages from earlier terms are therefore
+  // outdated.
   const [answer] = open(2).step({ kind: 'message', from: 'n2', message: { ...append, term: 1, entries: [] } })
   expect(answer).toMatchObject({ message: { kind: 'outdated', term: 2 } })
   expect(() => {
@@ -174,7 +175,7 @@ test('a late refusal does not make the leader wait for entries that the follower
   lab.tick(500, ['n1'])
   const question = lab.packets('append').find(({ to, message }) => to === 'n2' && message.entries.length === 0)!
   append(2)
-  // The question arrives twice, and the second answer is late.
+  // `question` arrives a second time, and the answer to this duplicate is delayed.
   lab.deliver(question)
   const answers = lab.packets('conflict')
   expect(answers).toHaveLength(1)

@@ -50,22 +50,24 @@ interface Fetch {
   from: Index
   to: Index
   peer: NodeId
-  /** The peers that have been asked since the last progress, including `peer`. */
+  /** The peers that have been asked since entries last arrived, including `peer`. */
   asked: NodeId[]
   askedAt: number
   waiting: boolean
-  /** True if all peers have been asked without success. A late answer still counts. */
+  /** True if all peers have been asked without success. A late answer is still used. */
   isOver: boolean
 }
 
 const requestChannel = 2
 const replyChannel = 3
-/** How long to wait before asking another peer. A longer wait would gain little, because late answers still count. */
+/**
+ * How long to wait before asking another peer. A longer wait would gain little, because a late answer is still used.
+ */
 const replyMs = 1000
-/** The shorter wait for a peer that has been silent for `silentMs` and may be dead. */
+/** How long to wait for a peer that has been silent for `silentMs` and may be dead. It is used instead of `replyMs`. */
 const silentReplyMs = 300
 const silentMs = 2000
-/** The maximum size of a chunk. Chunks are small, because heartbeats wait behind them on a slow link. */
+/** The maximum size of a chunk. Chunks are small, because heartbeats queue behind them on a slow link. */
 const chunkBytesMax = 1024 * 1024
 /**
  * The maximum number of requests that are answered at the same time. Further requests are dropped, and their senders
@@ -81,8 +83,8 @@ export class CatchUp {
   readonly #heardAt = new Map<NodeId, number>()
   #fetch: Fetch | undefined
   /**
-   * The tokens of the last two chunks that were written. The next chunk is requested when the first of these writes is
-   * durable.
+   * The `persist` tokens for the writes of the last two chunks. The next chunk is requested once the older of the two
+   * writes is durable.
    */
   #chunkTokens: [Token, Token] = [0, 0]
   #durable: Token = 0
@@ -97,8 +99,8 @@ export class CatchUp {
   }
 
   /**
-   * Fetches the entries from `from` to `to`. If the running fetch needs its next entry from this range, it continues,
-   * and is extended to `to` if necessary. Any other running fetch is replaced.
+   * Fetches the entries in the range `from`..`to`. If a running fetch needs an entry in this range next, it continues,
+   * and is extended up to `to` if necessary. Any other running fetch is replaced by a new one.
    */
   fetch(from: Index, to: Index, peer: NodeId | undefined): void {
     const asked = peer !== undefined && this.#options.peers.includes(peer) ? peer : this.#lastHeard([])
@@ -154,7 +156,7 @@ export class CatchUp {
     fetch.waiting = false
     const next = this.#lastHeard(fetch.asked)
     if (next === undefined) {
-      // No peer has the entries at the moment. The core asks again for as long as it needs them.
+      // No peer has the entries at the moment, so give up. The core will keep asking while it still needs them.
       fetch.isOver = true
       return
     }
@@ -176,7 +178,7 @@ export class CatchUp {
     unlessMalformed(() => letter && this.#replies.decode(from, letter, (reply) => this.#onSlots(from, reply)))
   }
 
-  /** A late answer is used even if another peer has been asked in the meantime. */
+  /** Handles a reply with entries. A late reply is still used, even if another peer has been asked in the meantime. */
   #onSlots(from: NodeId, { from: first, slots }: Reply): void {
     const fetch = this.#fetch
     if (fetch?.from !== first) return

@@ -6,11 +6,11 @@ import { DurableEntries, type DecidedEntry, type Epoch, type Index, type LogStor
 import type { Token } from './protocol.ts'
 
 export class Delivery {
-  /** The token of the last write to each slot that has not been delivered. */
+  /** For each slot that has not been delivered yet, the `Token` that identifies the last write to that slot. */
   readonly #tokens = new Map<Index, Token>()
   /**
-   * Decided entries that are waiting for an earlier entry or for their write. The store limits the outstanding writes,
-   * and thus the size of this map.
+   * Decided entries that are waiting for an earlier entry, or for their own write to become durable. The store limits
+   * the number of outstanding writes, which also bounds the size of this map.
    */
   readonly #waiting = new Map<Index, DecidedEntry>()
   readonly #entries: DurableEntries

@@ -3,12 +3,12 @@
  * entry. A receiver that does not have the entry requests it in parts, a few at a time, and handles the message when
  * the entry is complete. This has three advantages:
  *
- * - A heartbeat waits behind a few parts, never behind a whole entry.
+ * - A heartbeat queues behind at most a few parts, never behind a whole entry.
  * - An entry crosses a link only once, no matter how often the protocol sends it.
  * - Parts that have arrived are kept after a timeout, so even a slow link can carry a large entry.
  *
- * Before a node offers a large entry, it sends the entry to its peers, so that small entries do not have to wait behind
- * it. Correctness does not depend on this.
+ * A node sends a large entry to its peers before offering it, so that the transfer does not hold up small entries.
+ * Correctness does not depend on this.
  *
  *   take = hash 32 · length u32               taken = hash 32
  *   want = hash 32 · from u32 · to u32        part = hash 32 · from u32 · bytes
@@ -31,12 +31,12 @@ interface Wanted {
   readonly entry: Uint8Array
   readonly partBytes: number
   /**
-   * The offsets of the parts that have not been requested (`missing`), and of the requested parts that have not arrived
-   * (`asked`).
+   * The offsets of the parts that are still needed. Those in `missing` have not been requested yet. Those in `asked`
+   * have been requested, but have not arrived.
    */
   missing: number[]
   readonly asked: Set<number>
-  /** When the last part arrived, and when anything last arrived or was requested. */
+  /** `progressAt` is when the last part arrived. `silentSince` is when a part last arrived or was requested. */
   progressAt: number
   silentSince: number
 }
@@ -65,8 +65,8 @@ export const hashBytes = 32
 const inlineBytesMax = 1024 * 1024
 const partBytesMax = 128 * 1024
 /**
- * The maximum number of bytes to request at once. A slow link transfers this much in a tenth of a second. At least one
- * part is always requested.
+ * The maximum number of bytes to request at once. Even a slow link transfers this much in a tenth of a second. At least
+ * one part is always requested.
  */
 const askedBytesMax = 512 * 1024
 /** If no part arrives for this long, the missing parts are requested again. */
@@ -74,8 +74,8 @@ const replyMs = 1000
 /** If no part arrives for this long, this node gives up on the entry. */
 const giveUpMs = 10_000
 /**
- * How long `spread` keeps waiting while no peer requests a part. Once a majority has the entry, `idleMsOfFew` applies
- * instead.
+ * `spread` stops waiting if no peer has requested a part for this long. Once a majority has the entry, the shorter
+ * `idleMsOfFew` applies instead.
  */
 const idleMs = 1000
 const idleMsOfFew = 200
@@ -89,7 +89,7 @@ export class EntryExchange {
   /** Entries by hash. The least recently used ones come first. */
   readonly #kept = new Map<string, Bytes>()
   #keptBytes = 0
-  /** The hashes of entries are remembered, because hashing a large entry takes milliseconds. */
+  /** Caches the hash and length of each entry, because hashing a large entry takes milliseconds. */
   readonly #names = new WeakMap<Bytes, EntryName>()
   readonly #wanted = new Map<string, Wanted>()
   #wantedBytes = 0
@@ -122,7 +122,10 @@ export class EntryExchange {
     return name
   }
 
-  /** Sends the entry to all peers. Resolves when every live peer has it. */
+  /**
+   * Sends the entry to all peers. Resolves when every peer has it, or when no peer has requested a part of it for a
+   * while (see `idleMs`). So some peers may still lack the entry.
+   */
   spread(entry: Bytes): Promise<void> {
     const without = new Set(this.#network.peers)
     if (without.size === 0) return Promise.resolve()
@@ -192,7 +195,8 @@ export class EntryExchange {
       known.source = source
       return
     }
-    // Too many bytes are already being received. If the entry is still needed, the sender will refer to it again.
+    // Skip the entry if too many bytes are already being received. If it is still needed, the sender will refer to it
+    // again.
     if (this.#wantedBytes + name.length > keptBytesMax) return
     const now = this.#scheduler.now()
     const partBytes = Math.min(partBytesMax, this.#network.bodyBytesMax)
@@ -233,7 +237,10 @@ export class EntryExchange {
     spreading?.isSpread.resolve()
   }
 
-  /** Does not answer if the entry is no longer kept. If it is still needed, the protocol will refer to it again. */
+  /**
+   * Sends the part that a peer has requested. Does not answer if this node no longer has the entry. If the entry is
+   * still needed, the protocol will refer to it again.
+   */
   #onWant(peer: NodeId, body: Bytes): void {
     const want = unlessMalformed(() => {
       const reader = new ByteReader(body)
@@ -258,7 +265,8 @@ export class EntryExchange {
     if (part === undefined) return
     const key = bytesToHex(part.hash)
     const wanted = this.#wanted.get(key)
-    // A part that was requested twice may arrive twice. A part with a wrong length was not requested.
+    // Ignore duplicates, which can arrive if a part was requested twice. Also ignore a part with the wrong length,
+    // because it cannot be one that was requested.
     if (wanted === undefined || part.bytes.length !== Math.min(wanted.partBytes, wanted.name.length - part.from)) return
     if (!wanted.asked.delete(part.from)) return
     wanted.entry.set(part.bytes, part.from)

@@ -1,12 +1,12 @@
 /**
  * The runtime that hosts a protocol core as a loglet. Each input is passed to the core immediately. The effects are
- * collected until the end of the turn of the event loop, and then carried out together: one write to the store, and one
- * frame to each peer.
+ * collected until the end of the event loop turn, and then carried out together: one write to the store, and one frame
+ * to each peer.
  *
- * Consensus is correct only if effects happen in the right order, and only this file ensures the order. A message
- * leaves the node once the core's earlier writes are durable. The exception is a message that would remain true even if
- * a crash lost those writes. A decision is delivered when its slot is durable here and all earlier decisions have been
- * delivered.
+ * Consensus is correct only if effects happen in the right order, and this file alone is responsible for that order. A
+ * message leaves the node once the core's earlier writes are durable. The exception is a message that would remain true
+ * even if a crash lost those writes. A decision is delivered when its slot is durable here and all earlier decisions
+ * have been delivered.
  */
 import {
   noopEntry,
@@ -151,8 +151,8 @@ export class HostedLoglet<M> implements Loglet {
   }
 
   async close(): Promise<void> {
-    // Send the messages that are still waiting to share a frame. Followers may need them to learn the last decisions,
-    // and thus the end of the epoch.
+    // Send the messages that are being held back for batching. Followers may need them to learn the last decisions, and
+    // thus that the epoch has ended.
     if (!this.#closed) this.#outbox.hurry()
     this.#stop()
     await Promise.allSettled(this.#outstanding)
@@ -201,8 +201,8 @@ export class HostedLoglet<M> implements Loglet {
   }
 
   /**
-   * An error in the core means that an invariant is broken. In that case, none of the effects of this turn leave the
-   * node.
+   * Passes one input to the core. An error in the core means that an invariant is broken. In that case, none of the
+   * effects of this event loop turn leave the node.
    */
   #step(input: Input<M>): void {
     if (this.#closed) return

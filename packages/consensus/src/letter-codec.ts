@@ -4,7 +4,9 @@ import { copyOf } from './core-parts/plain-data.ts'
 import type { EntryExchange, EntryName } from './entry-exchange.ts'
 import type { Letter } from './message-batch.ts'
 
-/** The maximum number of entries per message that are sent separately. Any more stay in the message. */
+/**
+ * The maximum number of large entries per message that are sent separately. Any further entries stay in the message.
+ */
 const namesMax = 255
 
 export class LetterCodec<M> {
@@ -30,8 +32,9 @@ export class LetterCodec<M> {
   }
 
   /**
-   * Calls `onMessage` immediately, or when the large entries have arrived. Throws a MalformedError if the message is
-   * invalid.
+   * Decodes a message and passes it to `onMessage`. If it has large entries that are sent separately, `onMessage` is
+   * called once they have arrived. Otherwise `onMessage` is called immediately. Throws a MalformedError if the message
+   * is invalid.
    */
   decode(from: NodeId, { message, names }: Letter, onMessage: (message: M) => void): void {
     const short = this.#codec.decode(message)

@@ -1,8 +1,11 @@
-/** The messages to one peer in one turn share a frame: (length u32 · message · count u8 · (hash 32 · length u32)…)… */
+/**
+ * All messages sent to one peer in one event loop turn share a frame, with this layout: (length u32 · message · count
+ * u8 · (hash 32 · length u32)…)…
+ */
 import { ByteReader, ByteWriter, unlessMalformed, type Bytes } from '@synod/codec'
 import { hashBytes, type EntryName } from './entry-exchange.ts'
 
-/** An encoded message, and the names of the large entries that it refers to. */
+/** An encoded message, and the name (hash and length) of each large entry that it refers to. */
 export interface Letter {
   readonly message: Bytes
   readonly names: readonly EntryName[]
@@ -24,7 +27,10 @@ function encodeNames(names: readonly EntryName[]): Bytes {
   return writer.finish()
 }
 
-/** Returns undefined if the frame is malformed. The messages are views into it, not copies. */
+/**
+ * Decodes the messages in a frame. Returns undefined if the frame is malformed. The messages are views into the frame,
+ * not copies.
+ */
 export function decodeBatch(body: Bytes): Letter[] | undefined {
   return unlessMalformed(() => {
     const reader = new ByteReader(body)

@@ -1,6 +1,6 @@
 /**
- * Holds back each message until the state that it reveals is durable. Messages sent to the same peer in the same turn
- * share a frame, up to a size limit.
+ * Holds back each message until the state that it reveals is durable. Messages sent to the same peer in the same event
+ * loop turn share a frame, up to a size limit.
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
@@ -12,11 +12,13 @@ interface Held {
   to: readonly NodeId[]
   readonly letter: Letter
   /**
-   * The message leaves when the write with this token is durable. If the token is 0, it leaves at the end of this turn.
+   * The message is sent once the write with this token is durable. If the token is 0, the message is sent at the end of
+   * the current event loop turn.
    */
   readonly after: Token
   /**
-   * Whether the message waits, for at most `companionMsMax`, to share a frame with another message to the same peer.
+   * True if the message may be delayed by up to `companionMsMax`, so that it can share a frame with another message to
+   * the same peer.
    */
   mayWait: boolean
 }
@@ -29,8 +31,8 @@ interface Batch {
 
 const batchBytesMax = 1024 * 1024
 /**
- * How long a message waits for another one. If a client appends one event after another, its next append arrives within
- * this time.
+ * How long a message may wait to share a frame with another message. This is long enough for the next append to arrive
+ * from a client that appends one event after another.
  */
 const companionMsMax = 2
 
@@ -38,7 +40,7 @@ export class Outbox {
   readonly #scheduler: Scheduler
   readonly #send: (to: NodeId, body: readonly Bytes[]) => void
   #held: Held[] = []
-  /** Set while a message waits for another one. */
+  /** Cancels the timer. Set only while a message is waiting to share a frame. */
   #cancelWait: (() => void) | undefined
   readonly #counters = { messagesOut: 0, framesOut: 0 }
 
@@ -52,8 +54,8 @@ export class Outbox {
   }
 
   /**
-   * Sends the messages that were waiting for writes up to this token. The store limits the outstanding writes, and thus
-   * the number of waiting messages.
+   * Sends the messages that were waiting for writes to become durable, up to the write with the token `durable`. The
+   * number of waiting messages is bounded, because the store limits the number of outstanding writes.
    */
   release(durable: Token): void {
     if (this.#held.some(({ after, mayWait }) => after <= durable && !mayWait)) this.#sendDue(durable)
@@ -61,7 +63,7 @@ export class Outbox {
       this.#cancelWait = this.#scheduler.at(this.#scheduler.now() + companionMsMax, () => this.hurry())
   }
 
-  /** Sends the messages that are only waiting to share a frame. */
+  /** Sends any messages that are being held back only to share a frame, without waiting any longer. */
   hurry(): void {
     this.close()
     for (const message of this.#held) message.mayWait = false
@@ -77,7 +79,9 @@ export class Outbox {
     return { ...this.#counters, messagesHeld: this.#held.length }
   }
 
-  /** A message with `mayWait` leaves as soon as another message goes to the same peer. */
+  /**
+   * Sends the messages that are due. A message with `mayWait` is sent as soon as another message goes to the same peer.
+   */
   #sendDue(durable: Token): void {
     const addressed: NodeId[] = []
     for (const { after, mayWait, to } of this.#held)

@@ -9,8 +9,8 @@ import type { Capabilities, Epoch, Index, RecoveredEpoch, StoreOperation, Surviv
 import type { Quorums } from './quorums.ts'
 
 /**
- * The number of a write. The core counts its writes from 1. A `durable` input for one token also covers all lower
- * tokens.
+ * The sequence number of a write. The core numbers its writes from 1. A `durable` input for one token also covers all
+ * lower tokens.
  */
 export type Token = number
 
@@ -21,17 +21,19 @@ export type Input<M> =
   /** Asks the core to get this entry decided, at any index. The id is unique within this boot. */
   | { readonly kind: 'offer'; readonly id: number; readonly entry: Bytes }
   /**
-   * Asks for the index at which a read is linearizable: it must be at or after every entry that any node acknowledged
-   * before this input.
+   * Asks for the index at which a read is linearizable. That index must be at or after every entry that any node
+   * acknowledged before this input.
    */
   | { readonly kind: 'barrier'; readonly id: number }
   | { readonly kind: 'durable'; readonly token: Token }
   /**
-   * Says that this node lacks the entries from `from` to `to`, both inclusive. The core gets them decided or fetched,
-   * unless that is already in progress.
+   * Tells the core that this node is missing the entries from `from` to `to`, inclusive. The core either gets those
+   * indexes decided or fetches the entries, unless it is already doing so.
    */
   | { readonly kind: 'want'; readonly from: Index; readonly to: Index }
-  /** A *decided* entry from a peer. The core stops its own round for this index, if there is one. */
+  /**
+   * Passes on a *decided* entry from a peer. If the core is running its own round for this index, it stops that round.
+   */
   | { readonly kind: 'learn'; readonly index: Index; readonly header: Bytes; readonly entry: Bytes }
   /** Asks a leader to hand over to the most suitable follower. */
   | { readonly kind: 'stepDown' }
@@ -40,9 +42,9 @@ export type Effect<M> =
   /** The runtime makes these writes durable in order, and reports each with `durable`. */
   | { readonly kind: 'persist'; readonly token: Token; readonly operations: readonly StoreOperation[] }
   /**
-   * The message leaves when every earlier `persist` is durable. With `reveals: 'nothing'`, it does not have to wait,
-   * because it remains true after a crash. With `mayWait`, it may be delayed for a moment, to share a frame with the
-   * next message to the same peer. A core never sends messages to its own node.
+   * Sends a message, but only after every earlier `persist` is durable. With `reveals: 'nothing'`, the message is sent
+   * without waiting, because what it says remains true even after a crash. With `mayWait`, it may be delayed briefly,
+   * to share a frame with the next message to the same peer. A core never sends messages to its own node.
    */
   | {
       readonly kind: 'send'
@@ -57,8 +59,9 @@ export type Effect<M> =
    */
   | { readonly kind: 'decide'; readonly index: Index; readonly header: Bytes; readonly entry: Bytes }
   /**
-   * An offer or a barrier has ended. `offered`: the entry is decided. `refused`: it was not sent to any node.
-   * `abandoned`: the outcome is unknown. Each id is settled once. A barrier ends with `readAt` or as `refused`.
+   * Reports the outcome of an offer or a barrier. `offered` means that the entry is decided, `refused` that it was not
+   * sent to any node, and `abandoned` that the outcome is unknown. Each id is settled once. A barrier ends either with
+   * a `readAt` effect or as `refused`.
    */
   | { readonly kind: 'settle'; readonly id: number; readonly as: 'offered' | 'refused' | 'abandoned' }
   | { readonly kind: 'readAt'; readonly id: number; readonly index: Index }
@@ -75,13 +78,16 @@ export interface Protocol<M> {
   step(input: Input<M>): readonly Effect<M>[]
   /** Returns an independent copy. The explorer uses it to try several next steps. */
   fork(): Protocol<M>
-  /** Returns the whole state as text, with renamed nodes. The explorer uses it to recognise equivalent states. */
+  /**
+   * Returns the whole state as text, with node ids mapped through `rename`. The explorer uses this text to recognise
+   * equivalent states.
+   */
   digest(rename?: (node: NodeId) => NodeId): string
   /** The highest index that is known to be decided. Lower indexes may still be undecided. */
   readonly decidedHigh: Index
   /**
-   * Messages are plain data (core-parts/plain-data.ts), so that large entries can be sent separately. `decode` throws a
-   * MalformedError.
+   * Encodes and decodes messages. Messages must be plain data (core-parts/plain-data.ts), so that large entries can be
+   * sent separately. `decode` throws a MalformedError if the bytes are invalid.
    */
   readonly codec: { encode(message: M): Bytes; decode(bytes: Bytes): M }
 }
@@ -95,8 +101,8 @@ export interface ProtocolOptions {
   readonly recovered: RecoveredEpoch
   readonly seed: number
   /**
-   * The member that should lead a new epoch. It becomes a candidate at once, while the other members wait for the usual
-   * time. Safety does not depend on this choice.
+   * The member that should lead a new epoch. It becomes a candidate immediately, while the other members wait for their
+   * usual timeout. Safety does not depend on this choice.
    */
   readonly firstLeader?: NodeId
   /** An encoded entry that does nothing, for indexes that must be filled without a proposal. */
@@ -116,7 +122,7 @@ export interface ProtocolDefinition<M> {
 }
 
 /**
- * A consensus package exports a function of this type under the name `protocol`. The function throws a RangeError that
- * names the option if an option is invalid.
+ * A consensus package exports a function of this type under the name `protocol`. If an option is invalid, the function
+ * throws a RangeError that names the option.
  */
 export type ProtocolFactory<M> = (options: unknown) => ProtocolDefinition<M>

@@ -29,7 +29,10 @@ export function majority(members: readonly NodeId[]): Quorums {
   return bySize(members, size, size)
 }
 
-/** Every set with enough members is a quorum. `check()` refuses sizes that are too small. */
+/**
+ * Creates quorums by size: any set with at least `phase1Size` members is a phase-1 quorum, and likewise for phase 2.
+ * `check()` refuses sizes that are too small.
+ */
 export function bySize(members: readonly NodeId[], phase1Size: number, phase2Size: number): Quorums {
   const counted = (nodes: ReadonlySet<NodeId>): number => members.reduce((sum, member) => sum + (nodes.has(member) ? 1 : 0), 0)
   const quorums: Quorums = {
@@ -41,13 +44,19 @@ export function bySize(members: readonly NodeId[], phase1Size: number, phase2Siz
   return quorums
 }
 
-/** Majorities, and the smallest fast quorums that are safe with them: 3 of 3, 3 of 4, 4 of 5, 6 of 7. */
+/**
+ * Uses majorities as classic quorums, together with the smallest fast quorums that are safe: 3 of 3 members, 3 of 4, 4
+ * of 5, 6 of 7.
+ */
 export function majorityAndFast(members: readonly NodeId[]): FastQuorums {
   const classicSize = Math.floor(members.length / 2) + 1
   return classicAndFast(members, classicSize, Math.floor(members.length - classicSize / 2) + 1)
 }
 
-/** Every set with enough members is a quorum. `check()` refuses sizes that are too small for fast rounds. */
+/**
+ * Creates quorums by size: any set with at least `classicSize` members is a classic quorum, and any set with at least
+ * `fastSize` members is a fast quorum. `check()` refuses sizes that are too small for fast rounds.
+ */
 export function classicAndFast(members: readonly NodeId[], classicSize: number, fastSize: number): FastQuorums {
   const fast = bySize(members, fastSize, fastSize)
   const quorums: FastQuorums = {
@@ -74,8 +83,8 @@ export function checkIntersection(quorums: Quorums): void {
   const subset = (mask: number): Set<NodeId> => new Set(members.filter((_, bit) => (mask & (1 << bit)) !== 0))
   const all = 2 ** members.length - 1
   for (let mask = 0; mask <= all; mask++) {
-    // A superset of a quorum is a quorum. So it is enough to check whether the members outside a phase-1 quorum form a
-    // phase-2 quorum.
+    // Every superset of a quorum is also a quorum. So for each phase-1 quorum, it is enough to check whether all the
+    // remaining members together form a phase-2 quorum.
     const first = subset(mask)
     const rest = subset(all & ~mask)
     if (quorums.phase1(first) && quorums.phase2(rest))

@@ -2,7 +2,7 @@
 import type { EventFilter } from './vocabulary.ts'
 
 export interface GroupDefinition<N extends number | bigint = number> {
-  /** Defaults to all events. */
+  /** Selects the events that the group receives. Defaults to all events. */
   readonly filter?: EventFilter
   /**
    * The first position to deliver, inclusive. `end` delivers only events appended after the group was created. Defaults
@@ -38,16 +38,16 @@ export interface GroupDefinition<N extends number | bigint = number> {
 
 export interface PartitionStatus<N extends number | bigint = number> {
   readonly partition: number
-  /** All events of the partition up to this position are settled: acknowledged, parked or skipped. */
+  /** All events of the partition up to this position are settled: acknowledged, parked, skipped or hidden. */
   readonly settled: N
   readonly consumer?: string
   /**
    * The number of events that a consumer has received and not yet answered. Only the node that the consumer is
-   * connected to knows it; other nodes report 0.
+   * connected to knows this number. Other nodes report 0.
    */
   readonly inFlight: number
   readonly parked: number
-  /** The oldest event that is not settled, if the node that answers knows of one. */
+  /** The oldest event that is not settled, if the responding node knows of one. */
   readonly oldest?: { readonly position: N; readonly attempts: number }
   /** Says in plain words why the partition makes no progress. Absent if it makes progress or has nothing to do. */
   readonly why?: string
@@ -75,7 +75,7 @@ export interface GroupStatus<N extends number | bigint = number> extends GroupSu
   readonly partitions: readonly PartitionStatus<N>[]
 }
 
-/** `E` is the type of `event`. */
+/** An event that the group has parked (set aside). `E` is the type of `event`. */
 export interface ParkedEvent<E> {
   readonly event: E
   readonly partition: number
@@ -91,17 +91,17 @@ export interface ParkedEvent<E> {
  */
 export type Rejection = 'retry' | 'park' | 'skip'
 
-/** The messages to a consumer that carry no events. */
+/** Messages to a consumer that do not carry events. */
 export type GroupNotice =
   /**
    * The consumer now has exactly these partitions. Events that were delivered in an earlier generation and not
-   * acknowledged are delivered again, here or elsewhere.
+   * acknowledged are delivered again, to this consumer or to another one.
    */
   | { readonly kind: 'assigned'; readonly generation: number; readonly partitions: readonly number[] }
-  /** These acknowledgements are replicated: the events will not be delivered again. */
+  /** The acknowledgements for these positions have been replicated, so the events will not be delivered again. */
   | { readonly kind: 'settled'; readonly generation: number; readonly positions: readonly number[] }
   /**
    * These acknowledgements or rejections had no effect: they belong to an earlier generation, or to events that are not
-   * this consumer's.
+   * assigned to this consumer.
    */
   | { readonly kind: 'stale'; readonly generation: number; readonly positions: readonly number[] }

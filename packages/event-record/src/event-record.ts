@@ -30,11 +30,17 @@ export const dataHasType = 1
 const hasMetadata = 2
 const metadataHasType = 4
 const hasPrincipal = 8
-/** The two flag bits for the subject begin at this bit. Their value is one of `subjectForms`. */
+/**
+ * The bit offset of the two flag bits that describe the subject. Together, these two bits hold one of the values in
+ * `subjectForms`.
+ */
 export const subjectShift = 4
 export const subjectForms = { none: 0, open: 1, sealed: 2, forgotten: 3 } as const
 const fixedBytes = 26
-/** The maximum number of tags in a record from a client. Nodes accept far fewer, and state their limit in the error. */
+/**
+ * The maximum number of tags in a record from a client. Nodes enforce a much lower limit of their own, and report that
+ * lower limit in their error message.
+ */
 const tagsMax = 65_536
 /** The offset of the type's length, which is followed by the type as UTF-8. */
 export const recordTypeAt = fixedBytes
@@ -45,7 +51,7 @@ export interface EventPayload {
   /** The media type of the data. Undefined for JSON. */
   readonly contentType?: string | undefined
   readonly metadata?: Bytes | undefined
-  /** The media type of the metadata. Undefined for JSON, and if there is no metadata. */
+  /** The media type of the metadata. Undefined if the metadata is JSON or absent. */
   readonly metadataContentType?: string | undefined
 }
 
@@ -59,7 +65,10 @@ export interface EventToRecord extends Omit<EventPayload, 'data' | 'metadata'> {
   readonly subject?: string | undefined
 }
 
-/** Small records share a buffer (`ByteWriter.brief`). @throws RangeError if a text has a lone surrogate */
+/**
+ * Encodes an event as a record. Small records share a buffer (`ByteWriter.brief`). Throws a RangeError if a string
+ * contains a lone surrogate.
+ */
 export function encodeRecord(event: EventToRecord, id: Bytes, recordedAt: number): Bytes {
   const { type, data, contentType, metadata, metadataContentType, subject, tags: given = [] } = event
   const tags = subject === undefined ? given : [subject, ...given.filter((tag) => tag !== subject)]
@@ -95,9 +104,9 @@ export function isRecord(bytes: Bytes): boolean {
 }
 
 /**
- * Returns the offset of a record's tags. At this offset is their count (u32), followed by the length (u32) and the text
- * of each tag. The tags are the last part of a record. Returns 0 if the bytes do not have the shape of a record.
- * Strings are not examined.
+ * Returns the offset of a record's tags. The tags are the last part of a record: a count (u32), followed by the length
+ * (u32) and text of each tag. Returns 0 if the bytes do not have the shape of a record. The contents of strings are not
+ * checked.
  */
 export function recordTagsAt(bytes: Bytes): number {
   if (bytes.length < fixedBytes || bytes[0] !== version) return 0
@@ -106,8 +115,8 @@ export function recordTagsAt(bytes: Bytes): number {
   let at = fixedBytes
   at += 4 + u32(bytes, at)
   at += 4 + u32(bytes, at)
-  // The type and one more part have been skipped at this point. For most events, which are JSON without metadata, the
-  // tags come next.
+  // Two fields have been skipped so far, because every record has a type and data. This loop skips one more field for
+  // each optional part. Most events are JSON without metadata, so their tags come next and the loop does nothing.
   for (let left = partsBesidesData(content); left > 0; left--) at += 4 + u32(bytes, at)
   const tagsAt = at
   const tags = u32(bytes, at)
@@ -136,7 +145,10 @@ export interface EventContent extends RecordBody {
   readonly recordedAt: number
 }
 
-/** Writes the time into a record in place; clients leave it 0. @throws MalformedError if the record is too short */
+/**
+ * Writes the time into a record, in place. Clients leave the time as 0. Throws a MalformedError if the record is too
+ * short.
+ */
 export function stampRecord(record: Bytes, recordedAt: number): void {
   if (record.length < fixedBytes) throw new MalformedError(`a record of ${record.length} bytes`)
   let high = Math.floor(recordedAt / 0x1_0000_0000)
@@ -150,8 +162,8 @@ export function stampRecord(record: Bytes, recordedAt: number): void {
 }
 
 /**
- * Returns a copy of the record that also names the principal who appends it.
- * @throws MalformedError if the bytes are not a record, or already name somebody
+ * Returns a copy of the record with the principal added, that is, the name of whoever appends it.
+ * @throws MalformedError if the bytes are not a record, or if the record already has a principal
  */
 export function withPrincipal(record: Bytes, principal: string): Bytes {
   const tagsAt = recordTagsAt(record)
@@ -172,14 +184,13 @@ export function recordTimeOf(bytes: Bytes): number {
   return reader.u53()
 }
 
-/** The returned data and metadata are views into `bytes`. @throws MalformedError */
+/** Decodes a record. The returned data and metadata are views into `bytes`. @throws MalformedError */
 export function decodeRecord(bytes: Bytes): EventContent {
   const reader = new ByteReader(bytes)
   readVersion(reader)
   const recordedAt = reader.u53()
   reader.skip(16)
-  // The id and the time are added to the body object itself, because copying the body would take longer than reading
-  // it.
+  // Add the id and the time to the body object in place, because copying the object would take longer than decoding it.
   const content = readBody(reader) as { -readonly [K in keyof EventContent]: EventContent[K] }
   content.id = formatUuid(bytes, recordIdOffset)
   content.recordedAt = recordedAt
@@ -206,7 +217,10 @@ function isContent(flags: number): boolean {
   return flags < 64 && (flags & (hasMetadata | metadataHasType)) !== metadataHasType
 }
 
-/** Returns how many of the optional parts a record has. These are two content types, the metadata and the principal. */
+/**
+ * Returns how many optional parts a record has. There are four possible ones: the two content types, the metadata and
+ * the principal.
+ */
 function partsBesidesData(flags: number): number {
   return (flags & 1) + ((flags >> 1) & 1) + ((flags >> 2) & 1) + ((flags >> 3) & 1)
 }
@@ -233,8 +247,8 @@ function readBody(reader: ByteReader): RecordBody {
 }
 
 /**
- * Returns NaN if the number would extend past the end of `bytes`. Any offset computed from NaN is NaN too, so it never
- * equals the length of the record.
+ * Reads a u32. Returns NaN if the number would extend past the end of `bytes`. Any offset computed from NaN is also
+ * NaN, so it never equals the length of the record.
  */
 function u32(bytes: Bytes, at: number): number {
   return at + 4 <= bytes.length ? u32At(bytes, at) : Number.NaN

@@ -19,7 +19,10 @@ export function streamMatches({ prefixes = [], categories = [] }: EventFilter, s
   return categories.length === 0 || categories.includes(categoryOf(stream))
 }
 
-/** Checks the parts of the filter that depend on the event itself. If `content` is undefined, it matches no item. */
+/**
+ * Checks the parts of the filter that depend on the event's type and tags. An undefined `content` matches none of the
+ * filter's items.
+ */
 export function contentMatches({ items = [] }: EventFilter, content: TypeAndTags | undefined): boolean {
   if (items.length === 0) return true
   if (content === undefined) return false

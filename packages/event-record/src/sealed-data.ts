@@ -1,7 +1,7 @@
 /**
- * The data of an event with a subject has three forms. It is open where services and nodes exchange it, sealed in the
- * log, and forgotten once its key is gone. A record changes its form without being decoded: only its flags and its data
- * change. How data is encrypted is up to the store.
+ * The data of an event with a subject has three forms. It is open (not encrypted) when services and nodes exchange it,
+ * sealed (encrypted) in the log, and forgotten once its key is destroyed. A record is converted from one form to
+ * another without being decoded: only its flags and its data change. How data is encrypted is up to the store.
  *
  *   sealed data = generation u32 · encrypted bytes
  */
@@ -19,12 +19,15 @@ const generationBytes = 4
 const formMask = 3 << subjectShift
 const nothing: Bytes = new Uint8Array(0)
 
-/** The record must be valid. */
+/** Returns true if the event has a subject. The record must be valid. */
 export function hasSubject(record: Bytes): boolean {
   return subjectFormOf(record) !== 'none'
 }
 
-/** Returns `none` for a record without a subject. The record must be valid. */
+/**
+ * Returns the form of the record's data: open, sealed or forgotten, or `none` if the record has no subject. The record
+ * must be valid.
+ */
 export function subjectFormOf(record: Bytes): keyof typeof subjectForms {
   const form = (record[contentOffset]! & formMask) >> subjectShift
   return form === subjectForms.none ? 'none' : form === subjectForms.open ? 'open' : form === subjectForms.sealed ? 'sealed' : 'forgotten'
@@ -32,13 +35,13 @@ export function subjectFormOf(record: Bytes): keyof typeof subjectForms {
 
 /**
  * Returns the subject, which is the record's first tag. `tagsAt` is what `recordTagsAt` returned for the record. Throws
- * a MalformedError.
+ * a MalformedError if the record is malformed.
  */
 export function subjectOf(record: Bytes, tagsAt: number): string {
   return new ByteReader(record.subarray(tagsAt + 4)).string()
 }
 
-/** Returns the record with its data sealed. `encrypt` gets the open data. */
+/** Returns the record with its data sealed. `encrypt` is called with the unencrypted data. */
 export function sealData(record: Bytes, generation: number, encrypt: (data: Bytes) => Bytes): Bytes {
   const encrypted = encrypt(dataOf(record))
   return withData(record, subjectForms.sealed, new ByteWriter(generationBytes + encrypted.length).u32(generation).raw(encrypted).finish())
@@ -49,7 +52,10 @@ export function openData(record: Bytes, data: Bytes | undefined): Bytes {
   return withData(record, data === undefined ? subjectForms.forgotten : subjectForms.open, data ?? nothing)
 }
 
-/** `tagsAt` is what `recordTagsAt` returned for the record. Throws a MalformedError unless its data is sealed. */
+/**
+ * Returns the subject, generation and encrypted data of a sealed record. `tagsAt` is what `recordTagsAt` returned for
+ * the record. Throws a MalformedError if the record's data is not sealed.
+ */
 export function sealedData(record: Bytes, tagsAt: number): SealedData {
   const data = dataOf(record)
   if (subjectFormOf(record) !== 'sealed' || data.length < generationBytes) throw new MalformedError('the data of a subject is not sealed')

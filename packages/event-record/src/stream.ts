@@ -1,7 +1,10 @@
 /** The types that describe streams. `N` is the type of revisions and positions, as in vocabulary.ts. */
 import type { EventPlace } from './vocabulary.ts'
 
-/** A stream in a list, with the revision, the position and the time of its last event. `T` is the type of times. */
+/**
+ * One entry in a list of streams. The revision, position and time are those of the stream's last event. `T` is the type
+ * of timestamps.
+ */
 export interface ListedStream<T, N extends number | bigint = number> extends EventPlace<N> {
   readonly recordedAt: T
 }
@@ -10,13 +13,13 @@ export interface ListedStream<T, N extends number | bigint = number> extends Eve
 export interface StreamPage<T, N extends number | bigint = number> {
   readonly streams: readonly ListedStream<T, N>[]
   /**
-   * Where the next page begins. Absent only at the end of the list. Earlier pages can be short or even empty, because
-   * the work for one page is limited.
+   * Where the next page begins. Absent only at the end of the list. A page can be short or even empty before the list
+   * ends, because the node limits how much work it does for one page.
    */
   readonly cursor?: string
 }
 
-/** `E` is the type of `lastEvent`. */
+/** A summary of a stream. `E` is the type of `lastEvent`. */
 export interface StreamInfo<E, N extends number | bigint = number> {
   readonly stream: string
   /**
@@ -51,8 +54,8 @@ export interface StreamMetadataState<N extends number | bigint = number> {
   /** How many times the metadata was changed or the stream was deleted. 0 if neither has ever happened. */
   readonly version: number
   /**
-   * `deleted` means that the name can be used again and revisions continue; `tombstoned` means that it can never be
-   * used again.
+   * `deleted` means that the stream's name can be used again, and its revisions continue where they left off.
+   * `tombstoned` means that the name can never be used again.
    */
   readonly state: 'absent' | 'open' | 'deleted' | 'tombstoned'
 }

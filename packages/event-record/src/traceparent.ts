@@ -16,7 +16,7 @@ export function toTraceparent({ traceId, spanId, traceFlags }: TraceContext): st
   return `00-${traceId}-${spanId}-${traceFlags.toString(16).padStart(2, '0')}`
 }
 
-/** Returns undefined if the metadata has no valid `traceparent`. */
+/** Reads the trace context from an event's metadata. Returns undefined if the metadata has no valid `traceparent`. */
 export function readTraceparent(metadata: unknown): TraceContext | undefined {
   const { traceparent } = (metadata ?? {}) as { readonly traceparent?: unknown }
   const [, traceId, spanId, flags] = (typeof traceparent === 'string' && form.exec(traceparent)) || []

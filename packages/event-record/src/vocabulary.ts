@@ -1,5 +1,5 @@
 /**
- * The types of the API. The store, the messages between client and node, and the client share them. `N` is the type of
+ * The types of the API, shared by the store, the client, and the messages between client and node. `N` is the type of
  * revisions and positions: a number in nodes and messages, a bigint in the client.
  */
 
@@ -8,16 +8,22 @@ export const expectedWords = ['any', 'noStream', 'streamExists'] as const
 export type Expected<N extends number | bigint = number> = (typeof expectedWords)[number] | N
 
 export type Direction = 'forward' | 'backward'
-/** `linearizable` sees everything that any node acknowledged before the read began; `local` sees what one node has. */
+/**
+ * A `linearizable` read sees everything that any node acknowledged before the read began. A `local` read sees only what
+ * the node that serves it has applied.
+ */
 export type Consistency = 'linearizable' | 'local'
 
 export const streamOrders = ['lastChange', 'name'] as const
-/** `lastChange` lists the stream with the newest event first; `name` sorts by the UTF-8 bytes of the names. */
+/**
+ * The sort order of a list of streams. `lastChange` puts the streams with the newest events first. `name` sorts by the
+ * UTF-8 bytes of the names.
+ */
 export type StreamOrder = (typeof streamOrders)[number]
 
 /**
- * An event matches an item if it has one of the types and all of the tags. If `types` or `tags` is absent or empty, it
- * excludes no event.
+ * An event matches an item if it has one of the types and all of the tags. If `types` or `tags` is absent or empty,
+ * that field matches every event.
  */
 export interface QueryItem {
   readonly types?: readonly string[]
@@ -30,8 +36,8 @@ export interface EventQuery {
 }
 
 /**
- * An event passes a filter if it passes each of the parts below. A part that is absent or an empty list excludes no
- * event. The node evaluates the filter on its indexes.
+ * An event passes a filter if it satisfies all of the fields below. A field that is absent or an empty list matches
+ * every event. The node uses its indexes to evaluate the filter.
  */
 export interface EventFilter {
   /** The event matches at least one of these items. */
@@ -45,7 +51,10 @@ export interface EventFilter {
   readonly categories?: readonly string[]
 }
 
-/** The dynamic consistency boundary of dcb.events: nothing is appended if an event matches. */
+/**
+ * A dynamic consistency boundary, as defined at dcb.events: nothing is appended if an existing event matches the
+ * condition.
+ */
 export interface AppendCondition<N extends number | bigint = number> {
   readonly failIfEventsMatch: EventQuery
   /**
@@ -78,14 +87,14 @@ export interface Appended<N extends number | bigint = number> {
   readonly revisions: readonly N[]
 }
 
-/** A requirement of an append that was not met. An error reports all of them at once. */
+/** A requirement of an append that was not met. A single error reports all violations of the append. */
 export type AppendViolation<N extends number | bigint = number> =
   /** A stream was not at the expected revision. `actual` is its last revision, or `noStream`. */
   | { readonly kind: 'revision'; readonly stream: string; readonly expected: Expected<N>; readonly actual: N | 'noStream' }
   /** The event at this position matches the append's condition. It is the newest matching event that was found. */
   | { readonly kind: 'condition'; readonly position: N }
 
-/** The messages of a subscription that carry no events. */
+/** Messages to a subscriber that do not carry events. */
 export type SubscriptionNotice<N extends number | bigint = number> =
   /**
    * The subscription has reached the end: all events up to this position have been delivered. If the subscription is
@@ -93,8 +102,7 @@ export type SubscriptionNotice<N extends number | bigint = number> =
    */
   | { readonly kind: 'caughtUp'; readonly position: N }
   /**
-   * The subscription is no longer at the end, but `lag` positions behind it (or revisions, if it is for a single
-   * stream).
+   * The subscription has fallen behind the end by `lag` positions, or by `lag` revisions if it is for a single stream.
    */
   | { readonly kind: 'fellBehind'; readonly position: N; readonly lag: N }
   /** All events up to this position have been considered, so a subscriber can resume after it. */

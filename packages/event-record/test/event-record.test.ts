@@ -164,7 +164,8 @@ describe('bytes that are not a record', () => {
         throw error
       }
     }
-    // `isRecord` does not check strings, and only `decodeRecord` checks the time.
+    // Checks that the three functions agree, with two exceptions: `isRecord` does not validate strings, and only
+    // `decodeRecord` validates the time.
     const decode = (hostile: Uint8Array): void => {
       const shape = isRecord(hostile)
       const body = refusalOf(() => decodeRecordBody(hostile))

@@ -7,13 +7,13 @@ import type { Cell } from '@synod/events'
 import type { ClientBase } from 'pg'
 
 /**
- * The maximum number of cells, and of bytes of their values, in one statement. A larger flush takes several statements.
- * A value that is larger than the limit gets a statement of its own.
+ * Limits for one statement: the number of cells, and the total size of their values in bytes. A larger flush is split
+ * into several statements. A value that exceeds the size limit gets a statement of its own.
  */
 const statementCellsMax = 1024
 const statementBytesMax = 1024 * 1024
 
-/** Must be called inside the transaction of a flush. */
+/** Writes the cells, and deletes those whose value is null. Must be called inside the transaction of a flush. */
 export async function writeCells(client: ClientBase, schema: string, cells: readonly Cell[]): Promise<void> {
   const removed = cells.flatMap(({ key, value }) => (value === null ? [Buffer.from(key)] : []))
   for (let from = 0; from < removed.length; from += statementCellsMax)
@@ -26,7 +26,7 @@ export async function writeCells(client: ClientBase, schema: string, cells: read
     )
 }
 
-/** Divides the cells that have a value among several statements. */
+/** Splits the cells into batches, one per SQL statement. Cells without a value are skipped. */
 function* statements(cells: readonly Cell[]): Iterable<{ readonly keys: readonly Buffer[]; readonly values: readonly Bytes[] }> {
   let [keys, values, bytes]: [Buffer[], Bytes[], number] = [[], [], 0]
   for (const { key, value } of cells) {
@@ -45,8 +45,8 @@ function* statements(cells: readonly Cell[]): Iterable<{ readonly keys: readonly
 /** Returns the exclusive end of the range of keys with this prefix. */
 export function endOfPrefix(prefix: string): Buffer {
   const end = Buffer.from(prefix)
-  // UTF-8 never contains the byte 255. So the last byte can be incremented, and a key with only the byte 255 comes
-  // after all others.
+  // UTF-8 never contains the byte 255, so incrementing the last byte cannot overflow. For an empty prefix, the single
+  // byte 255 serves as the end, because it sorts after every key.
   if (end.length === 0) return Buffer.of(255)
   end[end.length - 1]!++
   return end

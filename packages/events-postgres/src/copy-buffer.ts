@@ -1,6 +1,6 @@
 /**
  * Writes rows in the binary format of COPY (see `copiedRows` in @synod/postgres-schema). Each table of a flush has one
- * growing buffer, so that rows need no objects of their own.
+ * growing buffer, which avoids allocating an object for each row.
  */
 import type { Bytes } from '@synod/codec'
 import { copySignature } from '@synod/postgres-schema'

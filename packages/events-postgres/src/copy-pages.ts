@@ -10,7 +10,10 @@ import { copiedRows, copySignature, copyTrailer, endOfRow } from '@synod/postgre
 
 const slotsTable = 'slots (slot, first_position, count, index)'
 
-/** The tables with their columns, in the syntax of COPY. If this list changes, `form` has to change too. */
+/**
+ * The tables in a snapshot and their columns, in COPY syntax. If this list changes, the snapshot's format identifier
+ * (`form`) must change too.
+ */
 export const copiedTables = [
   'streams (number, name)',
   'runs (stream, count, revision, places)',
@@ -25,7 +28,7 @@ export const form = 'postgres 1'
 /** Rows are added to a page until it reaches this size. */
 const pageBytes = 1024 * 1024
 
-/** `chunks` is the output of one COPY. A chunk may end in the middle of a row. */
+/** Splits the output of one COPY (`chunks`) into pages. A chunk may end in the middle of a row. */
 export async function* copyPages(table: number, chunks: AsyncIterable<Buffer>): AsyncIterable<Buffer> {
   let held = Buffer.alloc(0)
   /** The end of the last complete row in `held`. */
@@ -50,7 +53,7 @@ export async function* copyPages(table: number, chunks: AsyncIterable<Buffer>): 
   if (end > 0) yield page()
 }
 
-/** Returns the rows of a page if it belongs to the table `slots`, otherwise none. */
+/** Returns the rows of a page from the table `slots`. Returns an empty list for a page from any other table. */
 export function slotsIn(page: Bytes): readonly SlotRow[] {
   const bytes = Buffer.from(page.buffer, page.byteOffset, page.length)
   if (copiedTables[bytes[0] ?? 0] !== slotsTable) return []

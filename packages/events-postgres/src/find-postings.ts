@@ -9,8 +9,8 @@ import { doesNotDecode, positionsOf, type PostingRow } from './posting-rows.ts'
 import { bytes, type Query } from './row.ts'
 
 /**
- * The maximum number of rows that a step reads for all questions together. These rows take a few megabytes. Each
- * question gets at least one row, even if this exceeds the limit.
+ * The maximum number of rows that one step (one SQL query) reads for all questions together. These rows take a few
+ * megabytes. Each question gets at least one row, even if this exceeds the limit.
  */
 const stepRowsMax = 4096
 /** The maximum number of rows that a step reads for one question. These rows contain up to half a million positions. */
@@ -18,7 +18,10 @@ const questionRowsMax = 1024
 /** How many rows the first step reads for one question, when it is not known yet how many positions a row has. */
 const firstRows = 16
 
-/** Returns the answers in the order of the questions. Rejects with a ReadSideError `damaged` if a row is damaged. */
+/**
+ * Looks up the positions that each question asks for, and returns them in the order of the questions. Rejects with a
+ * ReadSideError `damaged` if a row is damaged.
+ */
 export async function findPostings(
   questions: readonly PostingsQuestion[],
   schema: string,
@@ -44,9 +47,10 @@ export async function findPostings(
 }
 
 /**
- * The index finds rows by their last position, but the last row that overlaps the range may end after `high`. So the
- * first row that ends at `high` or later is included if it begins inside the range. The statement has one branch for
- * each direction, so that Postgres reads the index only up to the limit.
+ * Returns the SQL for one step. The index finds rows by their last position, but a row may begin inside the range and
+ * end after `high`. So the statement also looks at the first row that ends at or after `high`, and includes it if it
+ * overlaps the range. There is one branch for each direction, so that Postgres stops reading the index at the row
+ * limit.
  */
 function statement(schema: string): string {
   const meeting = `select first, last, count, positions from ${schema}.postings where term = q.term and last between q.low and

@@ -30,7 +30,7 @@ export class FlushConnection {
     this.#boot = boot
   }
 
-  /** Writes a flush. Rejects with a ReadSideError. */
+  /** Writes a flush. On failure, rejects with a ReadSideError. */
   async flush(flush: Flush): Promise<void> {
     const deadline = performance.now() + this.#settings.reconnectTimeoutMs
     for (let pauseMs = 20; ; pauseMs = Math.min(500, pauseMs * 2)) {
@@ -80,8 +80,8 @@ export class FlushConnection {
     if (this.#closed) throw new ReadSideError('closed', 'the read side was closed')
     if (this.#client !== undefined) return this.#client
     const client = new pg.Client(connectionOptions(this.#settings, 'synod-events-flush'))
-    // If a query is running, it fails too, and `flush` handles the failure. If no query is running, the next flush
-    // connects again.
+    // When the connection fails, any running query fails too, and `flush` handles that failure. If no query is running,
+    // the next flush reconnects.
     client.on('error', () => {
       if (this.#client === client) this.#client = undefined
     })
@@ -94,7 +94,7 @@ export class FlushConnection {
   async #drop(): Promise<void> {
     const client = this.#client
     this.#client = undefined
-    // Ignore errors, because a broken connection does not have to be ended.
+    // Ignore errors: `end` may fail on a broken connection, which is being discarded anyway.
     await client?.end().catch(() => {})
   }
 }

@@ -3,8 +3,8 @@ import type { ClientBase } from 'pg'
 import { damaged } from './row.ts'
 
 /**
- * The mark shows up to which slot the read side was flushed. Its row also contains a boot number, which identifies the
- * process that owns the read side. Only this row and the cells are ever updated.
+ * The mark records the last slot that was flushed to the read side. The mark's row also contains a boot number, which
+ * identifies the process that owns the read side. Only this row and the cells are ever updated.
  */
 export interface OwnedMark {
   readonly boot: number
@@ -31,8 +31,9 @@ export function isSameMark(left: ReadSideMark, right: ReadSideMark): boolean {
 }
 
 /**
- * Flushes are not synced, so Postgres may lose the last ones if it crashes while this process keeps running. So every
- * new connection first checks that the mark is not behind the last flush. Throws a ReadSideError `fenced` if it is.
+ * Throws a ReadSideError `fenced` if the stored mark is behind this process's last flush, or if another process has
+ * taken over the read side. Every new connection runs this check first. Flushes are not synced, so Postgres may lose
+ * the most recent ones if it crashes while this process keeps running.
  */
 export async function checkMark(client: ClientBase, schema: string, expected: OwnedMark): Promise<void> {
   const { rows } = await client.query<MarkColumns>(`select ${markColumns} from ${schema}.mark`)

@@ -1,11 +1,11 @@
 import type { Migrations } from '@synod/postgres-schema'
 
 /**
- * Only the mark and the cells are ever updated. Their tables leave room in each page, so that an update does not touch
- * an index. Names are stored as bytes, so that any name can be stored, even one with a zero character, and nothing
- * depends on a collation. The columns are in an order that needs no padding. The index of a slot consists mostly of
- * random ids, so Postgres is told not to compress it (storage `external`). The table `restoration` has one row from the
- * start of a restoration until the restored read side is opened.
+ * The schema of the read side. Only the tables `mark` and `cells` are ever updated. They leave room in each page, so
+ * that an update does not touch an index. Names are stored as bytes, so that any name can be stored, even one with a
+ * NUL character, and nothing depends on a collation. The columns are ordered to avoid alignment padding. The column
+ * `slots.index` consists mostly of random ids, so Postgres is told not to compress it (storage `external`). The table
+ * `restoration` has one row from the start of a restoration until the restored read side is opened.
  */
 export const migrations: Migrations = {
   '0001_events': `

@@ -3,8 +3,8 @@ import { checkOptions as check } from '@synod/postgres-schema'
 
 export interface PostgresReadSideOptions {
   /**
-   * `postgres://user:password@host:port/database`. The user must be allowed to create the schema. May be the log's
-   * database.
+   * `postgres://user:password@host:port/database`. The user must be allowed to create the schema. The database may be
+   * the same one that holds the log.
    */
   readonly connectionString: string
   /**
@@ -30,7 +30,7 @@ export type CheckedOptions = Required<PostgresReadSideOptions>
 
 const defaults = { schema: 'synod_events', readConnectionsMax: 4, reconnectTimeoutMs: 20_000, statementTimeoutMs: 30_000 }
 
-/** Throws a ReadSideError `invalid_options` that names the option. */
+/** Validates the options. If one is invalid, throws a ReadSideError `invalid_options` that names it. */
 export function checkOptions(given: unknown): CheckedOptions {
   return check(given, defaults, invalid)
 }

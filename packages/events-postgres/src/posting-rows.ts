@@ -15,11 +15,14 @@ import { damaged } from './row.ts'
 
 const version = 1
 /**
- * The maximum number of positions in a row. A position usually takes one to three bytes. So a row fits into its page,
- * and a reader that needs only a few positions reads little.
+ * The maximum number of positions in a row. A position usually takes one to three bytes, so a row fits into one
+ * Postgres page. The limit also keeps reads small when only a few positions are needed.
  */
 export const postingsRowMax = 512
-/** One COPY contains the rows of about this many terms: about half a megabyte if each term occurs once. */
+/**
+ * The approximate number of terms whose rows are sent in one COPY. That is about half a megabyte if each term occurs
+ * once.
+ */
 const copyTermsMax = 8192
 /** The size of a row without its positions. */
 const rowBytes = 62
@@ -74,7 +77,7 @@ function rowsOf(postings: readonly Postings[]): CopyBuffer {
   return rows
 }
 
-/** A row as it is read, with ascending positions. */
+/** A row as it is read from Postgres. Its positions are in ascending order. */
 export interface PostingRow {
   readonly first: number
   readonly last: number

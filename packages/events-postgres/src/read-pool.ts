@@ -1,7 +1,7 @@
 /**
- * The connections for reading. Their number is limited, and each connection checks the mark (mark.ts) before it is used
- * for the first time. If a connection is lost, its read is repeated on another one, which is safe because a read
- * changes nothing.
+ * A limited pool of connections for reading. Before its first use, each connection checks the mark (mark.ts), which
+ * records the owner of the read side and the last flushed slot. If a connection is lost, its read is repeated on
+ * another one, which is safe because a read changes nothing.
  */
 import { connectionOptions, openPool, readRows, type CopiedRow } from '@synod/postgres-schema'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -22,11 +22,11 @@ const planning = 'set plan_cache_mode = force_generic_plan; set enable_seqscan =
 export class ReadPool {
   readonly pool: pg.Pool
   readonly #settings: CheckedOptions
-  /** The mark that this process has written last. Undefined until the read side is opened. */
+  /** The mark most recently written by this process. Undefined until the read side is opened. */
   lastMark: OwnedMark | undefined
   /**
-   * The error that ended all reading and flushing: another process took over, or a flush has failed and it is unknown
-   * what was flushed. Later errors are ignored.
+   * The first error that stopped all reads and flushes. There are two possible causes: another process took over, or a
+   * flush failed with an unknown outcome.
    */
   #failure: ReadSideError | undefined
   #isClosing = false
@@ -41,7 +41,7 @@ export class ReadPool {
     })
   }
 
-  /** Runs a prepared statement, which is identified by its name. Rejects with a ReadSideError. */
+  /** Runs a prepared statement, which is identified by its name. On failure, rejects with a ReadSideError. */
   query(name: string, statement: string, values: readonly unknown[]): Promise<readonly Row[]> {
     return this.#retried(async () => {
       const { rows } = await this.pool.query<(string | number | Buffer | null)[]>({
@@ -54,7 +54,10 @@ export class ReadPool {
     })
   }
 
-  /** Runs a parameterless statement through COPY, which is faster for large results. Rejects with a ReadSideError. */
+  /**
+   * Runs a parameterless statement through COPY, which is faster for large results. On failure, rejects with a
+   * ReadSideError.
+   */
   copy(statement: string): Promise<readonly CopiedRow[]> {
     return this.#retried(() => readRows(this.pool, statement))
   }
@@ -75,7 +78,10 @@ export class ReadPool {
     }
   }
 
-  /** Ends all reading because of this error. Returns the first such error. */
+  /**
+   * Stops all reads because of this error. If an earlier error has already stopped them, returns that error; otherwise
+   * returns this one.
+   */
   failed(error: unknown): ReadSideError {
     this.#failure ??= readSideErrorOf(error)
     return this.#failure

@@ -1,6 +1,7 @@
 /**
- * Fills a read side from the pages of another one (copy-pages.ts). Each page is added in a transaction that also
- * increments the page count, so the count is right even after a crash. The mark (mark.ts) is set after the last page.
+ * Restores a read side from the snapshot pages of another read side (copy-pages.ts). Each page is added in a
+ * transaction that also increments the page count, so the count is right even after a crash. The mark (mark.ts) is set
+ * after the last page.
  */
 import { connectionOptions } from '@synod/postgres-schema'
 import { finished } from 'node:stream/promises'
@@ -14,8 +15,8 @@ import { readSideErrorOf } from './postgres-failure.ts'
 import type { CheckedOptions } from './postgres-read-side-options.ts'
 
 /**
- * The timeout of ANALYZE, which is the longest delay that a timer allows. ANALYZE reads tens of thousands of pages of
- * each large table, and if it timed out once, it would time out again at every start.
+ * The timeout for ANALYZE, set to the longest delay that a timer allows. ANALYZE reads tens of thousands of pages from
+ * each large table. If it timed out once, it would time out again on every startup.
  */
 const analyzeMsMax = 2 ** 31 - 1
 
@@ -46,7 +47,7 @@ export class Restoration implements MachineRestoration {
     this.#settings = settings
   }
 
-  /** Takes over the read side. Its schema must be up to date. Rejects with a ReadSideError. */
+  /** Takes over the read side. Its schema must be up to date. On failure, rejects with a ReadSideError. */
   static async begin(options: CheckedOptions, name: string, mark: ReadSideMark, settings: string): Promise<Restoration> {
     const client = new pg.Client(connectionOptions(options, 'synod-events-restore'))
     client.on('error', () => {}) // the query that is running, or the next one, fails too
@@ -100,8 +101,8 @@ export class Restoration implements MachineRestoration {
   }
 
   /**
-   * Continues restoring the snapshot with this name. If no restoration of this snapshot has begun, everything is
-   * deleted first.
+   * Resumes the restoration of the snapshot with this name. If there is none to resume, empties the read side and
+   * starts a new one.
    */
   async #begin(): Promise<void> {
     const schema = this.#schema
@@ -121,7 +122,10 @@ export class Restoration implements MachineRestoration {
     await this.#client.query('commit')
   }
 
-  /** Rejects with a ReadSideError. In that case, another restoration can continue where this one ended. */
+  /**
+   * Calls `run` in a transaction. On failure, rejects with a ReadSideError, and another restoration can resume where
+   * this one stopped.
+   */
   async #transaction(run: () => Promise<void>): Promise<void> {
     try {
       await this.#client.query('begin')

@@ -6,7 +6,7 @@ export type Row = readonly (string | number | Buffer | null)[]
 /** Runs a prepared statement, which is identified by its name. */
 export type Query = (name: string, statement: string, values: readonly unknown[]) => Promise<readonly Row[]>
 
-/** Throws a ReadSideError `damaged` if the value has a different type. */
+/** Returns a column value as bytes. Throws a ReadSideError `damaged` if the value has a different type. */
 export function bytes(value: Row[number] | undefined): Uint8Array {
   if (!Buffer.isBuffer(value)) throw damaged('a column that must hold bytes holds none')
   return new Uint8Array(value.buffer, value.byteOffset, value.length)

@@ -13,15 +13,15 @@ import { damaged } from './row.ts'
 
 const version = 1
 /**
- * The maximum number of events in a run. An event takes about 8 bytes. So a row fits into its page, and a reader that
- * needs a single event reads little.
+ * The maximum number of events in a run. An event takes about 8 bytes, so a row fits into one Postgres page. The limit
+ * also keeps reads small when only a single event is needed.
  */
 export const runEventsMax = 512
-/** The maximum number of bytes that one event takes. */
+/** The maximum number of bytes that one event takes in a row's `places`. */
 const placeBytesMax = 4 * varintBytesMax
 const rowBytes = 34
 
-/** Writes the runs of a flush, sorted by stream and revision like the index. */
+/** Writes the runs of a flush, sorted by stream and revision to match the order of the index. */
 export function runRows(flush: Flush, buffer: CopyBuffer): void {
   const { events, next, firstOf } = byStream(flush)
   const places = new Uint8Array(1 + runEventsMax * placeBytesMax)
@@ -54,7 +54,7 @@ export function runBytes({ from, to, slots }: Flush): number {
   return events * 12 + Math.min(events, 64 * slots.length) * rowBytes
 }
 
-/** Throws a ReadSideError `damaged` if the row cannot be decoded. */
+/** Decodes the events in a run's row. Throws a ReadSideError `damaged` if the row cannot be decoded. */
 export function eventsOfRun(stream: number, revision: number, count: number, places: Uint8Array): EventRow[] {
   if (places[0] !== version) throw doesNotDecode(stream, revision)
   const events: EventRow[] = []

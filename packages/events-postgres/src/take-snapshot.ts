@@ -1,8 +1,9 @@
 /**
- * Takes a snapshot of the state after the last flush. A single transaction (repeatable read) reads everything, so it
- * does not see later flushes, which continue in the meantime. The pages are stored in an unlogged table of their own,
- * which costs no WAL. This table is dropped when the snapshot is released, or at the latest when the read side is next
- * opened. The transaction delays vacuum, which matters little, because few rows are ever updated or deleted.
+ * Takes a snapshot of the state as of the last flush. Everything is read in a single repeatable-read transaction, so
+ * flushes can continue in the meantime without affecting the snapshot. The pages are stored in a separate table, which
+ * is unlogged and therefore writes no WAL. This table is dropped when the snapshot is released, or at the latest when
+ * the read side is next opened. The transaction delays vacuum, but that matters little, because few rows are ever
+ * updated or deleted.
  */
 import { connectionOptions } from '@synod/postgres-schema'
 import type { Bytes } from '@synod/codec'
@@ -16,7 +17,7 @@ import { readSideErrorOf } from './postgres-failure.ts'
 import type { CheckedOptions } from './postgres-read-side-options.ts'
 import type { ReadPool } from './read-pool.ts'
 
-/** Calls `onPage` with each page. Rejects with a ReadSideError. */
+/** Takes a snapshot and calls `onPage` with each page. On failure, rejects with a ReadSideError. */
 export async function takeSnapshot(
   options: CheckedOptions,
   reads: ReadPool,

@@ -256,7 +256,8 @@ describe('a Postgres read side', () => {
     await side.flush({ ...flush(1), postings: [{ term: far, positions }] })
     expect(await positionsOf(side, far, everything)).toEqual(positions)
     expect(await positionsOf(side, far, { ...everything, from: 3, to: 2 ** 32, backward: true })).toEqual([2 ** 31, 130])
-    // Reading ten positions of a common term reads only some of its rows, so a damaged row after them does not matter.
+    // To read ten positions of a common term, the read side needs only some of the term's rows. So damage to a later
+    // row does not matter.
     for (let n = 2; n <= 200; n++) await side.flush(flush(n))
     await sql(`update synod_events.postings set positions = '' where count = 2 and last between 150 and 200`)
     expect(await positionsOf(side, other, { ...everything, limit: 10 })).toHaveLength(10)
@@ -305,7 +306,7 @@ test('a snapshot is restored however long its statistics take', async () => {
   opened.push(restored)
   const restoration = await restored.restore('a'.repeat(64), snapshot.header, 's')
   for (const page of pages) await restoration.add(page)
-  // Only ANALYZE waits for this lock.
+  // Take a lock that blocks only ANALYZE.
   const holder = new pg.Client({ connectionString })
   await holder.connect()
   await holder.query('begin; lock table synod_events.slots in share update exclusive mode')

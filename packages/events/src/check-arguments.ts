@@ -1,13 +1,13 @@
 /**
- * Argument checks that are shared by many requests. They do not trust the declared types, because the values in HTTP
- * requests can have other types. Each throws an EventStoreError `invalid_argument` or `too_large`.
+ * Argument checks that are shared by many requests. They do not trust the declared TypeScript types, because values
+ * from HTTP requests may not match them. A failed check throws an EventStoreError `invalid_argument` or `too_large`.
  */
 import { principalBytesMax } from '@synod/log'
 import { tooLarge, type EventLimits } from './limits/event-limits.ts'
 import type { Consistency, Expected, QueryItem } from './event-store.ts'
 import { EventStoreError } from './event-store-error.ts'
 
-/** Accepts names that begin with `$`, because such streams can be read. */
+/** Validates a stream name. Accepts names that begin with `$`, because callers may read such system streams. */
 export function checkStreamName(stream: string, limits: EventLimits): void {
   checkText('stream name', stream, limits.streamNameBytesMax)
   if (stream === '') throw invalid('stream name must not be empty')
@@ -41,8 +41,9 @@ export function checkExpected(expected: Expected): void {
 }
 
 /**
- * Returns the length of the text in bytes. A short text that cannot exceed the limit is not measured; its number of
- * characters is returned instead. Refuses lone surrogates, because they cannot be encoded as UTF-8.
+ * Validates a string and returns its length in bytes. For a short string that cannot exceed the limit, skips counting
+ * the bytes and returns the number of characters instead. Refuses lone surrogates, because they cannot be encoded as
+ * UTF-8.
  */
 export function checkText(what: string, text: string, bytesMax: number): number {
   if (typeof text !== 'string') throw invalid(`${what} must be a string, not ${describe(text)}`)
@@ -56,7 +57,10 @@ export function checkPrincipal(principal: string): void {
   checkText('principal', principal, principalBytesMax)
 }
 
-/** Returns the texts without duplicates. `what` describes one of them in errors. */
+/**
+ * Validates a list of strings, and returns it without duplicates. `what` is the name used for an element of the list in
+ * error messages.
+ */
 export function checkTexts(what: string, list: readonly string[], bytesMax: number): readonly string[] {
   if (!Array.isArray(list)) throw invalid(`${what} must be given in a list of strings, not ${describe(list)}`)
   for (const text of list as readonly string[]) {
@@ -67,8 +71,8 @@ export function checkTexts(what: string, list: readonly string[], bytesMax: numb
 }
 
 /**
- * Returns the items of a condition or a filter, without duplicate types and tags in an item. `owner` names the
- * condition or the filter in errors.
+ * Validates the items of a condition or a filter, and returns them with duplicate types and tags removed from each
+ * item. `owner` is the name used for the condition or filter in error messages.
  */
 export function checkItems(owner: string, items: readonly QueryItem[], limits: EventLimits): readonly Required<QueryItem>[] {
   return items.map((item: QueryItem, at) => {
@@ -99,9 +103,9 @@ export function refuseSystemName(what: string, name: string): void {
   if (name.startsWith('$')) throw invalid(`${what} ${JSON.stringify(name)}: names that begin with $ are reserved for the system`)
 }
 
-/** Refuses the names of streams that callers cannot write. */
+/** Throws if callers are not allowed to write to a stream with this name. */
 export function refuseStreamName(stream: string): void {
   refuseSystemName('stream', stream)
-  // Every URL library resolves `.` and `..` in a path, even if they are percent-encoded.
+  // Every URL library treats `.` and `..` as relative path segments, even if they are percent-encoded.
   if (stream === '.' || stream === '..') throw invalid(`a stream cannot be named ${JSON.stringify(stream)}, because no URL could name it`)
 }

@@ -17,8 +17,8 @@ export class WrongExpectedRevisionError extends EventStoreError {
   /** The stream's last revision, or `noStream`. */
   readonly actual: number | 'noStream'
   /**
-   * All violations, in the order of writes and checks, with
-   * the condition last. The fields above repeat the first one.
+   * All violations in the append, in this order: its writes, its checks, and its condition. The fields above describe
+   * the first violation.
    */
   readonly violations: readonly AppendViolation[]
   constructor(
@@ -58,7 +58,7 @@ export class ConditionFailedError extends EventStoreError {
 const elsewhere =
   'it was saved from another log, perhaps before this cluster was re-created or restored from a backup: start again from the beginning, and rebuild whatever was built from the events'
 
-/** The caller gave a position that this log has not reached. `head` is the last position of the log. */
+/** The error for a position that this log has not reached. `head` is the last position of the log. */
 export function unknownPosition(position: number, head: number): EventStoreError {
   return new EventStoreError(
     'unknown_position',
@@ -67,8 +67,8 @@ export function unknownPosition(position: number, head: number): EventStoreError
 }
 
 /**
- * The caller gave a revision that the stream has not reached. `last` is the stream's last revision, or -1 if there is
- * no such stream.
+ * The error for a revision that the stream has not reached. `last` is the stream's last revision, or -1 if there is no
+ * such stream.
  */
 export function unknownRevision(stream: string, revision: number, last: number): EventStoreError {
   const why = last < 0 ? 'the stream has no events' : `the stream ends at revision ${last}`
@@ -78,7 +78,7 @@ export function unknownRevision(stream: string, revision: number, last: number):
   )
 }
 
-/** The caller reads or changes a stream that was permanently deleted. */
+/** The error for an attempt to read or change a stream that was permanently deleted. */
 export function tombstoned(stream: string): EventStoreError {
   return new EventStoreError('stream_tombstoned', `stream ${JSON.stringify(stream)} was permanently deleted: use another name`)
 }

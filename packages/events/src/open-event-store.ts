@@ -43,8 +43,8 @@ export interface OpenedEventStore extends EventStore {
 }
 
 /**
- * Closing the store ends its subscriptions. The log, and with it the machine, must be closed afterwards by whoever
- * opened it.
+ * Opens the event store. Closing the store ends its subscriptions, but does not close the log. Whoever opened the log
+ * must close it afterwards, which also closes the machine.
  */
 export function openEventStore(options: OpenEventStoreOptions): OpenedEventStore {
   const { log, machine, now = Date.now, drawId = drawUuid, node = '' } = options

@@ -7,11 +7,11 @@ import type { KnownPlaces } from './read/known-places.ts'
 import type { StoreSubjects } from './subjects/store-subjects.ts'
 import type { Verdict } from './machine/verdict.ts'
 
-/** The objects that appends, reads, subscriptions, groups and changes of a store share. */
+/** The objects that are shared by all operations of a store: appends, reads, subscriptions, groups and changes. */
 export interface StoreParts {
   readonly log: OrderedLog<Verdict>
   readonly machine: EventMachine
-  /** The limits that apply at this node now. They change with those of the cluster. */
+  /** The limits that currently apply on this node. They change when the cluster's limits change. */
   readonly limits: EventLimits
   readonly reader: EventReader
   readonly proposing: StoreProposing

@@ -1,4 +1,4 @@
-// Compares the list of ticks with one that keeps every tick.
+// Compares `AgeHorizon`, which merges old ticks, with a plain list that keeps every tick.
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { AgeHorizon, retentionTicksMax, type HorizonChange } from '../src/retention/age-horizon.ts'
@@ -6,7 +6,7 @@ import { AgeHorizon, retentionTicksMax, type HorizonChange } from '../src/retent
 const start = 1_700_000_000_000
 const [hour, day] = [3_600_000, 86_400_000]
 
-/** Keeps every tick, and the cells that the list reports. */
+/** Wraps an `AgeHorizon`. Records every tick, and also the cells that the horizon reports. */
 class Ticks {
   readonly all: { readonly time: number; readonly position: number }[] = []
   readonly cells = new Map<number, number>()
@@ -66,7 +66,7 @@ test('the position of a moment is exact to a thousandth of its age, and never de
             expect(now).toBeLessThanOrEqual(ticks.exactly(time - age + age / 1000))
             expect(restored.at(time - age)).toBe(now)
           }
-          // Fixed moments, which are checked again while the list grows.
+          // Remember some moments and query them again as the list grows. Their positions must never decrease.
           told.set(time - Math.floor(gapMs / 2), 0)
           for (const [moment, before] of told) {
             const now = ticks.horizon.at(moment)
@@ -102,8 +102,8 @@ test('a list that is restored from its cells behaves like the original', () => {
     }),
     {
       numRuns: 150,
-      // In this example, ticks of an older level become too old for their level while the youngest level has none to
-      // move.
+      // In this example, ticks on an older level of the `AgeHorizon` are due to move to the next level, while no tick
+      // on the youngest level is due to move.
       examples: [
         [
           [

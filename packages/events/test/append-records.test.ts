@@ -45,7 +45,7 @@ describe('records that the caller encoded', () => {
 
   test('are refused if two of them have the same id in one stream, but not if only the hashes of their ids are the same', async () => {
     const { store } = await openNode()
-    // The hash is 31 × the third word, xor the fourth.
+    // These two ids have the same hash. For them, the hash is (31 × the third 32-bit word) xor the fourth word.
     const [one, other] = [Uint8Array.from({ length: 16, 11: 1, 15: 31 }), Uint8Array.from({ length: 16, 11: 2, 15: 62 })]
     const append = (...streams: readonly (readonly [string, Uint8Array])[]): Promise<unknown> =>
       store.append({ writes: streams.map(([stream, id]) => ({ stream, records: [record({}, id)] })) })

@@ -14,7 +14,7 @@ const unless = (tag: string, after?: number): AppendCondition => ({
   ...(after !== undefined && { after }),
 })
 
-/** Two common tags that no event has together. */
+/** Events that alternate between two tags. Both tags are common, but no event has both. */
 const alternating = Array.from({ length: 400 }, (_, at) => event('A', 0, { tags: [at % 2 === 0 ? 'x' : 'y'] }))
 
 async function refusal(store: EventStore, request: TestRequest): Promise<Partial<EventStoreError>> {
@@ -331,7 +331,7 @@ describe('the order of verdicts', () => {
       [write('a'), writes[1]!],
     ])
       expect(await refusal(store, { writes: other })).toMatchObject({ code: 'event_id_conflict' })
-    // One of the writes alone is a retry, because its events are already in the stream.
+    // Sending just one of the writes again counts as a retry, because its events are already in the stream.
     expect(await store.append(toRequest({ writes: [writes[0]!] }))).toEqual({ position: 1, revision: 0, revisions: [0] })
   })
 

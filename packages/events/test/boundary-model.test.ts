@@ -1,8 +1,8 @@
 /**
- * Applies random appends and changes of retention to the machine, and compares every verdict with that of a model that
- * only knows the log. Appends have writes, checks, conditions that were looked up a while ago, keys, ids and retries.
- * The batches are random too: flushes happen before, during and after their prefetch, and crashes set the read side
- * back to an earlier flush or to nothing.
+ * Applies random appends and retention changes to the machine, and compares every verdict with the verdict of a model
+ * that knows only the log. The appends include writes, checks, keys, ids, retries, and conditions that were looked up a
+ * while ago. The batches are random too. Flushes happen before, during and after the prefetch of a batch. Crashes set
+ * the read side back to an earlier flush, or empty it.
  */
 import { createHash } from 'node:crypto'
 import fc from 'fast-check'
@@ -23,7 +23,7 @@ import {
 } from './boundary-model.ts'
 import { uuid } from './node.ts'
 
-// The machine accepts names that begin with `$` like all others.
+// The machine treats names that begin with `$` like any other name.
 const streams = ['a-1', 'a-2', 'b-1', 'b-2', '$c']
 const types = ['T', 'U', 'V', '$W']
 const tags = ['r', 's', 't', 'x:1', 'x:2']
@@ -88,7 +88,7 @@ const schedule = fc.array(
   fc.record({
     slots: fc.integer({ min: 1, max: 4 }),
     flush: fc.constantFrom('no', 'no', 'before', 'during', 'between', 'after'),
-    /** The number of flushes that a crash after the batch takes back. */
+    /** If set, the node crashes after the batch and loses this many flushes. */
     crash: fc.option(fc.nat(3), { nil: undefined, freq: 5 }),
     /** If true, another node continues from a snapshot of this one. */
     moves: fc.integer({ min: 0, max: 5 }).map((drawn) => drawn === 0),
@@ -174,7 +174,7 @@ async function open(storage: MemoryReadSideStorage, delays: number, machineLimit
   return [machine, storage] as const
 }
 
-/** Returns the read side of another node that was filled from a snapshot of this one. */
+/** Restores a snapshot of the given machine on another node, and returns the storage of that node's read side. */
 async function moved({ snapshots }: EventMachine, limits: Partial<EventMachineLimits>): Promise<MemoryReadSideStorage> {
   const storage = memoryReadSideStorage()
   const pages: Uint8Array[] = []
@@ -186,7 +186,10 @@ async function moved({ snapshots }: EventMachine, limits: Partial<EventMachineLi
   return storage
 }
 
-/** Delays all answers by some turns, so that a flush may end while streams are loaded. */
+/**
+ * Delays the answers of `streamsNamed` and `cellsNamed` by `turns` microtasks, so that a flush may complete while
+ * streams are being loaded.
+ */
 function delayed(inner: ReadSide, turns: number): ReadSide {
   return new Proxy(inner, {
     get(target, name: keyof ReadSide) {
@@ -214,7 +217,10 @@ function resolveAgain(given: readonly (readonly Asked[])[]): readonly (readonly 
   )
 }
 
-/** Looks up each condition in a model that is as far behind as the node was. */
+/**
+ * Adds the result of the lookup to each condition. The lookup runs against the model as it was `lag` slots earlier, to
+ * simulate a node that is behind.
+ */
 function lookUp(slots: readonly (readonly Given[])[], pinned: ModelLimits): readonly (readonly ModelCommand[])[] {
   const model = new BoundaryModel(pinned)
   const found = new Map<string, ModelLookup>()

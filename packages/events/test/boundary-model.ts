@@ -80,7 +80,10 @@ export class BoundaryModel {
     this.#limits = limits
   }
 
-  /** Returns an empty text for a change of retention, which another model covers. */
+  /**
+   * Applies a command, and returns the verdict as text. For a change of retention, returns an empty string, because
+   * another model covers those verdicts.
+   */
   apply(command: ModelCommand): string {
     switch (command.kind) {
       case 'append':
@@ -134,8 +137,8 @@ export class BoundaryModel {
       return isAsExpected ? [] : [`${place}:${last}`]
     })
     const isTooBroad = condition?.found === 'tooBroad'
-    // If the lookup found an event, this was the newest match up to `through`, so search up to there. If it found none,
-    // no event at all may match, so search all of them.
+    // If the lookup found an event, that event was the newest match up to `through`, so search only that far. If the
+    // lookup found nothing, there must be no match anywhere, so search all events.
     const match = condition === undefined || isTooBroad ? undefined : this.#match(condition, condition.found && condition.through)
     if (violations.length > 0 || match !== undefined) return `violated ${violations.join()} ${match?.position ?? 0}`
     const hidden = visible.findIndex(({ stream, revision }) => revision < this.#hiddenBelow(stream))

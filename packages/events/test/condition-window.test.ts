@@ -1,4 +1,4 @@
-/** Compares the window with a list that is searched completely. */
+/** Compares `ConditionWindow` with a linear search of a list. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { ConditionWindow } from '../src/append/condition-window.ts'

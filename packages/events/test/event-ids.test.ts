@@ -1,4 +1,7 @@
-/** Fills the window with so many ids that their hashes collide. Exactly the last `idWindow` ids are recognised. */
+/**
+ * Fills the id window with so many event ids that their hashes collide. Checks that exactly the last `idWindow` ids are
+ * recognised.
+ */
 import { expect, test } from 'vitest'
 import { appendEvents, event, openNode } from './node.ts'
 

@@ -146,7 +146,8 @@ describe('the machine', () => {
     await appendEvents(roomy.store, { stream: 's0', events: [event('x', 0, { id: uuid(first) })], expected: 'any' })
     let next = first + 1
     for (let round = 0; round < 60; round++) {
-      // Repeats the first event. Alone it is a retry, and together with new events a conflict.
+      // Some rounds repeat the first event. On its own, that event is a retry. Together with new events, it is a
+      // conflict.
       const isAgain = round % 6 === 5
       await Promise.allSettled(
         Array.from({ length: 1 + (round % 4) }, (_, at) =>

@@ -191,7 +191,8 @@ async function* subscribeIfOpen(store: EventStore, afterPosition: number): Async
   try {
     yield* store.subscribe({ afterPosition })
   } catch (error) {
-    // The store was closed before the subscription began. The next one continues.
+    // Ignore the error if the store was closed before the subscription began. The subscription on the next store takes
+    // over.
     if (!(error instanceof EventStoreError) || error.code !== 'unavailable') throw error
   }
 }

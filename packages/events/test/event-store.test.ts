@@ -274,7 +274,7 @@ test('a stream that is created while a reader looks for it is found', async () =
     },
   })
   const { store } = await openNode({ readSide, machine: { knownStreamsMax: 1 } })
-  // As soon as not all streams are known, the others are looked up.
+  // Exceed `knownStreamsMax`. From then on, any stream that is not known has to be looked up in the read side.
   for (const stream of ['b', 'c']) await appendEvents(store, { stream, events: [event('x')], expected: 'noStream' })
   const page = store.readStream('a', local)
   await looking.promise

@@ -46,7 +46,10 @@ export function passes({ items = [], prefixes = [], categories = [] }: EventFilt
   return categories.length === 0 || categories.includes(stream.split('-')[0] ?? '')
 }
 
-/** Delays each answer by a number of turns. The numbers are used one after the other, again and again. */
+/**
+ * Wraps a read side, and delays each answer by some turns of the event loop. The delays are taken from `turns`, in
+ * rotation.
+ */
 export function oddReadSide(readSide: ReadSide, turns: readonly number[]): ReadSide {
   let next = 0
   return new Proxy(readSide, {

@@ -1,6 +1,6 @@
 /**
- * Compares filtered reads, and other reads of partly hidden events, with a list that is searched completely. Flushes
- * are random, caches are tiny, answers of the read side are delayed, and events are appended meanwhile.
+ * Compares filtered reads, and other reads where some events are hidden, with a linear search of a list. Flushes are
+ * random, caches are tiny, the read side answers late, and events are appended during the reads.
  */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -16,7 +16,7 @@ const local = 'local' as const
 class World {
   readonly node: TestNode
   readonly hiding: Hiding
-  /** In order. Events that are still being appended are at the end. */
+  /** All events, in order. Those that are still being appended are at the end. */
   readonly events: KnownEvent[] = []
 
   constructor(node: TestNode) {
@@ -25,7 +25,7 @@ class World {
   }
 
   async append(drawn: readonly DrawnEvent[]): Promise<void> {
-    // All of them are appended in one turn, so the log keeps their order.
+    // All events are appended in one turn of the event loop, so the log keeps their order.
     await Promise.all(
       drawn.map(({ stream, type, tags }) => {
         const revision = this.events.filter((known) => known.stream === stream).length
@@ -169,7 +169,7 @@ async function query(
     }
     expect(page.events.length).toBeLessThanOrEqual(limit)
     if (isForward) expect(places(page.events)).toEqual(within(next, considered))
-    // A backward read may have begun anywhere among the events that were appended meanwhile.
+    // Events were appended while the first page was read, so a backward read may have started at any of them.
     else
       expect(
         meanwhile.map((_, at) => within(considered, Math.min(next, it.events.length - at - 1))).concat([within(considered, next)]),
@@ -454,7 +454,7 @@ describe('a read that waits for a position', () => {
     const { log } = it.node
     const look = log.read.bind(log)
     for (const consistency of ['local', 'linearizable'] as const) {
-      // Only the linearizable read itself succeeds. Any further look at the head of the log fails.
+      // Only the head lookups that make the reads linearizable succeed. Any further lookup of the log's head fails.
       let looks = consistency === 'linearizable' ? 2 : 0
       log.read = () => {
         log.isolated = looks-- <= 0

@@ -19,11 +19,11 @@ export interface Load {
 
 export interface Measured {
   readonly deliveries: number
-  /** Milliseconds from the call of the append to the delivery. */
+  /** The milliseconds between calling append and the delivery of the event. */
   readonly p50: number
   readonly p99: number
   readonly checkpoints: number
-  /** Of one core. */
+  /** The CPU usage, as a fraction of one core. */
   readonly cpuShare: number
 }
 
@@ -69,8 +69,8 @@ export async function measureFilteredSubscribers({ subscriptions, eventsPerSecon
 }
 
 /**
- * Appends events at a steady rate. Each has the time as its data, and is for one of the subscriptions. Returns the
- * number of events.
+ * Appends events at a steady rate. Each event has the current time as its data, and the tag of one of the
+ * subscriptions. Returns the number of events.
  */
 async function appendFor({ store }: TestNode, seconds: number, eventsPerSecond: number, subscriptions: number): Promise<number> {
   const startedAt = performance.now()

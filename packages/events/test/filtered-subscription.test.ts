@@ -1,7 +1,8 @@
 /**
- * Compares filtered subscriptions with a list. Every matching event is delivered once and in order, and no checkpoint
- * is beyond an event that was not delivered. Flushes, page sizes and the room of readers are random. Answers of the
- * read side are delayed, events become hidden, subscriptions resume, and appends never stop.
+ * Compares filtered subscriptions with a simple list of events. Every matching event must be delivered once and in
+ * order, and a checkpoint must never pass a matching event that has not been delivered. Flushes, page sizes and each
+ * reader's `room` are random. Meanwhile, the read side answers late, events become hidden, subscriptions resume, and
+ * appends continue.
  */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -147,7 +148,7 @@ test('a filtered subscription delivers what the model says, whatever happens on 
             const before = new Set(seen.slice(0, checkpoint.seen))
             expect(visible.filter((position) => position <= checkpoint.position && !before.has(position))).toEqual([])
           }
-          // Each checkpoint is before the events that are delivered after it.
+          // An event that is delivered after a checkpoint has a higher position than that checkpoint.
           for (const checkpoint of reader.checkpoints) expect(seen[checkpoint.seen] ?? Infinity).toBeGreaterThan(checkpoint.position)
         }
         await node.store.close()
@@ -163,7 +164,7 @@ async function append(node: TestNode, count: number, tags: readonly string[] = [
   for (let at = 0; at < count; at++) await appendEvents(node.store, { stream: 's-1', events: [event('x', at, { tags })], expected: 'any' })
 }
 
-/** Returns the messages until a checkpoint reaches the position, as `kind:position`. */
+/** Subscribes, and returns the messages as `kind:position`. Stops after the first checkpoint at or above `position`. */
 async function words(node: TestNode, options: SubscribeOptions, position: number): Promise<string[]> {
   const messages = await take(node.store.subscribe(options), (message) => message.kind === 'checkpoint' && message.position >= position)
   return messages.map((message) => `${message.kind}:${message.kind === 'events' ? message.events.at(-1)?.position : message.position}`)

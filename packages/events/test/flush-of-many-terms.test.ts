@@ -8,11 +8,12 @@ test('tags that no other event has count like events towards the limit of unflus
   const append = (at: number, tags: readonly string[]) =>
     appendEvents(store, { stream: 'a-1', events: [event('x', at, { id: uuid(at), tags })], expected: 'any' })
   for (let at = 0; at < 20; at++) await append(at, ['one', 'other'])
-  // The first event has four new terms, so it counts as three. The other 19 have no new terms, and count as one each.
+  // An event counts as one less than the number of its new terms, but at least as one. The first event has four new
+  // terms, so it counts as three. The other 19 have none, and count as one each.
   expect(machine.counters()).toMatchObject({ unflushedEvents: 22, flushes: 0 })
   for (let at = 20; at < 50; at++) await append(at, ownTags(at))
   expect(machine.counters()).toMatchObject({ unflushedEvents: 22 + 30 * 63, flushes: 0 })
-  // Two more events are enough for a flush, which begins at once. After it, their terms count as new again.
+  // Two more events are enough to start a flush immediately. After the flush, their terms count as new again.
   for (let at = 50; at < 52; at++) await append(at, ownTags(at))
   await expect.poll(() => machine.counters()).toMatchObject({ unflushedEvents: 0, flushedEvents: 52, flushes: 1 })
   await append(52, ownTags(51))

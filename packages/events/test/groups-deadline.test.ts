@@ -1,6 +1,6 @@
 /**
- * An attempt, and its deadline, begin with the handler. In these tests, consumers handle one event after another in
- * virtual time, while further events wait in their process.
+ * An attempt begins when its handler starts, and its deadline is counted from then. In these tests, consumers handle
+ * events one at a time in virtual time, while further events wait in the consumer's process.
  */
 import { expect, test } from 'vitest'
 import {
@@ -67,11 +67,11 @@ class World {
   }
 }
 
-/** Handles one event after another, each for as long as `handle` takes, and acknowledges it. */
+/** A consumer that handles events one at a time. It waits for `handle` to finish, and then acknowledges the event. */
 class SlowConsumer {
   readonly consumer: GroupConsumer
   readonly handled: string[] = []
-  /** All events that it has received, whether handled or not. */
+  /** All events that this consumer has received, whether it has handled them or not. */
   readonly told: string[] = []
   readonly #queue: { readonly event: GroupEvent; readonly generation: number }[] = []
   readonly #ending = new AbortController()
@@ -139,7 +139,7 @@ test('a consumer gets few events at first, and more as it answers', async () => 
 
 test('an acknowledgement after the deadline counts: while it is retried, and when it was parked', async () => {
   const world = await World.open({ ackDeadlineMs: 1000, attemptsMax: 3 }, ['a', 'b', 'c', 'd'])
-  // Event 2 is delivered again once, but not handled again. Event 3 fails at the moment when its handler ends.
+  // Event 2 is redelivered once, but not handled again. The deadline of event 3 expires just as its handler ends.
   const times = new Map([
     [2, 1500],
     [3, 1000],

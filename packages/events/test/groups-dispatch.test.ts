@@ -41,7 +41,7 @@ class World {
   readonly acknowledged = new Set<number>()
   readonly roll: () => number
   failure: Error | undefined
-  /** The codes of the errors with which the consumers of closed stores ended. */
+  /** The error codes that consumers received when their store closed. */
   readonly told: string[] = []
   readonly #machine: EventMachine
   readonly #log: SequentialLog<Verdict>
@@ -62,8 +62,9 @@ class World {
   }
 
   /**
-   * Checks the order within a stream and a generation. The next delivery is either another attempt for the same event,
-   * or a later event after the previous one was finally answered.
+   * Records a delivery, and checks the order within its stream and generation. A delivery must be either another
+   * attempt at the previous event, or a later event. A later event is only allowed once the previous one was
+   * acknowledged or skipped.
    */
   deliver(event: GroupEvent, generation: number, answer: Answer): Delivery {
     const delivery = { event, answer, isAnswered: false }
@@ -94,7 +95,7 @@ class World {
     if (!held) throw new Error(`there was no ${what}`)
   }
 
-  /** Lets virtual time pass until the promise has an answer. */
+  /** Advances virtual time until the promise settles. */
   async ask<T>(promise: Promise<T>): Promise<T> {
     let isOver = false
     void promise.catch(() => {}).finally(() => (isOver = true))
@@ -224,14 +225,14 @@ test.each([1, 2, 3])(
     expect(parked.length).toBe(status?.parked)
     const aside = new Set(parked.map(({ event: { position } }) => position))
     expect(parked.filter(({ reason }) => reason === 'follows').length).toBeGreaterThan(0)
-    // No event was lost: each is either parked or was finally answered by a consumer.
+    // No event was lost: each one is parked, or has received a final answer from a consumer.
     const missing: number[] = []
     for (let position = 1; position <= rounds * 300; position++)
       if (!aside.has(position) && !world.acknowledged.has(position)) missing.push(position)
     expect(missing).toEqual([])
     expect([...aside].filter((position) => world.settled.has(position))).toEqual([])
 
-    // Parked events are replayed in the order of their streams, to consumers that acknowledge everything.
+    // Parked events are replayed in order within each stream. This time, the consumer acknowledges everything.
     for (const { end } of consumers) end()
     const before = world.deliveries.length
     nodes[0]!.consume('g', () => 'acknowledge', 20)
@@ -245,7 +246,7 @@ test.each([1, 2, 3])(
     const again = world.deliveries.slice(before)
     expect(new Set(again)).toEqual(aside)
 
-    // A store that closes lets its consumers leave, and ends them with an error.
+    // When a store closes, its consumers leave their groups and end with an error.
     for (const node of nodes) node.isClosing = true
     await world.ask(Promise.all(nodes.map((node) => node.store.close())))
     expect(await world.ask(statusOf(home, 'g'))).toMatchObject({ consumers: [], lag: 0 })

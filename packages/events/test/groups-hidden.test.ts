@@ -85,7 +85,7 @@ test('nothing follows a parked event that is hidden', async () => {
 test('an event that becomes hidden in any stage does not block its partition', async () => {
   const { store } = await openNode({ limits: { groupProgressMs: 50, groupWindowMax: 4 } })
   await store.groups.put('g', { partitions: 1, ackDeadlineMs: 600_000 })
-  // The second event waits for the first.
+  // The second event is in the same stream as the first, so it has to wait.
   await append(store, 'hand', 'hand', 'hand-2', 'failed')
   const { told, end } = consume(store, ({ stream, attempt }) => {
     if (stream === 'last') return 'acknowledge'

@@ -1,4 +1,5 @@
-// An event is delivered again in a new generation, and then the earlier delivery is acknowledged.
+// Tests a late acknowledgement: it belongs to an earlier delivery, and the event has since been redelivered in a new
+// generation.
 import type { GroupEvent, GroupMessage } from '@synod/events'
 import { expect, test } from 'vitest'
 import { appendEvents, event, openNode } from './node.ts'

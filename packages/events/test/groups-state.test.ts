@@ -124,8 +124,8 @@ class Model {
 }
 
 /**
- * A report as a correct node would make it. Some open events are answered. Some parked ones are acknowledged late, or
- * were hidden.
+ * Returns a report that a correct node could send. Some open events are answered. Some parked events are reported as
+ * settled, as if they had been acknowledged late or hidden.
  */
 function honestPart(model: Model, partition: number, number: number, dice: () => number): PartitionReport {
   const open = positionsOf(partition).filter((position) => model.places.get(position) === 'open')
@@ -187,7 +187,7 @@ function checkAgainst(view: GroupView, model: Model): void {
     if (model.places.get(position) === 'parked') throw new Error(`${position} was acknowledged and is parked`)
 }
 
-/** Checks that the assignment is even, has no members that have left, and moves no partition without need. */
+/** Checks that the assignment is even, includes no member that has left, and moves no partition unnecessarily. */
 function checkAssignment(view: GroupView, before: readonly (string | undefined)[]): void {
   const ids = [...view.members.keys()]
   const counts = ids.map((id) => view.owners.filter((owner) => owner === id).length)
@@ -197,8 +197,8 @@ function checkAssignment(view: GroupView, before: readonly (string | undefined)[
   const had = ids.map((id) => before.filter((owner) => owner === id).length)
   const larger = partitions % ids.length
   const share = Math.floor(partitions / ids.length)
-  // If the members with the most partitions keep the larger shares, no even assignment can keep more partitions in
-  // place.
+  // The largest number of partitions that an even assignment can leave with their owners. This maximum is reached by
+  // giving the larger shares to the members that had the most partitions.
   const kept = had.toSorted((a, b) => b - a).reduce((sum, count, at) => sum + Math.min(count, at < larger ? share + 1 : share), 0)
   expect(view.owners.filter((owner, partition) => owner === before[partition]).length - (ids.length === 0 ? partitions : 0)).toBe(kept)
 }

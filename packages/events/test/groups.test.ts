@@ -198,7 +198,7 @@ describe('a group', () => {
         { position: 2, partition: expect.any(Number), attempts: 1, reason: 'no' },
         { position: 4, partition: expect.any(Number), attempts: 0, reason: 'follows' },
       ])
-      // The consumer is still a member. A node only proposes that its instance has expired after a long silence.
+      // The consumer is still a member. The new node only proposes to expire the crashed instance after a long silence.
       expect(status.consumers).toHaveLength(1)
     }
   })
@@ -443,7 +443,7 @@ describe('a consumer', () => {
     log.isolated = true
     const reading = store.readAll({ limit: 1, consistency: 'local', atLeast: 5 })
     log.refusal = { fate: 'never', why: 'notServing' }
-    // If the read went round and round without waiting, it would block everything else, even the timeout of this test.
+    // Detect a busy loop in the read. Such a loop would block everything else, even the timeout of this test.
     let looks = 0
     vi.spyOn(machine, 'position').mockImplementation(() => {
       if (++looks > 1_000) throw new Error('it goes round and round')

@@ -7,7 +7,7 @@ interface Hidden {
 
 const nothing: Hidden = { belowRevision: 0, throughPosition: 0 }
 
-/** Hides events as the test decides, instead of retention. Hidden events stay hidden. */
+/** Stands in for retention, so that a test can choose which events are hidden. Hidden events stay hidden. */
 export class Hiding {
   readonly #hidden = new Map<string, Hidden>()
   readonly deleted = new Set<string>()

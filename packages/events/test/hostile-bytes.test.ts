@@ -1,4 +1,4 @@
-// Passes damaged commands and rows of the read side directly to their decoders.
+// Tests the decoders directly, with damaged commands and damaged read-side rows.
 import type { Bytes } from '@synod/codec'
 import { fuzzDecoder } from '@synod/codec/fuzz'
 import { ReadSideError } from '@synod/events'

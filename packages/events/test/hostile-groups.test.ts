@@ -1,4 +1,4 @@
-// Passes damaged commands and cells of groups directly to their decoders.
+// Tests the decoders of consumer groups directly, with damaged commands and cells.
 import { ByteReader, type Bytes } from '@synod/codec'
 import { fuzzDecoder } from '@synod/codec/fuzz'
 import { ReadSideError } from '@synod/events'

@@ -1,4 +1,4 @@
-// Passes damaged commands, ticks and cells of retention directly to their decoders.
+// Tests the decoders of retention directly, with damaged commands, ticks and cells.
 import { MalformedError, type Bytes, type ByteReader } from '@synod/codec'
 import { fuzzDecoder } from '@synod/codec/fuzz'
 import { ReadSideError } from '@synod/events'

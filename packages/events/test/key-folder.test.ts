@@ -36,7 +36,7 @@ test('previous content is overwritten on the disk', async () => {
   for (const change of [() => store.save('a', Buffer.from('new')), () => store.remove('a')]) {
     await store.save('a', Buffer.from('secret'))
     const [file] = await readdir(folder)
-    // A second link to the same file shows what happens to its content.
+    // A hard link to the file lets the test see what happens to the old content.
     const seen = `${folder}-seen`
     await link(join(folder, file!), seen)
     expect(await readFile(seen, 'latin1')).toContain('secret')

@@ -1,6 +1,6 @@
 /**
- * Callers may give places that they saved from another log. Every operation refuses a place that this log does not
- * have, but waits for one that this node has not reached yet.
+ * A caller may pass a position or a revision that it saved from another log. Every operation refuses one that does not
+ * exist in this log. If it exists but this node has not reached it yet, the operation waits.
  */
 import { describe, expect, test } from 'vitest'
 import type { AppendCondition, EventStore, SubscribeOptions } from '@synod/events'
@@ -19,8 +19,8 @@ function append(store: EventStore, stream = 's'): Promise<unknown> {
 const read = { limit: 5, consistency: 'linearizable' } as const
 
 /**
- * Every operation that takes a place. Stream `s` has one event for each position, and `place` is the last one that the
- * caller has seen.
+ * Every operation that takes a position or a revision. All events are in stream `s`, and `place` is the last position
+ * that the caller has seen.
  */
 const doors: readonly (readonly [name: string, ask: (store: EventStore, place: number) => Promise<unknown>])[] = [
   ['readAll from', (store, place) => store.readAll({ ...read, from: place + 1 })],
@@ -100,7 +100,7 @@ describe('a place that a node has not reached yet', () => {
   test.each(waiting)('%s waits for the event without a quorum', async (name, ask) => {
     const { store, log } = await openWith(4)
     log.isolated = true
-    // These operations do a linearizable read in any case.
+    // These operations always do a linearizable read, so they fail without a quorum.
     if (/^(readAll|query|readStream)/.test(name) && !name.includes('local')) {
       await expect(ask(store, 5)).rejects.toMatchObject({ code: 'unavailable' })
       return

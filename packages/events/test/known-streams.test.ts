@@ -1,11 +1,17 @@
-/** Known streams need no lookup in the read side, and their revisions are right, however few of them are known. */
+/**
+ * Tests that known streams (known-streams.ts) need no lookup in the read side, and that revisions are correct no matter
+ * how few streams are known.
+ */
 import { setImmediate } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import type { EventMachineLimits } from '@synod/events'
 import { memoryReadSide, memoryReadSideStorage, type MemoryReadSideStorage } from '@synod/events/memory'
 import { appendEvents, event, openNode, type TestNode } from './node.ts'
 
-/** Nothing stays in the tail or in the cache, so only what is known needs no lookup. */
+/**
+ * With these limits, nothing stays in the tail or in the cache. So every stream needs a lookup, unless it is one of the
+ * known streams (known-streams.ts).
+ */
 const forgetful = { tailBytesMax: 1, streamCacheMax: 1, flushDelayMs: 0 }
 
 interface Opened extends TestNode {

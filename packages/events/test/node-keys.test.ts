@@ -13,7 +13,7 @@ interface Member {
   isDown: boolean
 }
 
-/** Nodes that ask each other directly. */
+/** A set of nodes that call each other directly, without a network. */
 class Members {
   readonly #members = new Map<string, Member>()
   readonly #answerers = new Map<string, Parameters<MachinePeers['answer']>[0]>()
@@ -80,7 +80,7 @@ test('a node that has lost its keys gets those of the others, without the forgot
   expect(b.keys.isComplete).toBe(true)
   expect(b.keys.key('customer-7', 0)).toBeUndefined()
   expect(b.keys.key('customer-7', 1)).toEqual(a.keys.key('customer-7', 1))
-  // The node also finds the keys on its own disk.
+  // After a restart, b finds the keys on its own disk, without asking a.
   a.isDown = true
   const again = await members.open('b', keyStoreOf(disk), tree)
   expect(again.keys.key('customer-7000', 0)).toEqual(a.keys.key('customer-7000', 0))
@@ -128,7 +128,7 @@ test('forgotten subjects take no memory for their keys', async () => {
     ;(runInNewContext('gc') as () => void)()
     return process.memoryUsage().arrayBuffers
   }
-  // A disk outside of the measured memory.
+  // A fake disk. It holds the files as strings, so they do not count towards the measured memory (`arrayBuffers`).
   const files = new Map<string, string>()
   const fileOf = (name: string) => ({
     length: files.get(name)!.length,

@@ -52,7 +52,7 @@ export async function openNode({
   return { store, machine, log, storage }
 }
 
-/** An event that is not encoded yet. If it has no id, the store draws one. */
+/** An event that is not encoded yet. If it has no id, the store generates one. */
 export interface TestEvent extends EventToRecord {
   readonly id?: string
 }

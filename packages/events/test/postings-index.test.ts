@@ -1,4 +1,7 @@
-/** Compares the index of postings with lists that are searched completely, and terms of bytes with terms of text. */
+/**
+ * Compares the postings index with a linear search of lists. Also checks that a term is the same whether it is computed
+ * from bytes or from text.
+ */
 import { setImmediate } from 'node:timers/promises'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -28,7 +31,7 @@ test('flushed postings and those in memory together are those that were added, e
   await fc.assert(
     fc.asyncProperty(fc.array(step, { maxLength: 80 }), async (steps) => {
       const index = new PostingsIndex(memoryReadSide(), new ConditionWindow(5))
-      // Each stream remembers where the postings of its category are, so several streams share a category here.
+      // Each stream remembers where the postings of its category are. To test this, several streams share a category.
       const streams = Array.from({ length: 6 }, (_, at) => new StreamState(`s${at % 2}-${at}`))
       const added: { readonly position: number; readonly terms: ReadonlySet<Term> }[] = []
       const flushed = new Map<Term, number[]>()
@@ -81,7 +84,8 @@ test('bytes and text have the same term', () => {
   )
   const large = 'y'.repeat(10_000)
   expect(termOfBytes('tag', Buffer.from(large), 0, large.length)).toBe(termOf('tag', large))
-  // The first 16 bytes of the SHA-256 of 01 41. They are stored in read sides, so they must never change.
+  // The first 16 bytes of the SHA-256 of the bytes 01 41. Terms are stored in read sides, so this value must never
+  // change.
   expect(Buffer.from(termOf('type', 'A'), 'latin1').toString('hex')).toBe('acfa6b0e008d0208f16026b4d17a4c07')
 })
 

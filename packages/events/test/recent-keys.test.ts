@@ -1,4 +1,4 @@
-/** RecentKeys always answers like a list that is searched from the end. */
+/** Tests that RecentKeys always gives the same answer as searching a list from the end. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { RecentKeys } from '../src/machine/recent-keys.ts'
@@ -9,7 +9,7 @@ interface Key {
   readonly revision: number
 }
 
-/** Few different keys, so that many are there already. */
+/** There are only a few distinct keys, so that many steps use a key that is already present. */
 const key = fc.record({
   id: fc.tuple(fc.nat(3), fc.nat(20)).map(([first, last]) => Uint8Array.of(first, ...Array.from({ length: 14 }, () => 0), last)),
   stream: fc.nat(2),

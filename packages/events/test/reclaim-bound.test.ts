@@ -1,4 +1,4 @@
-// A node may reclaim slots up to the lowest bound of the voters, the log and the machine.
+// The voters, the log and the machine each limit how far a node may reclaim. Tests that the lowest limit applies.
 import { startReclaiming } from '@synod/events'
 import type { LogSpace } from '@synod/log'
 import { expect, test, vi } from 'vitest'

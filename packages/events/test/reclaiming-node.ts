@@ -14,7 +14,7 @@ import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
 import { vi } from 'vitest'
 import { SequentialLog } from './sequential-log.ts'
 
-/** The storage of a node that has ended. */
+/** The storage that remains after a node has stopped. */
 export interface NodeRemains {
   readonly disk: MemoryDisk
   readonly storage: MemoryReadSideStorage
@@ -110,7 +110,7 @@ export class ReclaimingNode {
     await this.machine.flush()
     await this.storeSlots()
     const begun = this.passes
-    // A piece that does not change is left alone for up to 32 passes. After 70 passes, every piece was looked at.
+    // The reclaimer skips an unchanged piece for up to 32 passes. So after 70 passes, it has examined every piece.
     await vi.waitFor(() => {
       if (this.passes < begun + 70) throw new Error('not yet')
     }, 20_000)

@@ -114,7 +114,8 @@ test('readers see no gap meanwhile, and no hidden event comes back', async () =>
         from = page.at(-1)!.revision + 1
       }
       const seen = found.map(({ revision }) => revision)
-      // Events that become hidden during a read may be missing at its beginning, but not in between.
+      // Events that become hidden while the pages are read may be missing. But a gap may only follow an event that is
+      // now hidden.
       expect(seen[0]).toBeGreaterThanOrEqual(lowest)
       const gap = seen.findIndex((revision, at) => at > 0 && revision !== seen[at - 1]! + 1)
       if (gap > 0) expect(seen[gap - 1]).toBeLessThan(first)

@@ -33,7 +33,7 @@ const metadata = fc.record(
   },
   { requiredKeys: [] },
 )
-/** How much too slowly a clock runs. */
+/** How far a clock lags behind the true time. */
 const slowMs = fc.oneof({ weight: 4, arbitrary: fc.constant(0) }, fc.nat(9000))
 /** How far a node's retention time is behind if the node has not applied the last ticks yet. */
 const behindMs = fc.oneof({ weight: 6, arbitrary: fc.constant(0) }, fc.constant(1))
@@ -148,7 +148,7 @@ class Run {
         this.#storages.push(structuredClone(this.#node.storage))
         return
       case 'crowd': {
-        // Each time, another stream is used, so that the cache drops the streams under test.
+        // Use a new stream each time, to push the streams under test out of the cache.
         const stream = `other-${this.#crowds++}`
         this.#model.append(stream, 1)
         await appendEvents(store, { stream, events: [event('E')], expected: 'any' })
@@ -171,7 +171,8 @@ class Run {
   }
 
   /**
-   * Checks that two new nodes come to the same state: one has only the log, and the other one also has the read side.
+   * Checks that two new nodes reach the same state as this one. The first starts from the log alone, and the second
+   * from the log and a copy of the read side.
    */
   async checkFromLog(): Promise<void> {
     const { machine, log } = this.#node

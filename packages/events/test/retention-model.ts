@@ -16,7 +16,10 @@ interface ModelEvent {
 
 interface Told extends Pick<Tick, 'nonce' | 'clock'> {
   readonly head: number
-  /** The clock from which the node measures the next step of retention time. Undefined until it begins to measure. */
+  /**
+   * The clock reading from which the node measures the next step of retention time. Undefined until the node begins to
+   * measure.
+   */
   from: number | undefined
 }
 
@@ -29,7 +32,7 @@ export class RetentionModel {
   readonly events: ModelEvent[] = []
   readonly streams = new Map<string, ModelStream>()
   readonly #told = new Map<string, Told>()
-  /** Has only the ticks that count. Each is in a later second than the one before, and has new events. */
+  /** Only the ticks that matter: each is in a later second than the previous one, and covers new events. */
   readonly #ticks: { readonly time: number; readonly head: number }[] = []
   readonly #voters: readonly string[]
   #now = { time: 0, head: 0 }

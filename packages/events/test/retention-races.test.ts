@@ -68,7 +68,7 @@ test('an answer about a stream is never older than the question', async () => {
 
   for (let round = 0; round < rounds; round++) {
     const name = names[roll(names.length)]!
-    // A stream has only one change at a time, so that the changes have an order.
+    // Allow only one change per stream at a time, so that the order of its changes is known.
     const isChanging = asked.get(name) !== applied.get(name)
     const what = roll(8)
     if (what < 2 && !isChanging && asked.get(name)! < 390) start(() => change(name))

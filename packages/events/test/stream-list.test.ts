@@ -164,7 +164,7 @@ test('all pages together list each stream once, whatever is appended, deleted or
           for (const one of after) await run.step(one)
           // The list may or may not have a stream that was deleted.
           for (const one of meanwhile[page] ?? []) if (one.kind === 'delete') touched.add(one.stream)
-          // The step may have been applied before the list began.
+          // This concurrent append may have been applied before the listing began.
           if (page === 0 && during?.kind === 'append') touched.add(during.stream)
           listed.push(...streams)
           cursor = next

@@ -2,7 +2,7 @@
 import type { SubscriptionMessage } from '@synod/events'
 import { appendEvents, event, eventsOf, type TestNode } from './node.ts'
 
-/** Appends events one by one, with their number as data. */
+/** Appends events one by one. The data of each event is its number. */
 export async function append(node: TestNode, stream: string, count = 1): Promise<void> {
   for (let at = 0; at < count; at++) await appendEvents(node.store, { stream, events: [event('x', at)], expected: 'any' })
 }

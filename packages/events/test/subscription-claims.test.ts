@@ -1,4 +1,5 @@
-// Tests that a subscription does not claim to have considered events that were appended while it looked for the end.
+// Tests events that are appended while a subscription looks up the end of its stream. The subscription must not report
+// a position that covers these events before it has delivered them.
 import { expect, test } from 'vitest'
 import { appendEvents, event, openNode, type TestNode } from './node.ts'
 
@@ -6,7 +7,7 @@ async function append({ store }: TestNode, stream: string): Promise<void> {
   await appendEvents(store, { stream, events: [event('E')], expected: 'any' })
 }
 
-/** Returns the messages as text, up to the event at the position. */
+/** Subscribes to the stream, and returns its messages as text, up to the event at position `last`. */
 async function until({ store }: TestNode, stream: string, last: number): Promise<string[]> {
   const told: string[] = []
   for await (const message of store.subscribe({ stream })) {

@@ -58,7 +58,7 @@ test('stalled subscribers keep no slots in memory that the tail has dropped', as
     await messages.next()
     stalled.push(messages)
     slots.push(...log.slots.filter(({ buffer }) => buffer.byteLength > 500_000).map(({ buffer }) => new WeakRef(buffer)))
-    // Drop the slots from this log, because it keeps them in memory, which a real one does not.
+    // This test log keeps its slots in memory, unlike a real log, so drop them.
     log.slots.fill(new Uint8Array(0))
     await machine.flush()
   }
@@ -75,7 +75,7 @@ test('stalled subscribers keep no slots in memory that the tail has dropped', as
   for (const messages of stalled) await messages.return?.()
 })
 
-/** Opens a node with 30 stored events, whose pages have 10 events. */
+/** Opens a node with 30 stored events. Its subscriptions read 10 events per page. */
 async function stored(limits: NodeOptions['limits'], dataBytes = 6400): Promise<{ readonly node: TestNode; readonly pages: () => number }> {
   const node = await openNode({ machine: { tailBytesMax: 1, flushDelayMs: 0 }, limits: { subscriptionPageEventsMax: 10, ...limits } })
   for (let at = 0; at < 30; at++)

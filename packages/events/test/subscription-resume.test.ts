@@ -3,7 +3,10 @@ import type { SubscribeOptions, SubscriptionMessage } from '@synod/events'
 import { appendEvents, event, type NodeOptions, openNode, type TestNode } from './node.ts'
 import { append, turns } from './subscribing.ts'
 
-/** Returns the messages as `kind:position`, up to the first one of this kind at or above the position. */
+/**
+ * Subscribes, and returns the messages as `kind:position`. Stops after the first message of the given `kind` that is at
+ * or above `position`.
+ */
 function said(node: TestNode, options: SubscribeOptions, kind: SubscriptionMessage['kind'], position: number): Promise<string[]> {
   return (async () => {
     const words: string[] = []

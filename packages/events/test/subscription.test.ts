@@ -27,7 +27,7 @@ describe('a subscription', () => {
     }
     const messages = take(node.store.subscribe({}), isCaughtUp)
     await turns()
-    // The node was behind: these events were acknowledged before, and are applied here only now.
+    // Simulate a node that lags behind: these events were acknowledged earlier, but are only now applied here.
     await append(node, 'a', 3)
     await turns()
     resolve()

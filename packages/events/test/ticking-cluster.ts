@@ -57,7 +57,7 @@ export class TickingCluster {
     for (const at of this.#named(nodes)) this.#tickings.get(at)?.stop()
   }
 
-  /** If there is no quorum, no command is decided. */
+  /** Sets whether the cluster has a quorum. Without one, no command is decided. */
   setQuorum(isThere: boolean): void {
     this.#node.log.refusal = isThere ? undefined : { fate: 'never', why: 'notServing' }
   }
@@ -81,7 +81,7 @@ export class TickingCluster {
   }
 
   run(ms: number): Promise<void> {
-    // Without this timer, virtual time could end earlier.
+    // This empty timer makes virtual time advance by the full `ms`, even if no other timer is due.
     this.#time.at(this.#time.now() + ms, () => {})
     return this.#time.run(ms)
   }

@@ -15,9 +15,9 @@ interface Ticked extends TestNode {
   state: string
   /** If true, no proposal is answered. */
   isStuck: boolean
-  /** Returns the time until a tick is decided. */
+  /** Returns how long it takes to decide a tick. */
   readonly decideMs: () => number
-  /** The current number of ticks without an answer, and its maximum. */
+  /** How many ticks are waiting for an answer now, and the highest that this number has been. */
   underWay: number
   underWayMost: number
 }
@@ -82,8 +82,8 @@ for (const [what, offsetMs] of [
     await node.store.retention.setMetadata('s', { maxAgeSeconds: 100 })
     await node.scheduler.run(99_000)
     expect(await hiddenThrough(node)).toBe(0)
-    // It takes up to a tenth of the age until a tick covers the event. When the age has passed, it takes as long again
-    // until a tick shows this.
+    // Expiry can be late by two tenths of the maximum age. It takes up to one tenth until a tick covers the event.
+    // After the event has reached the maximum age, it takes up to another tenth until a tick shows that it has expired.
     await node.scheduler.run(25_000)
     expect(await hiddenThrough(node)).toBe(1)
     // Each node ticks about every ten seconds.

@@ -1,5 +1,6 @@
 // Tests random ticks. Clocks may be read long before their ticks are decided, and nodes lag behind, restart, join and
-// leave. No event is hidden before its age has passed, and events expire when a majority ticks again.
+// leave. No event may be hidden before it has reached its maximum age, and events must expire once a majority ticks
+// again.
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { appendEvents, event, openNode, type TestNode } from './node.ts'
@@ -22,7 +23,9 @@ type Step = typeof step extends fc.Arbitrary<infer S> ? S : never
 
 const steps: fc.Arbitrary<readonly Step[]> = fc.array(step, { minLength: 20, maxLength: 100, size: 'max' })
 
-/** Node 3 reads its clock. Then ten seconds are counted, and only after that, the tick of node 3 is decided. */
+/**
+ * Node 3 reads its clock, but its tick is only decided after the ticks of other nodes have counted ten more seconds.
+ */
 const lateTick: readonly Step[] = [
   { kind: 'voters', voters: [0, 2, 3] },
   { kind: 'tick', who: 0, ms: 0 },

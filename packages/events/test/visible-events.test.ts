@@ -1,4 +1,6 @@
-/** An append that requires events to be visible is refused if one of them has been hidden since it was read. */
+/**
+ * An append can require certain events to be visible. It is refused if one of them has been hidden since it was read.
+ */
 import { describe, expect, test } from 'vitest'
 import type { EventPlace } from '@synod/events'
 import { appendEvents, event, openNode, type TestNode, type TestRequest, toRequest } from './node.ts'

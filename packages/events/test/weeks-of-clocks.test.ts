@@ -1,5 +1,5 @@
-// Simulates weeks of random clock errors, restarts and outages. An event may be hidden when its age has passed in true
-// time, and must be hidden when the cluster has been running for that long.
+// Simulates weeks of random clock errors, restarts and outages. An event may only be hidden once it has reached its
+// maximum age in true time. It must be hidden once the cluster has been running for that long since the append.
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { openNode } from './node.ts'
@@ -23,7 +23,7 @@ type Step = typeof step extends fc.Arbitrary<infer S> ? S : never
 
 class Weeks {
   readonly #cluster: TickingCluster
-  /** The true time, and the part of it in which there was a quorum. */
+  /** `#now` is the true time. `#served` is how much of that time the cluster had a quorum. */
   #now = 0
   #served = 0
   #restarts = 0
@@ -61,7 +61,10 @@ class Weeks {
     }
   }
 
-  /** Lets every node tick afterwards. Correcting a clock while its node is down looks like an outage (docs/retention.md). */
+  /**
+   * Corrects all clocks, and then gives every node time to tick. Without that wait, the next step could stop a node
+   * first, and a clock correction while a node is down looks like an outage (docs/retention.md).
+   */
   async #correctClocks(): Promise<void> {
     this.#cluster.setWrong(0)
     await this.#run(2 * timerStepMs)
@@ -84,7 +87,7 @@ class Weeks {
   #check(shown: readonly number[]): void {
     for (const [revision, { now, served, restarts }] of this.#appended.entries()) {
       const isShown = shown.includes(revision)
-      // The list of ticks is accurate to a thousandth of the age.
+      // Allow an error of a thousandth of the maximum age, because the list of ticks is only that accurate.
       if (this.#now - now < keptMs * 0.999) expect(isShown, `event ${revision} is hidden, ${(this.#now - now) / day} days old`).toBe(true)
       const slackMs = 3 * timerStepMs * (1 + this.#restarts - restarts)
       if (this.#served - served > keptMs + slackMs)

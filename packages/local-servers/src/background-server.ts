@@ -17,7 +17,7 @@ const stopMillisecondsMax = 10_000
 
 /**
  * Starts a server that writes to a log file. It runs in its own session, so that Ctrl-C at the terminal does not stop
- * it before its owner has shut down. It ends soon after this process, even if this process is killed.
+ * it before its owner has shut down. The server exits soon after this process does, even if this process is killed.
  * @param folder a temporary folder that only this server uses
  */
 export function startInBackground(path: string, parameters: readonly string[], folder: string, logFile: string): BackgroundServer {
@@ -32,7 +32,7 @@ export function startInBackground(path: string, parameters: readonly string[], f
   writeFileSync(pidFile, `${pid}\n`)
   const guard = watchdog({ pid, pidFile, folder, signal: 'KILL' })
   const exited = new Promise<void>((settle) => child.once('exit', () => settle()))
-  // Remove the file when the server has ended, because another process may get its id, and the watchdog must not kill
+  // Remove the pid file once the server has exited. Another process may reuse the id, and the watchdog must not kill
   // that process.
   void exited.then(() => rmSync(pidFile, { force: true }))
   const isOver = (): boolean => child.exitCode !== null || child.signalCode !== null

@@ -39,8 +39,8 @@ export async function installCondaPackage(
       report(`fetching ${name} ${version} from conda-forge`)
       const what = ['--override-channels', '--channel', 'conda-forge', `${name}=${version}`]
       await run(installer, ['create', '--yes', '--quiet', '--prefix', folder, ...what], { timeout: installMillisecondsMax })
-      // Postgres runs as another user if this process is root, so that user must be able to read the files, whatever
-      // root's umask is.
+      // If this process is root, Postgres runs as another user. That user must be able to read the files, regardless of
+      // root's umask.
       if (process.getuid?.() === 0) await run('chmod', ['-R', 'a+rX', folder])
       writeFileSync(complete, '')
     } finally {

@@ -4,9 +4,9 @@ const pageBytes = 8192
 const damagedBytes = 16
 
 /**
- * Overwrites some bytes of a table or index on disk, for tests. `which` selects the page: by its number, or by a
- * condition that one of its rows matches. After that, Postgres refuses to read the page. There must be no connections
- * to the database.
+ * Overwrites some bytes of a table or index on disk, so that Postgres refuses to read the page. For tests. `which`
+ * selects the page: it is either a page number, or a condition that matches a row on that page. There must be no
+ * connections to the database.
  */
 export async function damageTable(connectionString: string, table: string, which: string | number): Promise<void> {
   const [file, page] = await placeOf(connectionString, table, which)
@@ -17,7 +17,8 @@ export async function damageTable(connectionString: string, table: string, which
     await client.query(`create database ${database}_copy template ${database} strategy file_copy`)
     await client.query(`drop database ${database} with (force)`)
     await client.query(`alter database ${database}_copy rename to ${database}`)
-    // Let the server overwrite the file, because only the server may be able to use the path of its data folder.
+    // Let the server overwrite the file, because this process may not be able to reach the data folder by the path that
+    // the server uses.
     const seek = (page * pageBytes + pageBytes / 2) / damagedBytes
     const { rows } = await client.query<{ folder: string }>(
       `select 'base/' || oid as folder from pg_database where datname = '${database}'`,
@@ -39,7 +40,10 @@ function placeOf(connectionString: string, table: string, which: string | number
   })
 }
 
-/** Runs one statement on its own connection, for tests that bypass the process that uses the database. */
+/**
+ * Runs one statement on a separate connection. Tests use this to access a database directly, bypassing the process that
+ * normally uses it.
+ */
 export function runStatement(connectionString: string, text: string): Promise<Record<string, unknown>[]> {
   return connected(connectionString, async (client) => (await client.query<Record<string, unknown>>(text)).rows)
 }

@@ -25,7 +25,7 @@ export function programCache(): string {
 
 /**
  * Downloads a Debian package and unpacks it into `<cache>/<name>`, without running its scripts. By default,
- * dependencies are not included. apt keeps all its state in a temporary folder, so this needs no root rights and
+ * dependencies are not included. apt keeps all its state in a temporary folder, so this does not require root and
  * changes nothing else on the machine. It takes about 3 s.
  * @param options.withDependencies also unpack the dependencies that are missing on this machine, into the same folder
  * @throws the error of apt-get or dpkg, or an error that they are not installed
@@ -59,8 +59,8 @@ export async function downloadDebianPackage(
     if (files.length === 0) throw new Error('apt-get downloaded nothing')
     const unpacked = join(work, 'unpacked')
     for (const file of files) await run('dpkg', ['-x', join(archives, file), unpacked], { timeout: stepMillisecondsMax })
-    // Rename the complete folder, because several test processes may download the package at the same time. The first
-    // one wins.
+    // Move the folder into place only when it is complete, because several test processes may download the package at
+    // the same time. The first one to finish wins.
     if (!existsSync(join(kept, 'usr'))) {
       rmSync(kept, { recursive: true, force: true })
       renameSync(unpacked, kept)

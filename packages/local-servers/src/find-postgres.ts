@@ -30,7 +30,7 @@ const placesOfInstallers = [
 
 /**
  * Finds the Postgres programs for a data folder: those in `SYNOD_POSTGRES_BIN`, or the newest installed ones. If there
- * are none, downloads the package from conda-forge or Debian once, which takes a few seconds and needs no root rights.
+ * are none, downloads the package from conda-forge or Debian once, which takes a few seconds and does not require root.
  * A folder that already has data needs the major version that wrote it.
  * @param report called if something has to be downloaded
  * @throws ServerError `postgres_not_found`, which says what to install
@@ -70,7 +70,10 @@ export async function findPostgres(dataFolder: string, report: (message: string)
   throw notFound(`no suitable Postgres is installed here, and none could be downloaded (${failures.join('; ')})`, writtenBy)
 }
 
-/** The cache to use if this process is root and the user who runs Postgres cannot enter root's own cache. */
+/**
+ * Returns the fallback cache folder. It is used when this process runs as root, and the user that Postgres runs as
+ * cannot access root's own cache.
+ */
 function sharedCache(): string {
   const folder = '/var/lib/synod'
   mkdirSync(folder, { recursive: true })
@@ -111,7 +114,7 @@ function versionsIn(folder: string, name: string): string[] {
   return versions.map((entry) => join(folder, entry, 'bin'))
 }
 
-/** Returns undefined if the folder has no working programs. */
+/** Returns the Postgres programs in the folder, or undefined if they are missing or do not work. */
 async function programsIn(folder: string, environment: Readonly<Record<string, string>> = {}): Promise<PostgresPrograms | undefined> {
   const [initdb, postgres] = [join(folder, 'initdb'), join(folder, 'postgres')]
   if (!existsSync(initdb)) return undefined
@@ -128,7 +131,9 @@ async function fromCondaForge(major: number, cache: string, report: (message: st
   return programsIn(join(await installCondaPackage('postgresql', String(major), cache, report), 'bin'))
 }
 
-/** Debian and Ubuntu offer only one version, so `_major` is ignored. */
+/**
+ * Fetches Postgres from the distribution's packages. Debian and Ubuntu offer only one version, so `_major` is ignored.
+ */
 async function fromDebian(_major: number, cache: string, report: (message: string) => void): Promise<PostgresPrograms | undefined> {
   const folder = join(cache, 'postgresql')
   if (!existsSync(folder)) {

@@ -18,9 +18,9 @@ interface Program {
   readonly variable: string
   /** The program's names on the PATH, in the order in which they are tried. */
   readonly names: readonly string[]
-  /** A part of what the program prints for `--version`. */
+  /** A string that appears in the program's output for `--version`. */
   readonly greeting: string
-  /** Debian's package, and the path of the program in it. */
+  /** The name of the Debian package, and the path of the program inside that package. */
   readonly package: string
   readonly packagePath: string
   /** Whether to download missing dependencies, too. */
@@ -59,7 +59,7 @@ export async function findEtcd(): Promise<string> {
 }
 
 /**
- * Finds Chromium. A download takes about 10 s for 100 MB, which become 300 MB on disk.
+ * Finds Chromium. If it has to be downloaded, that takes about 10 s (100 MB, or 300 MB once unpacked).
  * @throws ServerError `chromium_not_found`, which says what to install
  */
 export function findChromium(): Promise<FoundProgram> {
@@ -76,8 +76,9 @@ export function findChromium(): Promise<FoundProgram> {
 }
 
 /**
- * Returns a program that answers `--version`: the one that its environment variable names, or one on the PATH. If there
- * is none, downloads Debian's package once into the user's cache folder, which needs no root rights.
+ * Finds a working program, meaning one that responds to `--version`. Uses the path in the program's environment
+ * variable, or searches the PATH. If nothing is found, downloads Debian's package once into the user's cache folder,
+ * which does not require root.
  */
 async function findProgram(program: Program): Promise<FoundProgram> {
   const { variable, code, withDependencies = false } = program

@@ -34,8 +34,8 @@ export function lockFolder(file: string): { release(): void } {
 }
 
 /**
- * Removes the lock file of a dead owner. If another process has created a new lock file in the meantime, puts that file
- * back.
+ * Removes the lock file of a dead owner. If the removed file turns out to be a new lock file that another process has
+ * just created, puts it back.
  */
 function takeAway(file: string, held: string, aside: string): void {
   try {

@@ -1,7 +1,8 @@
 /**
- * Chooses TCP ports on 127.0.0.1. A server often listens seconds after its port was chosen, or stops listening while it
- * restarts. So a chosen port is also reserved: this process binds the UDP port with the same number, and no other
- * process that uses this module chooses it. A reservation ends with its process at the latest.
+ * Chooses TCP ports on 127.0.0.1. A server often does not start listening until seconds after its port was chosen, and
+ * it stops listening while it restarts. So a chosen port is also reserved, by binding the UDP port with the same
+ * number. Other processes that use this module skip reserved ports. A reservation lasts until it is released or its
+ * process exits.
  */
 import { randomInt } from 'node:crypto'
 import { createSocket } from 'node:dgram'
@@ -15,7 +16,7 @@ export interface PortReservation {
 
 /**
  * Both port ranges are below the ephemeral range for outgoing connections, which begins at 32768 on Linux and at 49152
- * elsewhere. A block has room for all ports of `synod start`.
+ * elsewhere. A block is large enough for all the ports that `synod start` uses.
  */
 const blocks = { first: 12_000, size: 125, count: 64 }
 const singlePorts = { first: 20_000, size: 1, count: 12_768 }
@@ -41,7 +42,10 @@ export function reservePortBlock(): Promise<PortReservation> {
   return reserveIn(blocks)
 }
 
-/** Keeps the other functions of this module from choosing the port. Returns undefined if it is already reserved. */
+/**
+ * Reserves the port, so that the other functions of this module do not choose it. Returns undefined if it is already
+ * reserved.
+ */
 export function reservePort(port: number): Promise<PortReservation | undefined> {
   return new Promise((resolve) => {
     const guard = createSocket('udp4').unref()
@@ -67,7 +71,10 @@ export function tryListen(port: number, at = host): Promise<string | undefined> 
   })
 }
 
-/** Reserving the first port of a block counts as reserving the whole block. */
+/**
+ * Reserves a randomly chosen block of free ports in this range. Only the first port is actually reserved, but that
+ * reservation counts for the whole block.
+ */
 async function reserveIn({ first, size, count }: typeof blocks): Promise<PortReservation> {
   for (let attempt = 0; attempt < attemptsMax; attempt++) {
     const reservation = await reservePort(first + size * randomInt(count))

@@ -20,7 +20,7 @@ export function natsNameAt(host: string, port: number): Promise<string | undefin
     })
     socket.once('error', () => finish(undefined))
     socket.once('close', () => settle(undefined))
-    // The socket's own timeout cannot be used, because it starts again with every byte.
+    // The socket's own timeout cannot be used, because every received byte resets it.
     const late = setTimeout(() => finish(undefined), 1_000)
     socket.once('close', () => clearTimeout(late))
   })

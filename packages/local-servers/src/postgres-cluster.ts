@@ -25,7 +25,7 @@ import { blockedFolder, unprivilegedUser } from './unprivileged-user.ts'
 
 export const superuser = 'synod'
 
-/** Information about the server, which is kept in the data folder between starts. */
+/** The server's port and password. They are kept in the data folder between starts. */
 export interface ClusterRecord {
   readonly port: number
   readonly password: string
@@ -94,9 +94,9 @@ export async function ensureCluster(folder: string, programs: PostgresPrograms, 
 }
 
 /**
- * The tests of this repository start about a hundred servers, and initdb takes ten times as long as copying a cluster.
- * The tests therefore keep a new database cluster in the folder that `SYNOD_POSTGRES_TEMPLATES` names, and copy it
- * together with its password.
+ * Returns the path of the template cluster, if templates are in use. The tests of this repository start about a hundred
+ * servers, and initdb takes ten times as long as copying a cluster. So the tests keep a freshly created cluster in the
+ * folder `SYNOD_POSTGRES_TEMPLATES`, and copy that cluster together with its password.
  */
 function templateOf({ major }: PostgresPrograms): string | undefined {
   const folder = process.env['SYNOD_POSTGRES_TEMPLATES']
@@ -115,7 +115,7 @@ async function keepAsTemplate(folder: string, template: string): Promise<void> {
   }
 }
 
-/** Copies the contents with their owners, which Node's own copy does not preserve. */
+/** Copies the contents of a folder and preserves file ownership, which Node's own copy function does not do. */
 async function copyFolder(from: string, to: string): Promise<void> {
   await promisify(execFile)('cp', ['-a', `${from}/.`, to])
 }
@@ -124,7 +124,7 @@ function readRecord(folder: string): ClusterRecord {
   return JSON.parse(readFileSync(join(folder, recordName), 'utf8')) as ClusterRecord
 }
 
-/** Writes the record under another name and renames it, because the password must survive a crash. */
+/** Writes the record to a temporary file and then renames that file, so that a crash cannot lose the password. */
 export function writeRecord(folder: string, record: ClusterRecord): void {
   const path = join(folder, recordName)
   const descriptor = openSync(`${path}.new`, 'w', 0o600)
@@ -141,8 +141,8 @@ function giveToServer(path: string, folder: string): void {
 }
 
 /**
- * Uses passwords instead of trust authentication: any local user can reach a loopback port, and a Postgres superuser
- * can run programs.
+ * Runs `initdb` with password authentication. Trust authentication would be unsafe: any local user can reach a loopback
+ * port, and a Postgres superuser can run programs.
  */
 async function initdb(folder: string, programs: PostgresPrograms, password: string, durable: boolean): Promise<void> {
   const secret = mkdtempSync(join(tmpdir(), 'synod-initdb-'))

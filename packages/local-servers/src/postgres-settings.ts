@@ -1,7 +1,7 @@
 /**
- * Settings for the database of one node. The first three make sure that acknowledged writes are on disk. Little memory
- * is used, because several nodes share a development machine. Postgres' own replication is turned off, because Synod
- * replaces it.
+ * Settings for the database of one node. The first three make sure that acknowledged writes are on disk. The memory
+ * settings are low, because several nodes share a development machine. Postgres' own replication is turned off, because
+ * Synod replaces it.
  */
 export const postgresSettings: Readonly<Record<string, string>> = {
   fsync: 'on',

@@ -28,8 +28,8 @@ export async function stopLeftover(folder: string): Promise<void> {
       await waitUntil(() => !isPostgresOf(left.pid, folder), 5_000)
     }
   }
-  // A killed postmaster leaves its children running until they notice its death, and a new postmaster refuses to start
-  // while they exist.
+  // If a postmaster is killed, its children keep running until they notice that it is gone. A new postmaster refuses to
+  // start while they are still running.
   for (const name of ['SIGQUIT', 'SIGKILL'] as const) {
     const children = postgresProcessesIn(folder)
     if (children.length === 0) break
@@ -42,7 +42,7 @@ export async function stopLeftover(folder: string): Promise<void> {
       'server_did_not_stop',
       `processes ${remaining.join(', ')} are still running in ${folder} after SIGKILL: check whether its disk hangs`,
     )
-  // Nothing runs here any more. The id in the file may now belong to an unrelated process, and Postgres would wait for
-  // that process.
+  // No Postgres process is running in this folder any more. The id in the file may now belong to an unrelated process,
+  // and Postgres would then refuse to start.
   rmSync(join(folder, 'postmaster.pid'), { force: true })
 }

@@ -29,9 +29,9 @@ const size = 3
 const startMillisecondsMax = 30_000
 
 /**
- * Starts three real etcd servers on loopback, with temporary data and etcd's defaults (fsync before an answer). They
- * end soon after this process, even if this process is killed. Resolves when all servers are healthy and there is a
- * leader.
+ * Starts three real etcd servers on loopback, with temporary data and etcd's defaults (fsync before responding). The
+ * servers exit soon after this process does, even if this process is killed. Resolves when all servers are healthy and
+ * there is a leader.
  * @throws ServerError `etcd_not_found`, `server_did_not_start`
  */
 export async function startEtcdCluster(): Promise<EtcdCluster> {

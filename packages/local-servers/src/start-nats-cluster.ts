@@ -46,8 +46,8 @@ async function isHealthy(server: NatsServer): Promise<boolean> {
         fetch(`http://${server.host}:${server.monitorPort}/${page}`, { signal: AbortSignal.timeout(1_000) }),
       ),
     )
-    // A server reports that it is healthy even before it has connected to the others. If the meta group has a leader, a
-    // majority is connected.
+    // A server reports that it is healthy even before it has connected to the others. So also check that JetStream's
+    // meta group has a leader, which shows that a majority is connected.
     const { meta_cluster: meta } = (await jetstream!.json()) as { meta_cluster?: { leader?: string } }
     return health!.status === 200 && Boolean(meta?.leader)
   } catch {

@@ -53,8 +53,9 @@ export interface NatsServer extends AsyncDisposable {
 const logBytesMax = 16 * 1024 * 1024
 
 /**
- * Starts a real nats-server on loopback. It ends soon after this process, even if this process is killed. Resolves when
- * the server accepts clients. In a cluster, JetStream becomes ready later, when a majority of the servers is running.
+ * Starts a real nats-server on loopback. The server exits soon after this process does, even if this process is killed.
+ * Resolves when the server accepts clients. In a cluster, JetStream becomes ready later, when a majority of the servers
+ * is running.
  * @throws ServerError `nats_not_found`, `server_did_not_start`
  */
 export async function startNats(options: NatsOptions = {}): Promise<NatsServer> {
@@ -74,8 +75,8 @@ export async function startNats(options: NatsOptions = {}): Promise<NatsServer> 
   const named = natsArguments(options, { host, port, monitorPort, name, dataDir, pidFile, configFile })
   const server = startInBackground(path, named, folder, logFile)
   const { pid, isOver, exited } = server
-  // Compare the name, because another server may already use the port. In that case, the other server answers, and the
-  // new one is about to exit.
+  // Check the server's name, because another server may already be using the port. In that case, the answer comes from
+  // that server, and the one just started is about to exit.
   const isUp = (await waitUntil(async () => isOver() || (await natsNameAt(host, port)) === name, 20_000)) && !isOver()
   if (!isUp) {
     const tail = readFileSync(logFile, 'utf8').slice(-2000)
@@ -107,7 +108,8 @@ function natsArguments({ jetstream, cluster }: NatsOptions, at: NatsPlaces): str
 }
 
 /**
- * Returns a config file for settings that have no command-line option, or that other users of the machine must not see.
+ * Returns the text of a config file. It contains the settings that have no command-line option, and those that other
+ * users of the machine must not see.
  */
 function natsConfig({ payloadBytesMax, credentials }: NatsOptions): string {
   const lines: string[] = []

@@ -15,8 +15,8 @@ import { unprivilegedUser } from './unprivileged-user.ts'
 
 export interface PostgresOptions {
   /**
-   * The folder of the database cluster, which is created if necessary. Its log is `<dataDir>.log` and its lock file
-   * `<dataDir>.lock`.
+   * The folder of the database cluster, which is created if necessary. The server's log is `<dataDir>.log`, and the
+   * lock file is `<dataDir>.lock`.
    */
   readonly dataDir: string
   /** Overrides `postgresSettings`. */
@@ -38,8 +38,8 @@ export interface PostgresServer {
   /** Resolves when the postmaster has ended, for whatever reason. */
   readonly exited: Promise<void>
   /**
-   * `fast` closes connections and writes a checkpoint. `immediate` leaves recovery to the next start. May be called
-   * repeatedly.
+   * Stops the server. The mode `fast` closes connections and writes a checkpoint. After `immediate`, the next start has
+   * to run recovery. May be called repeatedly.
    */
   stop(mode?: 'fast' | 'immediate'): Promise<void>
   /** Kills the postmaster and its children with SIGKILL, to test recovery from a crash. */

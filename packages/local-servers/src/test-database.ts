@@ -11,8 +11,8 @@ export interface TestDatabase extends AsyncDisposable {
   readonly password: string
   readonly database: string
   /**
-   * Closes all connections to the database and drops it. Not necessary at the end of a test file, because the server
-   * ends with the process.
+   * Closes all connections to the database and drops it. This is not necessary at the end of a test file, because the
+   * server stops when the process exits.
    */
   drop(): Promise<void>
 }
@@ -23,8 +23,8 @@ const shared = globalThis as { synodTestPostgres?: Promise<TemporaryPostgres> }
 
 /**
  * Creates a new database on a real Postgres server, which all tests of this process share. The first call starts the
- * server (0.6 s). The database is either empty or a copy of another database. That other database must have no open
- * connections.
+ * server (0.6 s). The database is either empty or a copy of another database. The database to be copied must have no
+ * open connections.
  */
 export async function testDatabase(copyOf = 'template1'): Promise<TestDatabase> {
   shared.synodTestPostgres ??= temporaryPostgres({ settings: { max_connections: '200', shared_buffers: '64MB' } })
@@ -41,8 +41,9 @@ export async function testDatabase(copyOf = 'template1'): Promise<TestDatabase> 
 }
 
 /**
- * Waits up to a second until nobody uses the database. A pool reports that it has ended before Postgres has closed the
- * pool's connections. If such a connection is then terminated, no listener handles the error.
+ * Returns SQL that waits up to a second for all sessions on the database to end. A pool reports that it has ended
+ * before Postgres has closed the pool's connections. Terminating one of those connections would raise an error that no
+ * listener handles.
  */
 function waitForSessions(database: string): string {
   return `do $$ begin

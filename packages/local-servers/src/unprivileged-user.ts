@@ -8,7 +8,8 @@ export interface UserIds {
 
 /**
  * Returns the user that Postgres has to run as, or undefined for the current user. Postgres refuses to run as root. So
- * if this process is root, the user is the owner of the data folder or, if root owns the folder too, `nobody`.
+ * if this process is root, Postgres runs as the owner of the data folder. If that owner is root too, Postgres runs as
+ * `nobody`.
  */
 export function unprivilegedUser(dataFolder?: string): UserIds | undefined {
   if (process.getuid?.() !== 0) return undefined
@@ -25,7 +26,7 @@ export function unprivilegedUser(dataFolder?: string): UserIds | undefined {
 
 /**
  * Returns the first folder along `path` that `user` may not enter, or undefined if there is none. `path` itself is also
- * checked. Folders that do not exist yet are assumed to be created with the right owner.
+ * checked. Assumes that any missing folders will be created with the right owner.
  */
 export function blockedFolder(path: string, user: UserIds | undefined): string | undefined {
   if (user === undefined) return undefined

@@ -1,11 +1,11 @@
 import { spawn } from 'node:child_process'
 
 /**
- * Ends a temporary server and deletes its folder when this process has ended, even if it was killed. A helper shell
- * waits until its standard input is closed. The kernel closes that input no matter how this process exits. A line of
- * input tells the shell that everything has already been cleaned up.
+ * Stops a temporary server and deletes its folder after this process exits, even if this process was killed. A helper
+ * shell waits until its standard input is closed. The kernel closes that input no matter how this process exits. A line
+ * of input tells the shell that everything has already been cleaned up.
  *
- * On SIGQUIT, a Postgres server ends together with its children. The signal is sent only if the first line of `pidFile`
+ * SIGQUIT stops a Postgres server together with its children. The signal is sent only if the first line of `pidFile`
  * still holds the server's process id, so that an unrelated process that has reused the id is not killed.
  */
 export function watchdog(options: {

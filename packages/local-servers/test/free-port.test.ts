@@ -6,7 +6,7 @@ import { freePort, reservePort, reservePortBlock, tryListen } from '@synod/local
 import { expect, test } from 'vitest'
 
 test('no port is chosen twice, although nobody listens on it yet', async () => {
-  // Without reservations, 400 random ports contain a pair in 998 of 1,000 runs.
+  // Without reservations, 400 random ports would contain a duplicate in 998 of 1,000 runs.
   const ports = await Promise.all(Array.from({ length: 400 }, freePort))
   expect(new Set(ports).size).toBe(ports.length)
 })

@@ -18,15 +18,15 @@ import { openSegment, type SegmentFile } from './segment-file.ts'
 export interface JournalConformance {
   /** The name of the store behind the journal. */
   readonly name: string
-  /** Creates an empty disk for that store. */
+  /** Creates an empty disk for the inner store. */
   readonly create: () => Promise<{ store(): LogStore; dispose(): Promise<void> }>
   /** How many times the property test runs, each time on a new disk. Default 60. */
   readonly propertyRuns?: number
 }
 
 /**
- * Examples in which the lost part of the journal contains records that the inner store does not have. Each example
- * consists of the number of written slots, the number of slots in the inner store, and the damage.
+ * Fixed examples for the property test. In each, the journal loses records that the inner store does not have. The
+ * fields are: the number of slots written, the number of slots in the inner store, and the damage.
  */
 const lostEnds: [number, number, Damage][] = [
   [20, 5, { kind: 'missing', file: 0, place: 0 }],
@@ -95,11 +95,11 @@ export function journalConformance({ name, create, propertyRuns = 60 }: JournalC
           const { setBack, epochs } = await store.open('n1')
           const found = epochs.find(({ epoch }) => epoch === 1)?.window ?? []
           for (const { index, entry } of found) expect(new TextDecoder().decode(entry)).toBe(textOf(index))
-          // If the last record is torn, the node crashed while it was writing this record, so the write was never
-          // acknowledged.
+          // Allow one write to be missing if the last record is torn. A torn record means that the node crashed while
+          // writing it, so a real node would not have acknowledged that write.
           if (setBack === undefined) expect(found.length).toBeGreaterThanOrEqual(acknowledged - (isLastTorn ? 1 : 0))
           expect(found.map(({ index }) => index)).toEqual(slotsUpTo(found.length))
-          // Whatever was lost, the store can be used again.
+          // No matter what was lost, the store must be usable again.
           await store.write(write(found.length + 1))
           await store.close()
           const next = journaled(disk.store())

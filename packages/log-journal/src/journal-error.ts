@@ -1,7 +1,8 @@
 import { StoreError } from '@synod/log'
 
 /**
- * Converts an error of the file system into a StoreError, whose `code` tells whether restarting the node can help.
+ * Converts a file system error into a StoreError. The StoreError's `code` indicates whether restarting the node can
+ * help.
  */
 export function journalError(error: unknown, folder: string): unknown {
   const { code, message, syscall } = error as NodeJS.ErrnoException

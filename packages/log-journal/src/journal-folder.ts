@@ -1,8 +1,8 @@
 /**
  * The folder of a node's journal. It contains the segments, spare files for new segments, and a mark that identifies
  * the process that owns the folder. If two processes used the same folder, each would acknowledge writes that the other
- * never sees. So a process acknowledges a write only if its mark is still there afterwards. A new owner writes its own
- * mark before it reads the segments, so it finds every write that was ever acknowledged.
+ * never sees. So a process acknowledges a write only if its mark is still in the folder after the write. A new owner
+ * writes its own mark before it reads the segments, so it finds every write that was ever acknowledged.
  */
 import { randomBytes } from 'node:crypto'
 import {
@@ -38,12 +38,12 @@ export type Demand = 'later' | 'now' | 'never'
 
 const ownerBytes = 16
 /**
- * The longest pause between two writes while a new file is being filled with zeros. A write that needs the segment may
- * have to wait until the pause is over.
+ * The longest pause between two chunks while a new file is being filled with zeros. If a journal write needs the
+ * segment, it may have to wait out the current pause.
  */
 const fillPauseMsMax = 50
 const zerosAtOnce = new Uint8Array(1024 * 1024)
-/** The size of every segment except the first one. */
+/** The default size of a segment. The first segment of a boot is limited to `firstBytesMax`. */
 const segmentBytesDefault = 16 * 1024 * 1024
 /**
  * The maximum size of the first segment of a boot. It is small, so that the node does not have to wait for a large file
@@ -134,8 +134,8 @@ export class JournalFolder {
   }
 
   /**
-   * Takes a spare file of this size, or creates one. Gives the file a unique name, because the previous owner may still
-   * be taking spare files, too.
+   * Takes a spare file of this size, or creates one. Gives the file a unique name, because the process that owned the
+   * folder before may still be running and taking spare files, too.
    */
   async #ready(bytes: number, demand: () => Demand): Promise<string> {
     const own = join(this.path, `${randomBytes(6).toString('hex')}.new`)
@@ -154,8 +154,8 @@ export class JournalFolder {
 }
 
 /**
- * Fills a new file with zeros. Records are written to the same disk at the same time. So unless a write is waiting for
- * the file, the function pauses for most of the time.
+ * Fills a new file with zeros. It takes long pauses between chunks, to leave the disk free for the journal's own
+ * writes. It does not pause if a write is waiting for the file.
  */
 async function fill(path: string, bytes: number, demand: () => Demand): Promise<void> {
   const file = await open(path, 'w', 0o600)

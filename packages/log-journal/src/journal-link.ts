@@ -6,13 +6,13 @@
 import { ByteReader, ByteWriter, bytesToHex, hexToBytes, type Bytes } from '@synod/codec'
 import type { StoreOperation } from '@synod/log'
 
-/** The key of the link, in epoch 0. Users of the store do not see it. */
+/** The metadata key under which the link is stored, in epoch 0. It is hidden from users of the store. */
 export const linkKey = 'journal'
 
 export interface JournalLink {
   /** The name of the journal: 32 hexadecimal digits. */
   readonly journal: string
-  /** The number of the last record whose contents the store has. */
+  /** The number of the last journal record that was copied into the store. */
   readonly sequence: number
 }
 

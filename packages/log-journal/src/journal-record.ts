@@ -12,8 +12,8 @@ import { ByteReader, ByteWriter, MalformedError, type Bytes } from '@synod/codec
 import type { Epoch, Index, StoreOperation } from '@synod/log'
 
 /**
- * A range of slots that a peer had reclaimed. Their contents went directly to the inner store, and the journal
- * remembers only the range.
+ * A range of reclaimed slots that was received from a peer. The contents of the slots were written directly to the
+ * inner store. The journal records only the range.
  */
 interface KeptRange {
   readonly op: 'kept'
@@ -77,8 +77,8 @@ export const endBytes = 8
 const endMagic = 0x53_4a_45_31 // "SJE1"
 
 /**
- * Returns the mark that the writer puts after the last record before it continues in the next segment. If that next
- * segment is the journal's last one and gets lost, only this mark reveals the loss.
+ * Returns the end mark of a segment. The writer appends this mark after the last record, before it moves on to the next
+ * segment. If the journal's last segment is lost, the only evidence is this mark at the end of the segment before it.
  */
 export function encodeEnd(salt: number): Bytes {
   const magic = new ByteWriter(4).u32(endMagic).finish()

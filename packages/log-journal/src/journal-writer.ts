@@ -12,7 +12,7 @@ interface JournalWriterOptions {
   readonly folder: JournalFolder
   readonly journal: string
   readonly boot: number
-  /** The number of the last valid record before this boot. */
+  /** The number of the last valid record that was written before this boot. */
   readonly startsAfter: number
   /** Called when a segment is full. `last` is the number of its last record. */
   readonly onFilled: (path: string, last: number) => void
@@ -102,7 +102,7 @@ export class JournalWriter {
   #begin(recordBytes?: number): Promise<OpenSegment> {
     this.#number++
     const begun = this.#options.folder.begin({ ...headerOf(this.#options), number: this.#number }, () => this.#demand, recordBytes)
-    // A failure is reported by the write that needs the segment.
+    // Ignore a failure here. The write that needs this segment will report it.
     begun.catch(() => {})
     return begun
   }

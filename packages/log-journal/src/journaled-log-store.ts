@@ -43,14 +43,15 @@ export interface JournalOptions {
   /** A folder that only this journal uses, on a disk of this node. It is created if it does not exist. */
   readonly folder: string
   /**
-   * A segment is kept until a checkpoint of the inner store covers its records. But if all segments together are larger
-   * than `bytesMax`, the oldest ones are released as soon as the inner store has their records. Default 1 GiB.
+   * A soft limit on the total size of the segments. Normally, a segment is kept until a database checkpoint in the
+   * inner store covers its records. Above this limit, the oldest segments are released earlier, as soon as the inner
+   * store has their records. Default 1 GiB.
    */
   readonly bytesMax?: number
   /** The size of a segment. Default 16 MiB. */
   readonly segmentBytes?: number
   /**
-   * Locks a file until `release` is called or the process ends. Throws if another process has locked it. Without this
+   * Locks a file until `release` is called or the process exits. Throws if another process has locked it. Without this
    * option, there is no lock, and the last process that opens the journal owns it.
    */
   readonly lock?: (file: string) => { release(): void }
@@ -209,8 +210,8 @@ class JournaledLogStore implements LogStore {
     this.#usable().checker.beginKept(epoch, { from, to }, entries)
     await this.#copyAll()
     await this.#inner.writeKept(epoch, { from, to }, entries)
-    // The journal cannot restore these slots. But it records the range, so that the next start notices if the slots are
-    // lost.
+    // These slots bypass the journal, so the journal cannot restore them. It only records their range, so that the node
+    // notices on its next start if the slots have been lost.
     await this.#enqueue([{ op: 'kept', epoch, from, to }])
   }
 
@@ -319,8 +320,8 @@ async function firstBatch(batches: AsyncIterable<readonly StoredSlot[]>): Promis
 }
 
 /**
- * Merges slots from the inner store with slots from memory, in ascending order, up to the last slot from the inner
- * store. If a slot is in both places, the copy in memory is newer.
+ * Merges slots from the inner store with slots from memory, in ascending order. Unless `saved` is empty, the result
+ * never goes past its last slot. If a slot is in both places, the copy in memory wins, because it is newer.
  */
 function merged(saved: readonly StoredSlot[], unsaved: readonly StoredSlot[]): readonly StoredSlot[] {
   const through = saved.at(-1)?.index ?? Infinity

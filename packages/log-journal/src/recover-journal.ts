@@ -1,7 +1,7 @@
 /**
  * Reads the segments after a crash, a power cut or damage. If only the last record is torn, it was never acknowledged.
- * If an earlier record is missing, acknowledged writes are lost. A crash alone cannot cause this, because each record
- * is written only after the previous one is durable.
+ * If an earlier record is missing, acknowledged writes are lost. A crash alone cannot leave such a gap, because each
+ * record is written only after the previous one is durable.
  */
 import { closeSync, openSync, readFileSync, readSync, statSync } from 'node:fs'
 import { isEndAt, nextRecord, recordAt, type FoundRecord } from './journal-record.ts'
@@ -31,7 +31,7 @@ export function hasRecords(segment: FoundSegment): boolean {
 /**
  * Yields the valid records of one journal in ascending order. Leaves out records that a previous owner wrote after
  * another process had taken over. Also leaves out damaged records, so the caller must look for gaps. Skips files that
- * contain only records up to `known`. After a long period under load, nearly all files are skipped.
+ * have no record with a sequence number above `known`. After a long period under load, nearly all files are skipped.
  */
 export function* journalRecords(
   segments: readonly FoundSegment[],
@@ -55,10 +55,10 @@ export function* journalRecords(
 }
 
 /**
- * Whether files after the last record are missing or too short. The writer prepares each segment in advance, so a lost
- * segment usually leaves a gap in the segment numbers. If the segment after the lost one was not ready yet, there is no
- * gap. In that case, the end mark of the segment before the lost one reveals the loss. `last` is the segment that
- * contains the last record.
+ * Whether any files after the last record are missing or too short. `last` is the segment that contains the last
+ * record. The writer prepares the next segment in advance, so a lost segment usually leaves a gap in the segment
+ * numbers. There is no gap if that next segment was not ready yet. In that case, the end mark in the segment before the
+ * lost one reveals the loss.
  */
 export function isEndLost(segments: readonly FoundSegment[], last: SegmentHeader | undefined): boolean {
   const boot = ordered(segments).at(-1)?.header.boot
@@ -86,7 +86,7 @@ export function ordered(segments: readonly FoundSegment[]): readonly FoundSegmen
   return segments.toSorted((one, other) => one.header.boot - other.header.boot || one.header.number - other.header.number)
 }
 
-/** Returns the number of the first intact record in a segment. */
+/** Returns the sequence number of the first intact record in a segment. */
 function firstRecord({ path, header }: FoundSegment): number | undefined {
   for (const { sequence } of recordsIn(readFileSync(path), saltOf(header))) return sequence
   return undefined

@@ -1,4 +1,7 @@
-/** The contents of the inner store when it was opened, updated with the journal records that were missing there. */
+/**
+ * The state after recovery: what the inner store contained when it was opened, plus the journal records that it was
+ * missing.
+ */
 import type { Bytes } from '@synod/codec'
 import type { Epoch, Index, Recovered, RecoveredEpoch, StoredSlot, StoreOperation } from '@synod/log'
 

@@ -28,8 +28,8 @@ export async function replayJournal(store: LogStore, opened: Recovered, segments
     })
     return { ...opened, epochs, ...(setBack !== undefined && { setBack }) }
   }
-  // If the store was set back, nothing is replayed. The first write must be the new incarnation of the node, because
-  // the store does not report `setBack` after a write.
+  // Do not replay into a store that was set back. The store stops reporting `setBack` after any write, so its first
+  // write must be the one that records the node's new incarnation.
   if (opened.setBack !== undefined) return { recovered: withoutLink(), link: undefined }
   const link = saved && decodeLink(saved)
   const own = segments.filter(({ header }) => header.journal === link?.journal)
@@ -71,8 +71,8 @@ class Replay {
   }
 
   /**
-   * If records are missing, resolves with a description of the loss. Even in that case, the records before the gap are
-   * written to the store, because the store must contain what `open` returns.
+   * Replays the journal into the store. If records are missing, resolves with a description of the loss. Even in that
+   * case, the records before the gap are written to the store, because the state that `open` returns includes them.
    */
   async run(segments: readonly FoundSegment[]): Promise<string | undefined> {
     const why = await this.#replay(segments)
@@ -81,8 +81,8 @@ class Replay {
   }
 
   async #replay(segments: readonly FoundSegment[]): Promise<string | undefined> {
-    // Each boot continues after the last record of the previous boot. The header of a segment names that record, even
-    // if the segment has no records yet.
+    // Each boot continues after the last record of the previous boot. Every segment header contains the number of that
+    // record, even if the segment has no records yet.
     let last = ordered(segments).at(-1)!.header.startsAfter
     let lastSegment: SegmentHeader | undefined
     for (const { sequence, operations, segment } of journalRecords(segments, this.#reached)) {

@@ -4,8 +4,9 @@
  *
  *   segment = magic u32 · checksum u32 · journal 16 · boot u53 · number u53 · startsAfter u53 · bytes u53 · records…
  *
- * `startsAfter` is the number of the last valid record when this boot began. Records of earlier boots with higher
- * numbers are void. `bytes` is the size of the file. If the file is shorter, it has lost its end.
+ * `startsAfter` is the sequence number of the last valid record when this boot began. Any record from an earlier boot
+ * is void if its sequence number is higher than that. `bytes` is the size of the file. If the file is shorter than
+ * that, it has been truncated.
  */
 import { closeSync, constants, fdatasync, openSync, write } from 'node:fs'
 import { promisify } from 'node:util'

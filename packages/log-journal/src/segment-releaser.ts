@@ -1,7 +1,8 @@
 /**
  * Releases segments that are no longer needed. A segment is kept until a checkpoint of the inner store covers its
- * records, because until then, the inner store can still lose them. If a part of the Postgres journal (WAL) is damaged,
- * Postgres mistakes the damage for the end of the WAL, and starts without an error.
+ * records, unless the journal grows beyond `bytesMax`. Before that checkpoint, the inner store can still lose the
+ * records: if a part of its write-ahead log (WAL) is damaged, Postgres mistakes the damage for the end of the WAL, and
+ * starts without an error.
  */
 import type { LogStore } from '@synod/log'
 import type { JournalFolder } from './journal-folder.ts'
@@ -11,8 +12,8 @@ interface FilledSegment {
   /** The number of the last record of the segment. */
   readonly last: number
   /**
-   * The end position of the inner store's own journal (its WAL), noted once the store has this segment's last record.
-   * Absent until then.
+   * The end position of the inner store's own journal (its WAL), recorded after this segment's last record was copied
+   * to the store. Absent until that record has been copied.
    */
   writtenTo?: number
 }
@@ -43,7 +44,7 @@ export class SegmentReleaser {
     this.#filled.push({ path, last })
   }
 
-  /** Called when the inner store has every record up to this one. */
+  /** Called when all records up to `sequence` have been copied to the inner store. */
   async onCopied(sequence: number): Promise<void> {
     if (performance.now() - this.#checkedAt < checkPauseMs) return
     this.#checkedAt = performance.now()

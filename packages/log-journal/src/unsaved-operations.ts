@@ -15,13 +15,16 @@ interface UnsavedEpoch {
   /** The slots in the order in which they were written. */
   readonly slots: Map<Index, Effect<StoredSlot>>
   readonly meta: Map<string, Effect<Bytes>>
-  /** Each truncation deletes the slot at its index and all later ones. The inner store still has these slots. */
+  /**
+   * Truncations that have not been applied to the inner store yet, so that store still has the truncated slots. A
+   * truncation deletes the slot at its index and all later slots.
+   */
   truncations: Effect<Index>[]
   decided: Effect<Index> | undefined
 }
 
 interface Copy {
-  /** The number of the last record in the copy. */
+  /** The sequence number of the last journal record that the copy covers. */
   readonly sequence: number
   readonly operations: readonly StoreOperation[]
 }
@@ -31,8 +34,8 @@ export class UnsavedOperations {
   #sequence = 0
   #copiedThrough = 0
   /**
-   * `#newBytes` is the size of the records since the last copy began. `#copiedBytes` is the size of the records in that
-   * copy.
+   * `#newBytes` is the size of the records that were added since the last copy to the inner store began. `#copiedBytes`
+   * is the size of the records that are being copied.
    */
   #newBytes = 0
   #copiedBytes = 0
@@ -52,8 +55,8 @@ export class UnsavedOperations {
   }
 
   /**
-   * Returns everything as one batch for the inner store. The batch must not be split, because applying only a part of
-   * it would produce a state that the log was never in.
+   * Returns all unsaved operations as one batch for the inner store. The batch must not be split, because applying only
+   * a part of it would produce a state that the log was never in.
    */
   copy(): Copy {
     const operations: StoreOperation[] = []
@@ -89,14 +92,17 @@ export class UnsavedOperations {
     return this.#epochs.get(epoch)?.slots.get(index)?.value
   }
 
-  /** Returns the slots in ascending order. */
+  /** Returns the unsaved slots in this range, in ascending order. */
   slots(epoch: Epoch, from: Index, to: Index): StoredSlot[] {
     const found: StoredSlot[] = []
     for (const { value } of this.#epochs.get(epoch)?.slots.values() ?? []) if (value.index >= from && value.index <= to) found.push(value)
     return found.toSorted((one, other) => one.index - other.index)
   }
 
-  /** Returns the index from which the inner store's slots count as deleted, or Infinity if none do. */
+  /**
+   * Returns the lowest index of any unsaved truncation, or Infinity if there is none. The inner store's slots at or
+   * above this index count as deleted.
+   */
   voidFrom(epoch: Epoch): Index {
     return Math.min(Infinity, ...(this.#epochs.get(epoch)?.truncations ?? []).map(({ value }) => value))
   }

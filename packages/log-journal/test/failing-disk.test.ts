@@ -33,8 +33,8 @@ async function open(write: SegmentFile['write'] | undefined, within = folder): P
 }
 
 /**
- * Returns a function that replaces the writing of a segment. Headers and the first record succeed, and every later
- * record calls `wrong`.
+ * Returns a fake `write` for a segment. Writing headers and the first record succeeds. For every later record, it calls
+ * `wrong`.
  */
 function recordsAfterTheFirst(wrong: () => Promise<void>): SegmentFile['write'] {
   let records = 0

@@ -1,4 +1,4 @@
-/** Tests what a node finds at its next start if its database, its journal, or both have changed. */
+/** Tests what a node finds at its next start if its database, its journal, or both were changed while it was down. */
 import { cp, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -67,8 +67,8 @@ async function lastSegment(): Promise<{ readonly path: string; readonly bytes: B
 describe('the database forgot its last commits', () => {
   it('is filled up again from the journal, however much is missing', async () => {
     await writeAndDie(1, 200)
-    // On a fast machine, there may have been only one copy into the database. One write must remain, because it
-    // contains the name of the journal.
+    // Round up, because on a fast machine the journal may have been copied to the database in a single write. The first
+    // write must remain, because it contains the name of the journal.
     for (const writes of [Math.ceil(database.writes / 2), 1]) {
       database.setBack(writes)
       const { store, recovered } = await open()

@@ -8,7 +8,7 @@ export class StoreWithHistory {
   readonly #writes: (readonly StoreOperation[])[] = []
   #boots = 0
 
-  /** The number of writes that a checkpoint covers, and that therefore cannot be lost. */
+  /** The number of writes that the database's own checkpoint covers. These writes cannot be lost. */
   checkpoint = 0
 
   constructor(genesis?: Genesis) {
@@ -38,7 +38,7 @@ export class StoreWithHistory {
 
   /**
    * Forgets everything after the first `writes` writes. To simulate an older copy of the database, pass the number of
-   * boots that the copy knows.
+   * boots recorded in that copy.
    */
   setBack(writes: number, boots = this.#boots): void {
     const disk = new MemoryDisk()

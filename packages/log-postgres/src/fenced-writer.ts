@@ -31,7 +31,7 @@ import { addPiece, beginOwned } from './piece-tables.ts'
 import { connectForWriting, type WriteConnection } from './write-connection.ts'
 import { writeStatements, type WriteStatement } from './write-statement.ts'
 
-/** The connection is renewed after this many new pieces (see `#addPiece`). */
+/** The connection is replaced after this many new pieces (see `#addPiece`). */
 const piecesAConnection = 64
 /**
  * The maximum number of bytes in a transaction that combines several writes. A larger write has a transaction of its
@@ -42,7 +42,7 @@ const transactionBytesMax = 8 * 1024 * 1024
 interface WriterOptions {
   readonly settings: CheckedOptions
   readonly boot: number
-  /** The write sequence when the store was opened. */
+  /** The value of `write_sequence` when the store was opened. */
   readonly sequence: number
   readonly connection: WriteConnection
   readonly directory: PieceDirectory
@@ -97,8 +97,8 @@ export class FencedWriter {
   }
 
   /**
-   * Called after the store has added a peer's reclaimed slots, up to this index. The last piece then begins after these
-   * slots.
+   * Called after the store has added reclaimed slots from a peer, up to the index `through`. The last piece now begins
+   * after these slots.
    */
   onPieceAdded(epoch: Epoch, through: Index): void {
     this.#filler.onBegun(epoch, through)
@@ -141,7 +141,7 @@ export class FencedWriter {
 
   /**
    * Executes the write. If a page of a piece is damaged, Postgres rejects the whole statement. In that case, the pieces
-   * are made writable again, and the write is executed a second time.
+   * that the write touches are made writable again, and the write is executed a second time.
    */
   async #executeSalvaging(merged: Merged): Promise<void> {
     try {
@@ -173,8 +173,8 @@ export class FencedWriter {
   }
 
   /**
-   * Adds a piece between two writes, so that no running write can belong to the new piece. This takes a few
-   * milliseconds, once for every `pieceBytes` of data.
+   * Adds a piece. This is done between two writes, so that no write in progress can contain slots that belong in the
+   * new piece. It takes a few milliseconds, once for every `pieceBytes` of data.
    */
   async #addPiece(epoch: Epoch, from: Index): Promise<void> {
     const { settings, boot, directory } = this.#options
@@ -182,8 +182,9 @@ export class FencedWriter {
       directory.replace([], [await addPiece(client, settings.schema, boot, epoch, from)])
     }
     this.#counters.pieces_added++
-    // Each piece has its own prepared statements, which exist until their connection is closed. So the connection is
-    // renewed from time to time.
+    // Each piece has its own prepared statements, which last until the connection is closed. To free them, the
+    // connection is replaced after every `piecesAConnection` new pieces. In all other cases, try the current connection
+    // first.
     if (this.#counters.pieces_added % piecesAConnection !== 0 && this.#connection !== undefined) {
       try {
         await add(this.#connection)
@@ -201,7 +202,8 @@ export class FencedWriter {
   }
 
   /**
-   * Calls `run` with new connections until it succeeds. `run` must notice if an earlier attempt has already succeeded.
+   * Calls `run` until it succeeds, each time on a new connection. `run` must detect whether an earlier attempt has
+   * already taken effect.
    */
   async #onNewConnection(run: (connection: WriteConnection) => Promise<void>): Promise<void> {
     const { reconnectTimeoutMs, statementTimeoutMs } = this.#options.settings

@@ -1,8 +1,8 @@
 /**
- * Adds slots that a peer has reclaimed. These slots come after the last slot that is decided on this node. They become
- * a reclaimed piece, or extend the previous piece if that piece is reclaimed and small. The last piece of the epoch
- * then begins after the added slots, and contains any later accepted slots. Each call is one transaction, and all calls
- * use one connection until the store is closed. Nothing else is written at the same time.
+ * Stores slots that were received from a peer in reclaimed form. These slots come after the last slot that is decided
+ * on this node. They become a reclaimed piece, or extend the previous piece if that piece is reclaimed and small. The
+ * last piece of the epoch then begins after the added slots, and contains any later accepted slots. Each call is one
+ * transaction, and all calls use one connection until the store is closed. Nothing else is written at the same time.
  */
 import type { Epoch, KeptEntry, Piece } from '@synod/log'
 import type { ClientBase } from 'pg'
@@ -27,8 +27,8 @@ export class KeptWriter {
   }
 
   /**
-   * Rejects with a StoreError. In that case, the slots may or may not have been added. The outcome is known only when
-   * the store is next opened.
+   * Adds the reclaimed slots. On failure, rejects with a StoreError. In that case, the slots may or may not have been
+   * added. The outcome is known only when the store is next opened.
    */
   async write(epoch: Epoch, range: Range, entries: readonly KeptEntry[]): Promise<void> {
     try {
@@ -80,8 +80,8 @@ export class KeptWriter {
   }
 
   /**
-   * Stores the kept parts. Returns the piece's table number (if the piece needs a table), and the size of all parts in
-   * the piece.
+   * Stores the kept parts: what was left of the entries after their slots were reclaimed. Returns the piece's table
+   * number (if the piece needs a table), and the total size of all parts in the piece.
    */
   async #keep(
     client: ClientBase,

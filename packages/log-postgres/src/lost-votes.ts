@@ -1,7 +1,8 @@
 /**
- * Accepted slots that are not decided yet are votes of this node. If they cannot be read when the store is opened, the
- * store continues without them. Until something is written, every call of `open` reports that the store was set back.
- * The node learns of the loss in this way, and the first value that it writes is a new incarnation.
+ * Handles the loss of this node's votes, that is, the slots that it has accepted but that are not decided yet. If these
+ * slots cannot be read when the store is opened, the store continues without them. The node learns of the loss from
+ * `open`, which keeps reporting that the store was set back until the next write. The node's first write then records a
+ * new incarnation.
  */
 import { type Epoch, type Index, type StoredSlot, StoreError } from '@synod/log'
 import type { ClientBase } from 'pg'
@@ -10,13 +11,14 @@ import type { PieceDirectory } from './piece-directory.ts'
 import { replaceTable, salvagePiece } from './salvage-piece.ts'
 
 /**
- * This key in epoch 0 holds the write sequence at which votes were lost. Users of the store do not see the key.
+ * The metadata key, in epoch 0, that holds the write sequence number at the time when votes were lost. Users of the
+ * store do not see this key.
  */
 export const lostKey = 'lost_votes'
 
 /**
- * Reads the slots that are not decided, and leaves out damaged ones. There are no writes at the same time, because the
- * caller has locked the fence row in another transaction.
+ * Reads the slots that are not decided, and leaves out damaged ones. No write can run concurrently, because the caller
+ * has locked the fence row in another transaction.
  */
 export async function readUndecided(
   client: ClientBase,

@@ -17,9 +17,9 @@ interface MetaRow {
 }
 
 /**
- * The combined effect of many operations, which one statement can apply. For each truncation, the statement deletes the
- * row at its index and all later ones, except for rows that are written again. Then it writes each row once, with its
- * last value.
+ * The combined effect of many operations, in a form that a single SQL statement can apply. For each truncation, the
+ * statement deletes all rows from the truncation's index onwards, except for rows that are written again. Then it
+ * writes each row once, with its last value.
  */
 export interface Merged {
   readonly truncations: ReadonlyMap<Epoch, Index>

@@ -1,8 +1,8 @@
 /**
- * Knows which slots are in which table. The slots of an epoch are divided into adjacent pieces, which begin at index 1.
- * While the slots of a piece are complete, they are in a table `slots_<number>`. After the piece has been reclaimed,
- * the kept parts are in a table `kept_<number>`. If nothing was kept, the piece has no table. The last piece of an
- * epoch has no end, so every slot belongs to a piece. The statements of the store name these tables directly.
+ * Tracks which slots are in which table. The slots of an epoch are divided into adjacent pieces, which begin at
+ * index 1. While the slots of a piece are complete, they are in a table `slots_<number>`. After the piece has been
+ * reclaimed, the kept parts are in a table `kept_<number>`. If nothing was kept, the piece has no table. The last piece
+ * of an epoch has no end, so every slot belongs to a piece. The statements of the store name these tables directly.
  * docs/decisions/0028-space-is-reclaimed-in-pieces.md explains why they are not partitions of one table.
  *
  * The directory is always an exact copy of the table `pieces`, because only the owner of the store can change that
@@ -56,7 +56,7 @@ export class PieceDirectory {
     return this.of(epoch).findLast(({ slots }) => slots === undefined)?.to ?? 0
   }
 
-  /** Returns the pieces in the form that `LogStore.pieces` returns. */
+  /** Returns the pieces of the epoch that end at or before `through`, in the same form as `LogStore.pieces`. */
   through(epoch: Epoch, through: Index): readonly Piece[] {
     return this.of(epoch).flatMap(({ from, to, slots, keptBytes }) => {
       if (to > through) return []
@@ -64,7 +64,10 @@ export class PieceDirectory {
     })
   }
 
-  /** Replaces pieces of one epoch with others. The new ones cover the same slots, and perhaps more at the end. */
+  /**
+   * Replaces the pieces in `former` with those in `now`. All of them belong to the same epoch. The new pieces cover the
+   * same slots, and possibly more at the end.
+   */
   replace(former: readonly PieceRow[], now: readonly PieceRow[]): void {
     const [epoch] = [...now, ...former].map((row) => row.epoch)
     if (epoch === undefined) return

@@ -1,6 +1,6 @@
 /**
- * Decides where the next piece of an epoch begins: if the last piece is full, the next one begins after the highest
- * slot that was written, so that no row ever has to move.
+ * Decides where the next piece of an epoch begins. When the last piece is full, the next one begins after the highest
+ * slot written so far. That way, no row ever has to move to another table.
  */
 import type { Epoch, Index } from '@synod/log'
 import type { SlotRow } from './operation-merge.ts'
@@ -53,7 +53,9 @@ export class PieceFiller {
     return missing
   }
 
-  /** Called after a new last piece was added. It begins after the index `below`. */
+  /**
+   * Called after a piece has been added at the end of the epoch. The new piece starts right after the index `below`.
+   */
   onBegun(epoch: Epoch, below: Index): void {
     this.#fill.set(epoch, { from: below + 1, bytes: 0, highest: Math.max(below, this.#fillOf(epoch).highest) })
   }

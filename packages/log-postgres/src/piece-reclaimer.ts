@@ -1,13 +1,13 @@
 /**
- * Reclaims pieces, one at a time, on a connection of its own. First, it copies the parts to be kept into another table,
+ * Reclaims pieces, one at a time, on a dedicated connection. First, it copies the parts to be kept into another table,
  * in small transactions that block no write. Then one short transaction replaces the piece in the table `pieces`, so
  * that the next boot finds either the old piece or the new one. This transaction locks nothing that a write or a read
  * needs. Finally, the old table is dropped.
  *
  * If the previous piece was reclaimed too, and its table is still small, the parts are added to that table. So a log
- * with few visible events has few tables. An interrupted copy leaves rows in that table whose indexes lie past the end
- * of the previous piece. These rows are never read, and are deleted before the next copy. Tables that do not belong to
- * any piece are dropped the next time the store is opened.
+ * with few visible events has few tables. If such a copy is interrupted, it leaves extra rows in that table, with
+ * indexes past the end of the previous piece. These rows are never read, and are deleted before the next copy. Tables
+ * that do not belong to any piece are dropped the next time the store is opened.
  */
 import { checkKept, reclaimedError, StoreError, type Epoch, type KeptSlot, type Piece } from '@synod/log'
 import type { Bytes } from '@synod/codec'
@@ -26,7 +26,7 @@ import {
 import type { CheckedOptions } from './postgres-log-store-options.ts'
 import { withConnection } from './write-connection.ts'
 
-/** The limits on how much one transaction copies. */
+/** The maximum number of parts and bytes that one transaction copies. */
 const copyPartsMax = 2048
 const copyBytesMax = 1024 * 1024
 
@@ -34,7 +34,7 @@ interface PartRow {
   readonly index: number
   readonly offset: number
   readonly length: number
-  /** Present if the part came from a peer. */
+  /** The content of the part. Present only if the part came from a peer. */
   readonly bytes?: Bytes
 }
 
@@ -52,12 +52,12 @@ export class PieceReclaimer {
     this.#directory = directory
   }
 
-  /** Reclaims one piece at a time. Rejects with a StoreError or a RangeError. */
+  /** Reclaims a piece. Concurrent calls run one after another. Rejects with a StoreError or a RangeError. */
   reclaim(epoch: Epoch, piece: Piece, keep: AsyncIterable<readonly KeptSlot[]>): Promise<void> {
     return this.alone(() => this.#reclaim(epoch, piece, keep))
   }
 
-  /** Runs a job while no piece is being reclaimed. */
+  /** Runs a job exclusively: no piece is reclaimed while the job runs. */
   alone(run: () => Promise<void>): Promise<void> {
     const running = this.#running.then(run)
     this.#running = running.catch(() => {}) // the caller gets the error
@@ -116,8 +116,8 @@ export class PieceReclaimer {
   }
 
   /**
-   * Copies the parts to be kept into the table of the previous piece, or into a new table, which is created only if
-   * there are any parts.
+   * Copies the parts to be kept, either into the table of the previous piece or into a new table. No new table is
+   * created if there is nothing to keep.
    */
   async #copy(
     client: ClientBase,
@@ -175,8 +175,8 @@ export class PieceReclaimer {
   }
 
   /**
-   * An earlier attempt may have succeeded without getting an answer from Postgres. If so, this method updates the
-   * directory and returns true.
+   * Checks whether an earlier attempt to reclaim the piece succeeded, even though this node never received the answer
+   * from Postgres. If so, updates the directory and returns true.
    */
   async #adoptChange(client: ClientBase, piece: KnownPiece, below: KnownPiece | undefined): Promise<boolean> {
     const { rows } = await client.query<PieceColumns>(

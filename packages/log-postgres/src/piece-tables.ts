@@ -5,8 +5,8 @@ import type { ClientBase } from 'pg'
 import type { PieceRow } from './piece-directory.ts'
 
 /**
- * Postgres does not compress the entries (storage `external`), so that it can read a part of an entry without the rest.
- * An entry is stored in its row if the row fits into a page.
+ * Returns the SQL that creates a table of slots. Entries are stored uncompressed (storage `external`), which lets
+ * Postgres read part of an entry without loading the rest. An entry is stored in its row if the row fits into a page.
  */
 export function createSlotsTable(schema: string, number: number): string {
   return `create table "${schema}".slots_${number} (
@@ -16,7 +16,10 @@ export function createSlotsTable(schema: string, number: number): string {
     alter table "${schema}".slots_${number} alter column header set storage main, alter column entry set storage external`
 }
 
-/** Each row holds one kept part of an entry, and the offset of that part in the entry. */
+/**
+ * Returns the SQL that creates a table of kept parts, which are the parts of entries that remain after a piece is
+ * reclaimed. Each row holds one part and its offset in the entry.
+ */
 export function createKeptTable(schema: string, number: number): string {
   return `create table "${schema}".kept_${number} (
     index bigint not null, start integer not null, bytes bytea not null,
@@ -46,8 +49,8 @@ export function pieceRow({ epoch, from_index: from, slots, kept, kept_bytes: kep
 }
 
 /**
- * Begins a transaction whose commit is durable, and locks the fence row. Returns the number of the last write. Throws a
- * StoreError `fenced` unless this boot owns the store.
+ * Begins a transaction whose commit is durable, and locks the fence row. Returns the sequence number of the last write.
+ * Throws a StoreError `fenced` unless this boot owns the store.
  */
 export async function beginOwned(client: ClientBase, schema: string, boot: number, lock: 'update' | 'key share'): Promise<number> {
   await client.query(`begin; select set_config('synchronous_commit', 'on', true)`)
@@ -60,7 +63,8 @@ export async function beginOwned(client: ClientBase, schema: string, boot: numbe
 }
 
 /**
- * Replaces pieces in the table `pieces`. Throws a StoreError `damaged` if the table does not contain the old ones.
+ * Replaces the rows `former` with the rows `now` in the table `pieces`. Throws a StoreError `damaged` if one of the
+ * `former` rows is missing.
  */
 export async function replacePieces(
   client: ClientBase,
@@ -86,7 +90,7 @@ export async function replacePieces(
   }
 }
 
-/** Takes entry parts that came from a peer, and inserts them into a table of kept parts. */
+/** Inserts parts of entries, received from a peer, into a table of kept parts (see `createKeptTable`). */
 export async function insertParts(
   client: ClientBase,
   table: string,

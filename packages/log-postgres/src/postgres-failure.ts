@@ -12,14 +12,14 @@ export function isTableGone(error: unknown): boolean {
 }
 
 /**
- * Whether the disk has lost or changed data. Postgres reports an entry with a missing part as XX000, and a missing file
- * as 58P01. These codes can also have other meanings, but not when a slot is being read.
+ * Whether the error means that data on disk was lost or corrupted. Postgres reports an entry with a missing part as
+ * XX000, and a missing file as 58P01. These codes can also have other meanings, but not when a slot is being read.
  */
 export function isDamage(error: unknown): boolean {
   return error instanceof pg.DatabaseError && /^(XX00[012]|58030|58P01)$/.test(error.code ?? '')
 }
 
-/** Converts any error into a StoreError, as the LogStore port requires. */
+/** Converts any error into a StoreError, as the LogStore interface requires. */
 export function storeErrorOf(error: unknown): StoreError {
   if (error instanceof StoreError) return error
   const cause = error instanceof Error ? error : new Error(String(error))

@@ -19,8 +19,8 @@ export interface PostgresLogStoreOptions {
    */
   readonly outstandingBytesMax?: number
   /**
-   * A new piece of the log begins after this many bytes on disk. The space of a piece is freed as a whole. Default 256
-   * MiB.
+   * A new piece of the log is started when the current piece takes up this many bytes on disk. Disk space is freed one
+   * whole piece at a time. Default 256 MiB.
    */
   readonly pieceBytes?: number
   /**
@@ -43,7 +43,7 @@ const defaults = {
   statementTimeoutMs: 30_000,
 }
 
-/** Throws a StoreError `invalid_options` that names the option. */
+/** Validates the options. Throws a StoreError `invalid_options` that names the invalid option. */
 export function checkOptions(given: unknown): CheckedOptions {
   const options = check(given, defaults, invalid)
   // `open` needs two connections of the pool: it locks the fence row on one of them, and reads slots on the other.

@@ -1,7 +1,7 @@
 /**
- * Refuses settings with which Postgres may lose what it has acknowledged, or return data that it knows to be damaged.
- * In tests, a power cut with `fsync` off lost everything without an error, and with `synchronous_commit` off, it lost
- * the last second of writes. The check covers the current session's settings, and the defaults that the database and
+ * Refuses settings under which Postgres may lose acknowledged writes, or return data that it knows to be damaged. In
+ * tests, a power cut lost everything without an error when `fsync` was off, and lost the last second of writes when
+ * `synchronous_commit` was off. The check covers the current session's settings, and the defaults that the database and
  * the role give to every new session. It runs before this package changes any setting.
  */
 import { StoreError } from '@synod/log'
@@ -19,7 +19,7 @@ const unsafe: Readonly<Record<string, { readonly value: string; readonly danger:
 interface Found {
   readonly name: string
   readonly value: string
-  /** Where it was set: `configuration file`, `database`, `user`, `role synod`… */
+  /** Where the setting was made: `configuration file`, `database`, `user`, `role synod`… */
   readonly source: string
 }
 
@@ -34,8 +34,8 @@ const query = `
     and split_part(entry, '=', 1) = any($1)`
 
 /**
- * Throws a StoreError `unsafe_settings` that names the setting and the remedy. Warns if the database has no page
- * checksums.
+ * If a setting is unsafe, throws a StoreError `unsafe_settings` that names the setting and the remedy. Warns if the
+ * database has no page checksums.
  */
 export async function refuseUnsafeSettings(client: ClientBase, warn: (message: string) => void): Promise<void> {
   const { rows } = await client.query<Found>(query, [[...Object.keys(unsafe), 'data_checksums']])

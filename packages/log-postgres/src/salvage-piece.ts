@@ -2,8 +2,8 @@
  * Copies all readable rows of a piece into a new table. The old table is not repaired in place, because every update,
  * vacuum or backup would fail again at a damaged page.
  *
- * The rows are read block by block and not through the index, because the index itself may be damaged. If several
- * blocks cannot be read together, each half is tried, down to a single row.
+ * The rows are read block by block and not through the index, because the index itself may be damaged. If a range of
+ * blocks cannot be read, it is split in half and each half is retried, down to individual rows.
  */
 import type { ClientBase } from 'pg'
 import type { KnownPiece, PieceDirectory } from './piece-directory.ts'
@@ -14,8 +14,8 @@ import { isDamage } from './postgres-failure.ts'
 const blocksAtOnce = 1024
 
 /**
- * Runs in the caller's transaction. Resolves with the number of the new table, which then belongs to the piece. The
- * caller must call `replaceTable` after the commit.
+ * Copies the readable rows of a piece into a new table, in the caller's transaction. Resolves with the numeric id of
+ * the new table, which becomes the piece's table. The caller must call `replaceTable` after the commit.
  */
 export async function salvagePiece(client: ClientBase, schema: string, { epoch, from: first, slots: former }: KnownPiece): Promise<number> {
   const slots = await nextNumber(client, schema)
@@ -36,7 +36,8 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
       await copyBlocks(middle, to)
       return
     }
-    // The page itself may be readable although an entry that is stored outside of it is damaged.
+    // Try the rows one by one. The page itself may be intact, because the damage may be in an entry that is stored
+    // outside the page.
     for (const row of await rowsOf(client, table, from)) await copy(`ctid = '${row}'`)
   }
   const { rows } = await client.query<{ blocks: string }>(
@@ -61,7 +62,8 @@ export async function replaceTable(
   now: KnownPiece,
 ): Promise<void> {
   directory.replace([former], [now])
-  // If a reader is still using the table, the table is dropped the next time the store is opened.
+  // If a reader is still using the old table, this times out, and the table is dropped the next time the store is
+  // opened.
   await client.query(`set lock_timeout = '2s'; drop table if exists "${schema}".slots_${former.slots}`).catch(() => {})
 }
 

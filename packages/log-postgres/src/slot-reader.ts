@@ -25,9 +25,9 @@ const readBatchBytesMax = 4 * 1024 * 1024
  * faster, although it returns the bytes as text.
  */
 const copiedBytesMin = 32 * 1024
-/** Only this many of the newest pieces have their own prepared statements. */
+/** The number of recent pieces that have their own prepared statements. Older pieces have none. */
 const namedPieces = 32
-/** Connections are renewed after this time, which removes the prepared statements of old pieces. */
+/** The maximum lifetime of a connection. Replacing a connection discards its prepared statements for old pieces. */
 const connectionSecondsMax = 3600
 
 /** A requested part, and its index in the list of requests. */
@@ -61,8 +61,8 @@ export class SlotReader {
   }
 
   /**
-   * Reads the slots from `from` to `to`, in ascending order: as many as fit into a batch, but at least one if there is
-   * one. Throws a StoreError `reclaimed` if it reaches a reclaimed piece before the first slot.
+   * Reads the slots from `from` to `to`, in ascending order: as many as fit into a batch, but at least one if the range
+   * contains any. Throws a StoreError `reclaimed` if it reaches a reclaimed piece before it has found any slot.
    */
   async batch(epoch: Epoch, from: Index, to: Index): Promise<StoredSlot[]> {
     for (let next = Math.max(1, from); next <= to;) {
@@ -78,8 +78,8 @@ export class SlotReader {
   }
 
   /**
-   * Reads the kept parts of the slots from `from` to `to`, in ascending order: as many as fit into a batch, but at
-   * least those of one slot if there is one.
+   * Reads the kept parts of the slots from `from` to `to`, in ascending order. Returns as many as fit into a batch, but
+   * at least one slot's parts if the range contains any.
    */
   async keptBatch(epoch: Epoch, from: Index, to: Index): Promise<KeptEntry[]> {
     for (let next = Math.max(1, from); next <= to;) {
@@ -167,7 +167,8 @@ export class SlotReader {
   async #copyParts(piece: KnownPiece, group: readonly Place[]): Promise<(Bytes | undefined)[]> {
     const columns = columnsOf(group).map((column) => `'${column}'`)
     const rows = await this.#retried(() => readRows(this.pool, this.#partsQuery(piece, columns)))
-    // Each part is copied, because a row is a view of the whole result and would keep all parts in memory.
+    // Each part is copied, because a row is only a view into the whole result, and holding on to it would keep all
+    // parts in memory.
     return rows.map(([part]) => part && new Uint8Array(part))
   }
 
@@ -191,8 +192,8 @@ export class SlotReader {
   }
 
   /**
-   * Returns a name for a prepared statement, but only for a recent piece. Prepared statements remain in their
-   * connection, so those of old pieces would accumulate.
+   * Returns a name that makes the query a prepared statement. Only queries on recent pieces get a name. A prepared
+   * statement lives as long as its connection, so statements for old pieces would pile up.
    */
   #named(kind: string, table: number | undefined): { readonly name?: string } {
     const newest = Math.max(0, ...this.#directory.epochs.map((epoch) => this.#directory.last(epoch)?.slots ?? 0))
@@ -201,7 +202,7 @@ export class SlotReader {
 
   /**
    * Calls `read`, which reads the table of a piece. Returns undefined if the piece was reclaimed in the meantime. In
-   * that case, the directory already knows the new table, and the caller tries again.
+   * that case, the piece directory already points to the new table, and the caller tries again.
    */
   async #whilePieceStands<T>(piece: KnownPiece, read: () => Promise<T>): Promise<T | undefined> {
     try {
@@ -240,7 +241,10 @@ export class SlotReader {
     if (group.length > 0) yield group
   }
 
-  /** Copies the slot, because the row is a view that would keep the whole batch in memory. */
+  /**
+   * Verifies a row's checksum and returns the slot. The bytes are copied, because the row is a view that would keep the
+   * whole batch in memory.
+   */
   #checked(epoch: Epoch, [indexBytes, checksum, ...parts]: CopiedRow): StoredSlot {
     const index = Number(indexBytes!.readBigInt64BE())
     const [header, entry] = parts.map((part) => new Uint8Array(part!)) as [Bytes, Bytes]

@@ -33,8 +33,8 @@ export class SlotRepairer {
   }
 
   /**
-   * Makes a damaged piece writable again. After that, slots that could not be read are missing. Rejects with a
-   * StoreError.
+   * Makes a damaged piece writable again. Slots that cannot be read are dropped, and count as missing afterwards.
+   * Rejects with a StoreError.
    */
   salvage(piece: KnownPiece): Promise<void> {
     return withConnection(this.#settings, (client) => this.#repairPiece(client, piece, undefined))
@@ -44,7 +44,10 @@ export class SlotRepairer {
     return this.#counters
   }
 
-  /** Writes these slots again. If `slots` is undefined, only copies the readable rows into a new table. */
+  /**
+   * Rewrites these slots in the piece. If `slots` is undefined, it only copies the piece's readable rows into a new
+   * table.
+   */
   async #repairPiece(client: ClientBase, piece: KnownPiece | undefined, slots: readonly StoredSlot[] | undefined): Promise<void> {
     const { schema } = this.#settings
     if (piece?.slots === undefined) throw new StoreError('unavailable', 'the piece of a damaged slot was reclaimed in the meantime')
@@ -65,8 +68,8 @@ export class SlotRepairer {
 }
 
 /**
- * Throws if accepted slots that are not decided yet would be lost. Such slots are votes of this node, and a store that
- * forgets votes must begin a new incarnation.
+ * Throws if the new table would lack a slot that is accepted but not yet decided. Such slots are votes of this node,
+ * and a store that forgets votes must begin a new incarnation.
  */
 async function refuseLostVotes(client: ClientBase, schema: string, { epoch, slots }: KnownPiece, now: number): Promise<void> {
   const undecided = (table: number): string =>

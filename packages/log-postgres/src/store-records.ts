@@ -45,9 +45,9 @@ export async function foundStore(pool: Pool, schema: string, genesis: Genesis): 
 }
 
 /**
- * Takes over the store and reads its contents, in one transaction. The transaction has locked the fence row, so there
- * are no other writes until it ends, and previous owners cannot write after that. So `readSlots` may use another
- * connection.
+ * Takes over the store and reads its contents, in one transaction. The transaction locks the fence row, so nothing else
+ * can write until it ends, and previous owners cannot write afterwards either. It is therefore safe for `readSlots` to
+ * use another connection.
  */
 export async function takeOver(
   pool: Pool,
@@ -96,7 +96,7 @@ async function lockFence(client: Queryable, schema: string): Promise<{ readonly 
   return { boot: Number(row.boot), sequence: Number(row.write_sequence) }
 }
 
-/** Reads the genesis record. The tables may not exist yet. */
+/** Reads the genesis record. Returns undefined if there is none, or if the tables do not exist yet. */
 export async function readFounding(client: Queryable, schema: string): Promise<Genesis | undefined> {
   const { rows } = await client.query<{ is_there: boolean }>('select to_regclass($1) is not null as is_there', [`"${schema}".genesis`])
   return rows[0]?.is_there === true ? readGenesis(client, schema) : undefined
@@ -133,7 +133,7 @@ async function readDecided(client: Queryable, schema: string): Promise<ReadonlyM
   return new Map(rows.map(({ epoch, through }) => [Number(epoch), Number(through)]))
 }
 
-/** Returns every epoch for which anything may be stored. */
+/** Returns every epoch that may have data in the store. */
 async function readEpochs(
   client: Queryable,
   schema: string,

@@ -6,12 +6,15 @@ import { storeErrorOf } from './postgres-failure.ts'
 import type { CheckedOptions } from './postgres-log-store-options.ts'
 import { refuseUnsafeSettings } from './safe-settings.ts'
 
-/** A connection with known settings. It can be closed immediately, whatever it is waiting for. */
+/**
+ * A connection whose session settings have been set explicitly. It can be closed immediately, even while it is waiting
+ * for Postgres.
+ */
 export interface WriteConnection {
   readonly client: pg.Client
   /** Closes the connection without waiting. The outcome of a running statement is unknown. */
   cut(): void
-  /** Ends the session, and waits for at most one second. */
+  /** Ends the session. Waits at most one second for it to close. */
   end(): Promise<void>
 }
 
@@ -45,7 +48,7 @@ export async function applySessionSettings(client: pg.ClientBase): Promise<void>
   )
 }
 
-/** Rejects with an error of pg, or with a StoreError `unsafe_settings`. */
+/** Opens a connection for writes. Rejects with a pg error, or with a StoreError `unsafe_settings`. */
 export async function connectForWriting(
   options: Pick<CheckedOptions, 'connectionString' | 'statementTimeoutMs'>,
   warn: (message: string) => void = () => {},

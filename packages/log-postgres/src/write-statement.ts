@@ -1,13 +1,14 @@
 /**
- * Builds one SQL statement for a whole batch of operations. So a batch is one transaction and one round trip, without
- * BEGIN and COMMIT. The first part of the statement updates the fence row. It finds no row if another boot owns the
- * store, if this write has already been executed (`write_sequence`), or if the settings of the server have become
- * unsafe. In that case, the other parts write nothing either. All headers, entries and values are sent as one binary
- * parameter, which the statement splits up. The reason is that pg would send an array of bytea as hexadecimal text.
+ * Builds one SQL statement for a whole batch of operations, so a batch takes one transaction and one round trip,
+ * without BEGIN and COMMIT. The first part of the statement updates the fence row. That update matches no row if
+ * another boot owns the store, if this write has already been executed (`write_sequence`), or if the settings of the
+ * server have become unsafe. In that case, the other parts write nothing either. All headers, entries and values are
+ * sent as one binary parameter, which the statement splits up, because pg would send an array of bytea as hexadecimal
+ * text.
  *
  * All parts of a `with` statement see the tables as they were before the statement. So a truncation must leave out the
- * rows that another part writes. The statement names the tables of the pieces directly, because writes to partitions of
- * one table were 2 % slower in a measurement.
+ * rows that another part writes. The statement writes directly to each piece's table, because writing through one
+ * partitioned table was measured to be 2 % slower.
  */
 import type { Bytes } from '@synod/codec'
 import { metaChecksum, slotChecksum } from './checksum.ts'
@@ -25,7 +26,7 @@ export interface WriteStatement {
 }
 
 /**
- * Returns a function that builds the statements of one boot. When that function is called, each slot must belong to an
+ * Returns a function that builds the write statements for one boot. Each slot passed to that function must belong to an
  * existing piece that has not been reclaimed.
  */
 export function writeStatements(
@@ -62,8 +63,8 @@ function tableOf(directory: PieceDirectory, { epoch, index }: SlotRow): number {
 }
 
 /**
- * Nearly every write consists of a single slot and perhaps a decided index. For these writes, a statement without
- * arrays is much faster.
+ * Returns the SQL for a write of a single slot, optionally with a decided index. Nearly every write has this form, and
+ * a statement without arrays is much faster for it.
  */
 function oneSlotText(schema: string, table: number, isDecided: boolean): string {
   const parts = [
@@ -104,8 +105,8 @@ function anyStatement(schema: string, boot: number, sequence: number, merged: Me
   }
   if (merged.meta.length > 0) metaPart(schema, merged, parameter, parts)
   if (merged.decided.size > 0) decidedPart(schema, merged, parameter, parts)
-  // Batches for several tables and batches that only change the header of a slot are rare, so they get no prepared
-  // statement.
+  // Two kinds of batch are rare, so they get no prepared statement: those that write to several tables, and those that
+  // only change a slot's header.
   const name = `synod_write_${kinds.join('')}${merged.meta.length > 0 ? 'm' : ''}${merged.decided.size > 0 ? 'd' : ''}`
   return { ...(kinds.length <= 2 && headers.length === 0 && { name }), text: statementText(parts), values }
 }
@@ -144,9 +145,9 @@ function slotPart(schema: string, table: number, slots: readonly SlotRow[], para
 }
 
 /**
- * Writes a new header for a slot whose entry is already stored. The entry is neither sent nor written again. Uses
- * `insert`, so that the statement fails if the row is missing: a new row would have no entry. An `update` would ignore
- * a missing row.
+ * Writes a new header for a slot whose entry is already stored. The entry is neither sent nor written again. Uses an
+ * upsert, because a plain `update` would silently ignore a missing row. If the row is missing, the upsert tries to
+ * insert a row without an entry, which makes the statement fail.
  */
 function headerPart(schema: string, table: number, { epoch, index, header, entry }: SlotRow, parameter: Parameter, parts: string[]): void {
   const [ofEpoch, at] = [parameter(epoch, 'bigint'), parameter(index, 'bigint')]
@@ -188,7 +189,7 @@ function decidedText(schema: string, rows: string): string {
   on conflict (epoch) do update set decided_through = excluded.decided_through where e.decided_through < excluded.decided_through)`
 }
 
-/** Encodes an array of numbers for Postgres, because pg would put each number in quotes. */
+/** Formats numbers as a Postgres array literal. Passing the array to pg directly would put each number in quotes. */
 function list(numbers: readonly number[]): string {
   return `{${numbers.join(',')}}`
 }

@@ -1,6 +1,6 @@
 /**
- * Tests damage that only a real Postgres can have: to an index, to an entry that is stored outside of its row, and to a
- * whole page.
+ * Tests damage that can only occur in a real Postgres: a damaged index, a damaged entry that is stored outside its row,
+ * and a damaged page.
  */
 import type { LogStore, StoredSlot, StoreOperation } from '@synod/log'
 import { postgresLogStore } from '@synod/log-postgres'

@@ -47,8 +47,8 @@ export async function postgresProxy(serverPort: number): Promise<PostgresProxy> 
       swallowing = next.fault
       if (next.fault === 'lateStatement') {
         const gone = new Promise<void>((resolve) => server.once('close', () => resolve()))
-        // A Terminate message follows the chunk, as if the server were still reading the last messages of a client that
-        // is gone.
+        // Send a Terminate message after the chunk. To the server, these look like the last messages of a client that
+        // has since disconnected.
         late.push(() => {
           server.end(Buffer.concat([chunk, Buffer.from([0x58, 0, 0, 0, 4])]))
           return gone

@@ -39,7 +39,10 @@ async function* keep({ from, to }: Piece, which: (event: number) => boolean): As
   }
 }
 
-/** Asks for one slot or for several at a time, because few and many bytes are read in different ways. */
+/**
+ * Checks that a reclaim kept exactly the events that `which` selects. Some requests cover one slot and some cover
+ * several, because the store reads small and large amounts of data in different ways.
+ */
 async function expectKept(store: LogStore, slots: number, which: (event: number) => boolean): Promise<void> {
   const { to = 0 } = store.pieces(epoch, slots).findLast(({ keptBytes }) => keptBytes !== undefined) ?? {}
   for (let first = 1; first <= slots; first += 29) {
@@ -121,7 +124,7 @@ describe('an interrupted reclaim', () => {
     admin.on('error', () => {}) // the database is dropped at the end
     await admin.connect()
     let cuts = 0
-    /** Yields the slots to be kept, and cuts every writing connection after `after` slots. */
+    /** Yields the slots to keep. After `after` slots, it cuts all of the store's write connections. */
     async function* cutting(piece: Piece, after: number): AsyncIterable<readonly KeptSlot[]> {
       for await (const batch of keep(piece, isKept)) {
         if (batch[0]!.index === Math.min(piece.to, piece.from + after)) {

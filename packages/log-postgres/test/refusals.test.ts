@@ -69,7 +69,7 @@ describe('unsafe settings', () => {
       code: 'unsafe_settings',
       message: expect.stringMatching(new RegExp(`${name} = .*RESET ${name}`)),
     })
-    // The setting is refused even if the current session has another value, because the next session may not.
+    // The setting is refused even if the current session overrides it, because the next session might not.
     await expect(openOn(`${connectionString}?options=-c%20${name}%3D${value === 'off' ? 'on' : 'off'}`)).rejects.toMatchObject({
       code: 'unsafe_settings',
     })

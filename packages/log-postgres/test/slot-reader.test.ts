@@ -19,10 +19,10 @@ it('the time to read a log is proportional to its length, whenever the plans wer
   await next.open('n1')
   expect((await contents(next)).length).toBe(total)
   await next.close()
-  // The whole log is read three times: twice by `contents`, and once by the second opening, because nothing is decided.
-  // A plan that collects and sorts the rest of the log for every batch would read about ten times as many index
-  // entries. A backend reports its statistics only when it ends, a moment after its connection was closed, so the test
-  // waits for them.
+  // The whole log is read three times: twice by `contents`, and once when the store is reopened, because no slot is
+  // decided. A query plan that collects and sorts the rest of the log for every batch would read about ten times as
+  // many index entries. A backend reports its statistics only when it ends, a moment after its connection was closed,
+  // so the test waits for them.
   await vi.waitFor(
     async () => {
       const [row] = await run(

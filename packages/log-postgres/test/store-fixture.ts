@@ -18,5 +18,5 @@ export async function contents(store: LogStore): Promise<string[]> {
 
 export const entries = (count: number): string[] => Array.from({ length: count }, (_, at) => `${at + 1}: entry ${at + 1}`)
 
-/** Runs a statement without the store. */
+/** Runs a statement directly on the database, bypassing the store. */
 export const run = runStatement

@@ -43,10 +43,10 @@ export class LogFile {
   readonly pieces: Pieces
   readonly #database: DatabaseSync
   readonly #statements = new Map<string, StatementSync>()
-  /** Damaged slots that are not decided. The first write removes them. */
+  /** The undecided slots that were found to be damaged during recovery. The first write after that deletes them. */
   #lost: { readonly epoch: Epoch; readonly index: Index }[] = []
 
-  /** Throws a StoreError `newer_schema` if a newer build has written the file, or an error of SQLite. */
+  /** Throws a StoreError `newer_schema` if a newer build has written the file. May also throw a SQLite error. */
   constructor(path: string, pieceBytes: number) {
     this.#database = new DatabaseSync(path, { timeout: 5000 })
     this.pieces = new Pieces((text) => this.#sql(text), pieceBytes)
@@ -143,8 +143,9 @@ export class LogFile {
   }
 
   /**
-   * Returns slots from `from` to `to`: as many as fit into `bytesMax`, but at least one if there is one. Throws a
-   * StoreError: `damaged`, or `reclaimed` if a reclaimed piece comes before the first slot.
+   * Returns slots from `from` to `to`: as many as fit into `bytesMax`, but at least one if the range contains any.
+   * Throws a StoreError `damaged` if a slot is damaged, or `reclaimed` if the scan reaches a reclaimed piece before
+   * finding any slot.
    */
   slots(epoch: Epoch, from: Index, to: Index, bytesMax: number): StoredSlot[] {
     const gone = this.pieces.firstReclaimed(epoch, from, to)
@@ -160,7 +161,10 @@ export class LogFile {
     return found
   }
 
-  /** Returns the kept parts of reclaimed slots, with the same limit as `slots`. Throws a StoreError `damaged`. */
+  /**
+   * Returns the parts of entries that were kept when their slots were reclaimed. `bytesMax` limits the result as it
+   * does in `slots`. Throws a StoreError `damaged` if a part has a wrong checksum.
+   */
   kept(epoch: Epoch, from: Index, to: Index, bytesMax: number): KeptEntry[] {
     const found: { index: Index; parts: { offset: number; bytes: Bytes }[] }[] = []
     let size = 0
@@ -201,7 +205,7 @@ export class LogFile {
   #recover(epoch: Epoch, decidedThrough: Index): RecoveredEpoch {
     const window: StoredSlot[] = []
     for (const row of this.#rows(epoch, decidedThrough + 1, Number.MAX_SAFE_INTEGER)) {
-      // If the row is damaged, this node has lost the vote that the slot contained.
+      // Only intact rows are recovered. If a row is damaged, this node has lost the vote that the slot contained.
       if (isSound(row)) window.push({ index: row.slot, header: row.header, entry: row.entry })
       else this.#lost.push({ epoch, index: row.slot })
     }

@@ -1,6 +1,6 @@
 /**
- * The pieces of the log, whose slots are reclaimed together. The table `piece` contains the complete pieces. After them
- * comes the open piece, to which new slots are added.
+ * Tracks the pieces of the log. A piece is a range of slots that are reclaimed together. The table `piece` contains the
+ * complete pieces. After them comes the open piece, to which new slots are added.
  */
 import type { StatementSync } from 'node:sqlite'
 import type { Epoch, Index, Piece } from '@synod/log'
@@ -42,8 +42,8 @@ export class Pieces {
   }
 
   /**
-   * Must be called before a slot is written. If the open piece is full, the next one begins after the highest slot that
-   * has been written.
+   * Must be called before a slot is written. If the open piece is full, starts a new piece after the highest slot
+   * written so far.
    */
   onWrite(epoch: Epoch, index: Index, bytes: number): void {
     let open = this.#openPiece(epoch)
@@ -69,8 +69,8 @@ export class Pieces {
 
   /** Adds slots that a peer has reclaimed. They come after `decided`, the last slot that is decided here. */
   add(epoch: Epoch, { to }: Pick<Piece, 'to'>, decided: Index, kept: number): void {
-    // Accepted slots may have filled pieces in which only the first slots are decided, or none. The new slots replace
-    // everything that is not decided.
+    // Existing pieces may extend past `decided`, or lie entirely after it, because they also hold slots that were only
+    // accepted. The new slots replace everything that is not decided.
     this.#sql('DELETE FROM piece WHERE epoch = ? AND first > ?').run(epoch, decided)
     this.#sql('UPDATE piece SET last = ? WHERE epoch = ? AND last > ?').run(decided, epoch, decided)
     let first = this.#last(epoch) + 1

@@ -176,12 +176,15 @@ class SqliteLogStore implements LogStore {
     return this.#closing
   }
 
-  /** Runs a transaction while no transaction of `write` is running. */
+  /** Runs a transaction exclusively, so that it does not overlap with a transaction started by `write`. */
   #alone(work: (opened: Opened) => void): Promise<void> {
     return this.#commits.alone(async () => this.#transaction(work))
   }
 
-  /** Throws a StoreError or a RangeError. After a StoreError `fenced`, the store is dead. */
+  /**
+   * Runs `work` in a transaction. Throws a StoreError or a RangeError. After a StoreError `fenced`, the store has
+   * failed permanently.
+   */
   #transaction(work: (opened: Opened) => void): void {
     const opened = this.#opened!
     try {
@@ -231,7 +234,10 @@ class SqliteLogStore implements LogStore {
   }
 }
 
-/** Returns the stored parts of an entry: the whole entry, or the parts that were kept. */
+/**
+ * Returns what is stored of an entry: the whole entry as a single part or, if its slot was reclaimed, the parts that
+ * were kept.
+ */
 function partsOf(file: LogFile, epoch: Epoch, index: Index): KeptEntry['parts'] {
   if (file.pieces.firstReclaimed(epoch, index, index) === index) return file.kept(epoch, index, index, Infinity)[0]?.parts ?? []
   return file.slots(epoch, index, index, Infinity).map(({ entry }) => ({ offset: 0, bytes: entry }))

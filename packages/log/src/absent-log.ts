@@ -1,8 +1,9 @@
 /**
  * The log of a node that takes no part in its cluster, but keeps running so that it can report why. There are two
- * possible reasons. The store may belong to another node or cluster. In that case, the node leaves it unchanged. Or the
- * store may have no genesis record, because it was wiped or never founded. A node without a genesis record must not
- * vote: it may have forgotten a promise, and two such nodes could found a second cluster.
+ * possible reasons. The first is that the store belongs to another node or cluster, in which case the node leaves the
+ * store unchanged. The second is that the store has no genesis record, because it was wiped or never founded. A node
+ * without a genesis record must not vote: it may have forgotten a promise, and two such nodes could found a second
+ * cluster.
  *
  * Members can ask a node without a genesis record to join. The node then writes a genesis record with a new
  * incarnation, which has no vote yet, and restarts to learn what was decided (reconfiguration.ts). With the option
@@ -20,7 +21,10 @@ import type { Slot } from './slot.ts'
 import { drawIncarnation } from './incarnation.ts'
 import type { CompleteOptions } from './virtual-log-options.ts'
 
-/** The node restarts this long after it has written the genesis record, so that its answer is sent first. */
+/**
+ * The delay between writing the genesis record and restarting. It gives the node time to send its answer to the `join`
+ * request.
+ */
 const leaveMs = 100
 
 export class AbsentLog<O> implements OrderedLog<O> {
@@ -39,8 +43,8 @@ export class AbsentLog<O> implements OrderedLog<O> {
   }
 
   /**
-   * Lets members of this cluster ask the node to join. `boot` is the boot number of the node's store. If the store has
-   * lost its data, `setBack` says how.
+   * Starts accepting `join` requests from members of this cluster. `boot` is the boot number of the node's store. If
+   * the store has lost its data, `setBack` describes the loss.
    */
   awaitJoining(cluster: string, boot: number, setBack: string | undefined): void {
     const { self, nonce } = this.#options
@@ -74,8 +78,8 @@ export class AbsentLog<O> implements OrderedLog<O> {
   }
 
   /**
-   * Takes part in founding a new cluster. The member whose name sorts first does the work, and the other members answer
-   * its questions.
+   * Takes part in founding a new cluster. The member whose name sorts first leads the founding, and the other members
+   * answer its requests.
    */
   #found(cluster: string, incarnation: string, exchange: LogExchange, founding: Founding): void {
     const { self, peers, scheduler, onFailure } = this.#options

@@ -27,8 +27,8 @@ interface ApplierOptions<O> {
   readonly hashes: RecentHashes
   /**
    * Called after an entry with commands has been applied. Not called for slots that the machine had already flushed
-   * before the node started. `outputs` contains the machine's answer to each command. It is undefined if the entry had
-   * been executed before.
+   * before the node started. `outputs` contains the machine's answer to each command. It is undefined if the entry is a
+   * duplicate that has already been executed.
    */
   readonly onApplied: (id: EntryId, slot: Slot, outputs: readonly O[] | undefined) => void
   /** Called when everything up to this slot has been applied. */
@@ -38,7 +38,7 @@ interface ApplierOptions<O> {
 
 /** After working for about this long, the applier pauses, so that frames and timers can be handled. */
 const turnMs = 10
-/** The state of the log is also saved after this many bytes of entries. */
+/** The state of the log is saved after this many bytes of entries, even if `saveSlotsMax` has not been reached. */
 const saveBytesMax = 64 * 1024 * 1024
 
 /**
@@ -61,7 +61,7 @@ export class Applier<O> {
   readonly #state: LogState
   readonly #machine: StateMachine<O>
   #unsaved: { readonly slot: Slot; readonly bytes: Bytes } | undefined
-  /** The slot of the last state that was encoded. */
+  /** The slot at which the state was last encoded. */
   #encodedSlot: Slot
   #savedSlot: Slot
   /** Resolves when the latest save is complete. Each save waits for the previous one. */
@@ -76,8 +76,8 @@ export class Applier<O> {
   }
 
   /**
-   * The last slot that the next start does not have to apply again. The state of the log at this slot is durable, and
-   * the machine has synced at least up to this slot.
+   * Slots up to and including this one do not have to be applied again after a restart. The state of the log at this
+   * slot is durable, and the machine has synced at least up to this slot.
    */
   get savedSlot(): Slot {
     return this.#savedSlot
@@ -96,7 +96,8 @@ export class Applier<O> {
       onAdvance(this.#state.slot)
       this.#saveWhenDue()
       if (scheduler.now() - turnBegan < turnMs) continue
-      // A node that is far behind always has another batch, so it must let frames and timers run in between.
+      // A node that is far behind always has another batch to apply. Yield between batches so that frames and timers
+      // are handled.
       await new Promise<void>((resolve) => scheduler.defer(resolve))
       turnBegan = scheduler.now()
     }
@@ -127,8 +128,8 @@ export class Applier<O> {
   }
 
   /**
-   * Updates the state of the log with the slots that the machine has flushed since the last save. The machine does not
-   * execute them again.
+   * Brings the saved state of the log up to date by replaying the slots that the machine flushed after that state was
+   * saved. The machine does not execute these slots again.
    */
   async #replay(): Promise<void> {
     const flushed = this.#machine.flushed()
@@ -194,9 +195,9 @@ export class Applier<O> {
   }
 
   /**
-   * The machine syncs before the state of the log is saved. Otherwise, a crash could take the machine back to a slot
-   * before the saved state, and that state would then be useless. And without a usable saved state, a node cannot start
-   * once slots have been reclaimed.
+   * Syncs the machine, and then saves the state of the log. In the opposite order, a crash could roll the machine back
+   * to a slot before the saved state, which would make that state useless. Without a usable saved state, a node cannot
+   * start once slots have been reclaimed.
    */
   async #syncAndSave(slot: Slot, value: Bytes): Promise<void> {
     await this.#machine.sync?.()

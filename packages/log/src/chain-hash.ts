@@ -23,7 +23,10 @@ export function nextHash(previous: Bytes, slot: Slot, entry: Bytes): Bytes {
   return sha256(link.finish())
 }
 
-/** Gets the hash as a string and copies it into bytes, which takes half as long as getting it as a buffer. */
+/**
+ * Computes the SHA-256 hash. Getting the digest as a string and copying it into bytes takes half as long as getting it
+ * as a buffer.
+ */
 function sha256(bytes: Bytes): Bytes {
   const text = hash('sha256', bytes, 'latin1')
   const digest = new Uint8Array(hashBytes)

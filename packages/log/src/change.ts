@@ -4,8 +4,8 @@ import type { Configuration } from './configuration.ts'
 export interface WantedProtocol {
   readonly protocol: string
   /**
-   * The options as JSON. If omitted, a protocol that is already running keeps its current options, and any other
-   * protocol uses its package's defaults.
+   * The options as JSON. If omitted, the current options are kept when the protocol stays the same, and the package's
+   * defaults are used when the protocol changes.
    */
   readonly protocolOptions?: string
   /** Required for a protocol that acknowledges an entry before a quorum of the nodes have it on disk. */
@@ -33,9 +33,9 @@ export type Change =
   | { readonly kind: 'raiseFormats' }
   /**
    * Ends the current epoch by force, because it cannot continue: a majority is lost, or an external sequencer has lost
-   * applied entries. Every entry that may have been acknowledged is kept if a remaining voter has it, and the next
-   * epoch begins after these entries. Every voter must answer, and none of them may still be able to continue the
-   * epoch. The exceptions are the voters in `without`, which are treated as lost. `to` is the protocol of the next
+   * applied entries. Every entry that may have been acknowledged is kept, provided that a remaining voter has it. The
+   * next epoch begins after the kept entries. The voters in `without` are treated as lost. Every other voter must
+   * answer, and the request fails if any of them could still continue the epoch. `to` is the protocol of the next
    * epoch, by default the current one.
    */
   | { readonly kind: 'force'; readonly without?: readonly NodeId[]; readonly to?: WantedProtocol }

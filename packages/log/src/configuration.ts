@@ -17,7 +17,7 @@ export interface Voter {
    * config file.
    */
   readonly address?: string
-  /** The URL for clients. Also absent for founding members. */
+  /** The URL for clients. Like `address`, it is absent for founding members. */
   readonly url?: string
 }
 

@@ -13,17 +13,18 @@ import type { Epoch, Index, Slot } from './slot.ts'
 const chunkBytesMax = 2 * 1024 * 1024
 
 /**
- * `reclaimed`: the peer has applied these entries, but has reclaimed the first one. What is left of that entry can only
- * be fetched with a snapshot. `ended`: the epoch ended before the first of these entries. A node that had applied the
- * same seal would not ask for them. So the asker must have applied different entries, which were given up when the
- * epoch was ended by force.
+ * The requested entries, or the reason why the peer cannot send them. `reclaimed` means that the peer has applied these
+ * entries, but has reclaimed the first one. What is left of that entry can only be fetched with a snapshot. `ended`
+ * means that the epoch ended before the first requested entry. A node that had applied that epoch's seal would not ask
+ * for later entries. So the asking node must have applied other entries, which were discarded when the epoch was ended
+ * by force.
  */
 export type EntriesAnswer = readonly DecidedEntry[] | 'reclaimed' | 'ended'
 
 /**
- * `nextBranch` is the branch of the next epoch, if the asker knows it. An epoch that was ended by force may have
- * continued on some nodes with different entries. Such nodes know a different next branch, or none, and must not answer
- * with their entries.
+ * Identifies the epoch whose entries a node asks for. `nextBranch` is the branch of the next epoch, if the asking node
+ * knows it. An epoch that was ended by force may have continued on some nodes with different entries. Such nodes know a
+ * different next branch, or none, and must not answer with their entries.
  */
 export interface AskedEpoch {
   readonly epoch: Epoch

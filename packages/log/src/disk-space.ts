@@ -9,7 +9,9 @@ export class DiskSpace {
   #measuredAt = -Infinity
   #space: { readonly bytes: number; readonly freeBytes: number } | undefined
 
-  /** `folder` returns undefined if the folder is unknown or on another machine. */
+  /**
+   * `folder` returns the path of the folder to measure, or undefined if the folder is unknown or on another machine.
+   */
   constructor(folder: () => Promise<string | undefined> | string | undefined) {
     this.#folder = folder
   }
@@ -23,7 +25,10 @@ export class DiskSpace {
     return this.#space
   }
 
-  /** Never rejects, because the space is only shown to operators. If the folder cannot be found, no value is shown. */
+  /**
+   * Measures the disk space. Never rejects, because the result is only shown to operators. If the folder cannot be
+   * found, no value is shown.
+   */
   async measure(): Promise<void> {
     this.#measuredAt = performance.now()
     try {

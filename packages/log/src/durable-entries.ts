@@ -10,8 +10,8 @@ import type { Epoch, Index } from './slot.ts'
 
 const recentBytesMax = 16 * 1024 * 1024
 /**
- * The number of entries in memory is limited too, because a small entry's object overhead takes more memory than its
- * bytes.
+ * The maximum number of entries in memory. A limit on bytes is not enough, because a small entry's object overhead
+ * takes more memory than its bytes.
  */
 const recentSlotsMax = 16_384
 const batchSlotsMax = 64
@@ -45,7 +45,7 @@ export class DurableEntries {
     return this.#released
   }
 
-  /** The first of these entries must directly follow the last durable one. */
+  /** Adds entries that have become durable. The first one must directly follow the last durable entry. */
   add(entries: readonly DecidedEntry[]): void {
     for (const entry of entries) {
       this.#recent.set(entry.index, entry)
@@ -70,20 +70,20 @@ export class DurableEntries {
     return this.#recent.get(index)?.header
   }
 
-  /** Returns undefined if the entry does not exist or was reclaimed. */
+  /** Reads an entry's header from the store. Returns undefined if the entry does not exist or was reclaimed. */
   async storedHeader(index: Index): Promise<Bytes | undefined> {
     try {
       for await (const slots of this.#store.read(this.#epoch, index, index)) return slots[0]?.header
     } catch (error) {
-      // If the store has failed, its next write reports the error.
+      // A StoreError can be ignored here: if the store has failed, its next write reports the error.
       if (!(error instanceof StoreError)) throw error
     }
     return undefined
   }
 
   /**
-   * Yields entries as they are released, until `close` is called. Throws a StoreError if an entry is missing from the
-   * store.
+   * Yields entries as `release` makes them available, until `close` is called. Throws a StoreError if an entry is
+   * missing from the store.
    */
   async *read(from: Index): AsyncIterable<readonly DecidedEntry[]> {
     let next = from
@@ -129,7 +129,10 @@ export class DurableEntries {
     this.#wake()
   }
 
-  /** The first index in memory. Asking the map for its first key would walk over all the keys that were deleted. */
+  /**
+   * The lowest index that is still in memory. It is computed rather than read from the map, because finding the map's
+   * first key would scan past all deleted keys.
+   */
   get #oldest(): Index {
     return this.#durable + 1 - this.#recent.size
   }

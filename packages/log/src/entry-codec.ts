@@ -21,7 +21,7 @@ const sealShape = record<Omit<Extract<Entry, { kind: 'seal' }>, 'kind'>>({ next:
 
 export const noopEntry: Bytes = new Uint8Array([version, 0])
 
-/** Only looks at the kind of the entry, without decoding it. */
+/** Whether the entry is a seal. Checks only the kind byte, without decoding the entry. */
 export function isSeal(entry: Bytes): boolean {
   return entry[1] === sealKind
 }
@@ -43,7 +43,7 @@ export function encodeEntry(entry: Entry): Bytes {
   return writer.finish()
 }
 
-/** Throws a MalformedError. Bodies and blobs are views into `bytes`. */
+/** Decodes an entry, or throws a MalformedError. The bodies and blobs in the result are views into `bytes`. */
 export function decodeEntry(bytes: Bytes): Entry {
   const reader = new ByteReader(bytes)
   const format = reader.u8()

@@ -15,7 +15,8 @@ export interface Envelope {
   readonly body: Bytes
   /**
    * Parts of the command that can be read from the log individually, such as its events. Decoded blobs are views of the
-   * encoded entry. So `blob.byteOffset - entry.byteOffset` is the offset at which the blob can be read again.
+   * encoded entry, so `blob.byteOffset - entry.byteOffset` is the blob's offset in the entry. That offset can be used
+   * to read the blob from the log later.
    */
   readonly blobs: readonly Bytes[]
 }

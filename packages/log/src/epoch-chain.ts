@@ -1,9 +1,9 @@
 /**
- * The chain of epochs says which configuration orders which slots. An epoch begins after the seal that ended the
- * previous one. Entries that an epoch decided after its seal are void, and are never applied (VirtualLog in
- * Balakrishnan et al., "Virtual Consensus in Delos", OSDI 2020).
+ * The chain of epochs records which configuration is in force for each range of slots. An epoch begins after the seal
+ * that ended the previous one. Entries that an epoch decided after its seal are void, and are never applied (VirtualLog
+ * in Balakrishnan et al., "Virtual Consensus in Delos", OSDI 2020).
  *
- * A store that contains a chain also contains every slot of the epochs that the chain shows as sealed.
+ * If the chain in a store shows an epoch as sealed, that store also contains every slot of the epoch.
  */
 import { hash } from 'node:crypto'
 import { ByteReader, ByteWriter, bytesEqual, list, MalformedError, optional, record, u53, type Bytes, encode } from '@synod/codec'
@@ -17,8 +17,8 @@ export interface EpochRecord {
   /** The slot of the seal that ended the previous epoch, or 0. The slot of an entry is `base` plus its index. */
   readonly base: Slot
   /**
-   * A hash of all seals that led to this epoch. If an operator ends an epoch by force although a quorum still serves
-   * it, that quorum continues the epoch. In that case, two epochs have the same number, but different branches.
+   * A hash of all seals that led to this epoch. If an operator ends an epoch by force while a quorum is still serving
+   * it, that quorum carries on separately. There can then be two epochs with the same number but different branches.
    */
   readonly branch: Bytes
   /**
@@ -122,8 +122,8 @@ export class EpochChain {
   }
 
   /**
-   * Whether a seal with this next configuration ends the current epoch. A seal that was meant for an earlier epoch does
-   * not end it, even if that seal is decided late.
+   * Whether a seal with this next configuration would end the current epoch. A seal that was meant for an earlier epoch
+   * never ends the current one, even if it is decided late.
    */
   leadsTo({ cluster, epoch }: Configuration): boolean {
     const { configuration } = this.current

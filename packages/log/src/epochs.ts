@@ -3,8 +3,9 @@
  * of all epochs as a single sequence of slots, and opens the next epoch when it reaches a seal. Entries that an epoch
  * decided after its seal are void, and are never delivered.
  *
- * Before a node applies a seal, it saves the chain that shows the epoch as sealed. So a node that takes part in an
- * epoch has every slot of the earlier epochs, and a restarted node never reopens an epoch that it knows to be over.
+ * Before a node applies a seal, it records in its stored chain of epochs that the epoch is sealed. As a result, a node
+ * that takes part in an epoch has every slot of the earlier epochs, and a restarted node never reopens an epoch that it
+ * knows has ended.
  */
 import { type Bytes, bytesEqual, type NodeId } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
@@ -34,7 +35,10 @@ interface EpochsOptions {
   readonly incarnation: string
   /** Why the store was set back and had to begin a new incarnation. Absent if it was not set back. */
   readonly setBack?: string
-  /** Why this node must neither vote nor learn. Its applied slots can still be read. */
+  /**
+   * If set, this node must neither vote nor learn, and the value says why. The slots that the node has applied can
+   * still be read.
+   */
   readonly halted?: string
   readonly boot: number
   readonly nonce: number
@@ -88,8 +92,8 @@ export class Epochs {
    */
   #forced: { readonly next: Configuration; readonly log: SurvivingLog } | undefined
   /**
-   * A peer that is in a later epoch, and the seal that this peer sent as proof that the running epoch is over. This
-   * node still has to fetch the slots up to that later epoch.
+   * Set when a peer in a later epoch has proved that the running epoch has ended. Holds that peer and the seal that it
+   * sent as proof. This node still has to fetch the slots up to that later epoch.
    */
   #shownEnd: { readonly seal: ShownSeal; readonly peer: NodeId } | undefined
   readonly #others: OtherEpochs
@@ -107,7 +111,8 @@ export class Epochs {
       isTakenOver: (taken) => this.#isTakenOver(this.running, taken),
       onOver: (peer, seal) => {
         this.#shownEnd = { peer, seal }
-        // Closing the loglet ends this node's part in the epoch. `decided` continues with slots from the peers.
+        // Closing the loglet ends this node's part in the epoch. The generator `decided()` then fetches the remaining
+        // slots from the peers.
         void this.running.loglet.close()
       },
       onSplit: options.onStatus,
@@ -147,9 +152,9 @@ export class Epochs {
       )
     const factory = await this.#load(record.configuration)
     const { store, recovered } = this.#options
-    // A node that only learns from its peers does not need the protocol's saved state. `recoverEpoch` could also fail,
-    // because it reads the slot that was the last decided one when the store was opened. That slot may have been
-    // reclaimed since.
+    // A node that only learns from its peers does not need the protocol's saved state, so it skips `recoverEpoch`. The
+    // call could even fail: it reads the last decided slot as of the time the store was opened, and that slot may have
+    // been reclaimed since.
     const own = typeof factory === 'string' ? undefined : await recoverEpoch(store, recovered, epoch, Math.max(0, flushed - record.base))
     if (this.#closed) return
     this.#options.onOpening(record.configuration)
@@ -159,9 +164,9 @@ export class Epochs {
   }
 
   /**
-   * If the store was set back, fetches the slots that are missing at its end, up to the last slot that the machine has
-   * flushed. The machine's events refer to the entries of these slots. Resolves with false if the log was closed before
-   * all of them were fetched.
+   * Fetches the slots that are missing at the end of a store that was set back, up to the last slot that the state
+   * machine has flushed. These slots are needed because the flushed events refer to their entries. Resolves with false
+   * if the log was closed before all of them were fetched.
    */
   async fillUp(flushed: Slot): Promise<boolean> {
     const { base, configuration } = this.#chain.current
@@ -169,7 +174,8 @@ export class Epochs {
     const { decidedThrough = 0, reclaimedThrough = 0 } = recovered.epochs.find(({ epoch }) => epoch === configuration.epoch) ?? {}
     const stored = base + decidedThrough
     if (stored > flushed || halted !== undefined || !this.running.isFollowed) return true
-    // An earlier process may have fetched the seal of the epoch and then died before it saved the new chain.
+    // Check whether the last decided slot in the store is a seal. An earlier process may have fetched the seal and then
+    // died before it saved the new chain.
     if (decidedThrough > reclaimedThrough)
       for await (const batch of this.stored(stored, stored))
         for (const { slot, entry } of batch) {
@@ -232,8 +238,8 @@ export class Epochs {
   }
 
   /**
-   * Ends the running epoch after the slots in `log`, without the vote of any other node. The caller must know that no
-   * other slots survive, and that the epoch does not continue on other nodes.
+   * Ends the running epoch after the slots in `log`, without the vote of any other node. The caller must be sure that
+   * no slots survive other than those in `log`, and that the epoch does not continue on other nodes.
    */
   async force(next: Configuration, log: SurvivingLog): Promise<void> {
     this.#forced = { next, log }
@@ -268,8 +274,8 @@ export class Epochs {
   }
 
   /**
-   * Writes the surviving slots and a seal after them, and declares all of them decided. `decided` delivers them
-   * afterwards.
+   * Writes the surviving slots and a seal after them, and declares all of them decided. The generator `decided()`
+   * delivers them afterwards.
    */
   async #sealByForce({ base, configuration }: EpochRecord, next: Configuration, { slots, taken }: SurvivingLog): Promise<void> {
     const { self } = this.#options
@@ -281,7 +287,7 @@ export class Epochs {
     const entry = encodeEntry(seal)
     const written = slots.map(({ slot, ...stored }): StoreOperation => ({ op: 'slot', epoch, index: slot - base, ...stored }))
     // The slots and the seal must become durable in one write. The protocol of this epoch cannot read these slots, so
-    // the epoch must never be reopened once they have been written.
+    // the epoch must never be reopened once the slots have been written.
     await this.#seal(base + index, seal, [...written, { op: 'slot', epoch, index, header: new Uint8Array(0), entry }])
   }
 
@@ -295,7 +301,7 @@ export class Epochs {
     return bytesEqual(digestVotes(await storedHeaders(store, epoch, from), survivors, members), digest)
   }
 
-  /** Closes the loglet of the previous epoch, and opens that of the current one. */
+  /** Closes the previous epoch's loglet, and opens the current epoch's loglet. */
   async #openNext(): Promise<void> {
     const { record, loglet, isFollowed } = this.running
     await loglet.close()
@@ -306,7 +312,7 @@ export class Epochs {
         `${this.#options.self} has voted since epoch ${record.configuration.epoch} was ended by force: it restarts, and stays in that epoch`,
       )
     this.#options.router.close(record.configuration.epoch)
-    // The machine cannot have flushed slots of an epoch that is only beginning now.
+    // The new epoch is only just beginning, so the machine cannot have flushed any of its slots.
     await this.open(0)
   }
 
@@ -361,9 +367,9 @@ export class Epochs {
     const { epoch, voters } = record.configuration
     const first = this.#shownEnd?.peer
     const hasVote = voters.some((voter) => voter.node === self && voter.incarnation === incarnation)
-    // This node has stopped voting because a peer has proved that the epoch is over. If that peer is gone, this node's
-    // vote may be needed to end the epoch. To vote again, the node must restart, because its promises are loaded only
-    // when the store is opened.
+    // This node has stopped voting because a peer has proved that the epoch has ended. If that peer stops answering,
+    // this node's vote may be needed to end the epoch. To vote again, the node must restart, because its promises are
+    // loaded only when the store is opened.
     const onSilent = (): void =>
       onFailure(
         new LogError(
@@ -386,7 +392,7 @@ export class Epochs {
       onGivenUp,
       store,
       exchange,
-      // The peer that proved that the epoch is over is asked first.
+      // Start with the peer that proved that the epoch has ended.
       peers: () => (halted !== undefined ? [] : first === undefined ? peers() : [first, ...peers().filter((peer) => peer !== first)]),
       scheduler,
       why,

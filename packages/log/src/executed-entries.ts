@@ -11,7 +11,7 @@ import type { ByteReader, ByteWriter, NodeId } from '@synod/codec'
 import type { EntryId } from './entry.ts'
 
 interface Row {
-  /** The latest boot in which the node proposed an entry that has been executed. */
+  /** The highest boot number among the executed entries of the row's node. */
   boot: number
   /** The highest number of an executed entry from that boot. */
   highest: number
@@ -23,9 +23,9 @@ interface Row {
 }
 
 /**
- * The maximum number of missing numbers that the table keeps for one node. If there are more, the oldest are dropped,
- * and their entries are never executed. A proposer normally has far fewer entries under way. Every node must use the
- * same limit, because it affects which entries are executed.
+ * The maximum length of a node's `missing` list. Beyond this limit, the oldest numbers are dropped, and their entries
+ * are never executed. A proposer normally has far fewer entries in flight. Every node must use the same limit, because
+ * it affects which entries are executed.
  */
 const missingMax = 64
 

@@ -11,14 +11,14 @@ import type { CompleteOptions } from './virtual-log-options.ts'
 /** How long to wait for a page, which may be several megabytes long. Other answers are small. */
 const pageMs = 5_000
 /**
- * If a node can also learn from the log, it stops asking for a snapshot after this many failures, because its peers may
- * be unable to take a snapshot.
+ * A node stops asking for a snapshot after this many failed requests, because its peers may be unable to create one.
+ * The limit applies only if the node can catch up from the log instead.
  */
 const optionalFailuresMax = 5
 
 /**
- * Installs a snapshot if the store is empty and has no vote, or if an earlier installation was interrupted. Runs before
- * the machine and the log are opened. Resolves with the new content of the store.
+ * Installs a snapshot in two cases: the store is empty and the node has no vote, or an earlier installation was
+ * interrupted. Runs before the machine and the log are opened. Resolves with the new content of the store.
  */
 export async function fetchSnapshot<O>(
   { store, machine, scheduler, signal, onInstall }: CompleteOptions<O>,
@@ -50,7 +50,7 @@ export async function fetchSnapshot<O>(
       ...(onInstall !== undefined && { onProgress: onInstall }),
     })
   } catch (error) {
-    // Nothing has been installed yet, so the node can still learn from the log instead.
+    // If nothing has been installed yet, the node can still catch up from the log instead.
     if (error instanceof SnapshotError && error.code === 'unavailable' && !isBegun && !(await hasBegun(store))) return recovered
     throw error
   }

@@ -1,7 +1,7 @@
 /**
- * The loglet of an epoch in which this node takes no part. It fetches the entries that the peers have applied, stores
- * them, and delivers them. It refuses offers and reads. A node follows an epoch in this way if it has no vote yet, if
- * it missed the end of the epoch, or if it cannot load the consensus package.
+ * The loglet for an epoch that this node only follows, without taking part in consensus. It fetches the entries that
+ * the peers have applied, stores them, and delivers them. It refuses offers and reads. A node follows an epoch in this
+ * way if it has no vote yet, if it missed the end of the epoch, or if it cannot load the consensus package.
  */
 import { type NodeId, unlessMalformed } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
@@ -22,7 +22,7 @@ interface FollowedLogletOptions extends AskedEpoch {
   /** Called if the epoch turns out to have ended before a slot that this node has applied. */
   readonly onGivenUp: () => void
   /**
-   * Present if this node has stopped voting because `peer` has proved that the epoch is over. `onSilent` is called if
+   * Present if this node has stopped voting because `peer` has proved that the epoch has ended. `onSilent` is called if
    * the peer stops answering.
    */
   readonly source?: { readonly peer: NodeId; readonly onSilent: () => void }
@@ -90,7 +90,10 @@ export class FollowedLoglet implements Loglet {
     return Promise.resolve()
   }
 
-  /** Returns an empty list if the peer has no new entries or does not answer. The next call then asks the next peer. */
+  /**
+   * Fetches entries from the current peer. If the peer has no new entries or does not answer, returns an empty list,
+   * and the next call tries the next peer.
+   */
   async #fetch(from: Index): Promise<readonly DecidedEntry[]> {
     const { exchange, peers, onGivenUp } = this.#options
     const known = peers()

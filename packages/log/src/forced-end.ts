@@ -1,9 +1,9 @@
 /**
  * Ends an epoch by force if it cannot continue, because a majority of its voters is lost, or an external sequencer has
- * lost applied entries. Every entry that may have been acknowledged is kept if a remaining voter has it, and the next
- * epoch begins after these entries. To find these entries, one node asks all voters. So every voter must answer, and
- * none of them may still be able to continue the epoch. An operator can declare voters lost, which also gives up the
- * entries that only those voters have.
+ * lost applied entries. If an entry may have been acknowledged and a remaining voter has it, the entry is kept. One
+ * node collects the entries to keep from all voters, and the next epoch begins after the last of them. Every voter must
+ * answer, and the request fails if any of them could still continue the epoch. An operator can declare voters lost, so
+ * that they need not answer. Entries that only those voters have are then lost too.
  */
 import { type Bytes, type NodeId, unlessMalformed, decode, encode } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
@@ -26,7 +26,7 @@ export interface ForcedEndOptions {
   readonly exchange: LogExchange
   readonly scheduler: Scheduler
   readonly applied: () => Slot
-  /** The chain hash at the last applied slot. */
+  /** The hash of the log up to the last applied slot. */
   readonly hash: () => Bytes
   /** Resolves with a linearization point of the running epoch. */
   readonly read: (signal: AbortSignal | undefined) => Promise<Slot>
@@ -46,8 +46,8 @@ export class ForcedEnd {
   readonly #options: ForcedEndOptions
   /**
    * True while this node is ending the epoch by force. It is set before the node asks the other voters. Until the epoch
-   * is over, the node refuses to answer other nodes that want to end it too. Otherwise, two nodes could begin two
-   * different epochs.
+   * has ended, the node refuses requests from other nodes that also want to end the epoch. Without this, two nodes
+   * could begin two different epochs.
    */
   #isForcing = false
 
@@ -66,14 +66,15 @@ export class ForcedEnd {
   }
 
   /**
-   * Resolves with the configuration of the running epoch once that epoch has a working quorum. Rejects with a LogError.
-   * If the error's code is `refused`, the message names the node that prevents the change.
+   * Ends the epoch by force if necessary. Resolves with the configuration of the running epoch once that epoch has a
+   * working quorum. Rejects with a LogError. If the error's code is `refused`, the message names the node that prevents
+   * the change.
    */
   async apply({ without = [], to }: Force, signal: AbortSignal | undefined): Promise<Configuration> {
     const { self, epochs, scheduler, read, isUnavailable } = this.#options
     if (without.includes(self)) throw new LogError('refused', `${self} cannot give itself up: send this to a member that stays`)
-    // If an election is under way, this waits for its result, which may make a forced end unnecessary: a new leader
-    // recovers every acknowledged entry from the stores of the voters.
+    // If an election is under way, wait for its result. It may make a forced end unnecessary, because a new leader
+    // recovers every acknowledged entry from the voters' stores.
     await until(scheduler, () => epochs.running.loglet.status().available || isUnavailable(), electionMs)
     if (this.#isForcing) throw new LogError('unavailable', 'the epoch is already being ended by force: try again')
     if (isUnavailable()) {
@@ -111,8 +112,8 @@ export class ForcedEnd {
     if (loglet.status().available || epochs.running.record !== record)
       throw new LogError('refused', `${self} has a quorum again, or has moved on to another epoch: there is no need to force anything`)
     await epochs.force(next, log)
-    // There is no timeout, however slow the disk is. Otherwise, `#isForcing` could become false too early, and another
-    // node could end the epoch too.
+    // Wait without a timeout, no matter how slow the disk is. With a timeout, `#isForcing` could be reset too early,
+    // and another node could end the epoch too.
     await until(scheduler, () => epochs.running.record.configuration.epoch >= next.epoch || hasEnded(), Infinity)
   }
 

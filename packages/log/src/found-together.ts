@@ -1,12 +1,12 @@
 /**
  * Founds a new cluster automatically if the stores of all its members are empty. The member whose name sorts first asks
- * each of the others for the incarnation of its empty store. When all of them answer at the same time, the first member
- * composes the cluster's founding record. It sends the record to the other members so that they join, and finally
- * writes the record into its own store.
+ * each of the others for the incarnation of its empty store. Once all of them answer in the same round of requests, the
+ * first member builds the cluster's founding record. It sends the record to the other members so that they join, and
+ * finally writes the record into its own store.
  *
- * Only a node with an empty store answers the first question. So no new cluster is founded while any member still has
- * the store of an earlier cluster. A member that has lost its store never gets its vote back in this way, because the
- * founding record has the incarnation of the store that was lost.
+ * Only a node with an empty store answers the request for its incarnation, so no new cluster is founded while any
+ * member still has the store of an earlier cluster. A member that has lost its store can never regain its vote through
+ * founding, because the founding record names the incarnation of the lost store.
  */
 import { decode, encode, hex, list, record, type Bytes, type NodeId } from '@synod/codec'
 import { pause, type Scheduler } from '@synod/scheduler'
@@ -69,8 +69,9 @@ export async function foundTogether(options: FoundTogetherOptions): Promise<Conf
 }
 
 /**
- * Keeps asking the other members until all of them answer at the same time. An earlier answer does not count: the
- * node's store may have been empty only for a moment, for example because its disk was not mounted yet.
+ * Keeps asking the other members until all of them answer in the same round of requests. An answer from an earlier
+ * round does not count: the node's store may have been empty only for a moment, for example because its disk was not
+ * mounted yet.
  */
 async function founders(options: FoundTogetherOptions): Promise<readonly Voter[]> {
   const { plan, scheduler } = options
@@ -92,7 +93,7 @@ async function join(options: FoundTogetherOptions, node: NodeId, record: Bytes):
   while ((await ask(options, node, 'join', record)) === undefined) await pause(options.scheduler, pauseMs)
 }
 
-/** Resolves with undefined if the node does not answer or refuses. */
+/** Sends a request to a node and resolves with its answer, or with undefined if the node refuses or does not answer. */
 async function ask({ exchange, onWaiting }: FoundTogetherOptions, node: NodeId, topic: Topic, body: Bytes): Promise<Bytes | undefined> {
   try {
     return await exchange.ask(node, topic, body, answerMs)

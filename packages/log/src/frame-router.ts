@@ -1,6 +1,6 @@
 /**
- * Shares one transport between the current epoch's protocol and epoch 0. In epoch 0, nodes exchange messages about the
- * log as a whole. If a frame comes from another epoch, either its sender or this node has missed a seal. Frames for an
+ * Shares one transport between the current epoch's protocol and epoch 0. Epoch 0 is reserved for messages about the log
+ * as a whole. If a frame comes from another epoch, either its sender or this node has missed a seal. Frames for an
  * epoch that this node has not opened yet are kept, up to a limit, so that the sender does not have to repeat them.
  */
 import { type Bytes, hasAt, type NodeId, u32At } from '@synod/codec'
@@ -24,7 +24,7 @@ interface EarlyFrame {
   readonly frame: Bytes
 }
 
-/** The offset of the identity in a frame, after the version and the group (peer-network.ts). */
+/** The offset of the cluster's identity in a frame. It follows the `version` and `group` fields (peer-network.ts). */
 export const identityAt = 3
 const epochAt = identityAt + identityBytes
 const branchAt = epochAt + 4
@@ -50,8 +50,8 @@ export class FrameRouter {
   onForeign: (from: NodeId) => void = () => {}
 
   /**
-   * `identity` is the identity of the cluster. Undefined in a node without a genesis record, which accepts frames from
-   * any cluster.
+   * `identity` is the identity of the cluster. It is undefined if the node has no genesis record. Such a node accepts
+   * frames from any cluster.
    */
   constructor(transport: FramePort, scheduler: Scheduler, identity: Bytes | undefined) {
     this.#transport = transport
@@ -62,7 +62,8 @@ export class FrameRouter {
 
   /**
    * Returns a port for the frames of an epoch, which becomes the current one. The listener of the current epoch also
-   * gets the frames that no other listener accepts, so that it can count them as dropped. `branch`: see `EpochRecord`.
+   * gets the frames that no other listener accepts, so that it can count them as dropped. For `branch`, see
+   * `EpochRecord`.
    */
   open(epoch: Epoch, branch = rootBranch): FramePort {
     const transport = this.#transport
@@ -74,15 +75,16 @@ export class FrameRouter {
       onFrame: (receive) => {
         this.#listeners.set(epoch, { branch, receive })
         this.#current = epoch
-        // This must wait for the next turn, because the listener is still being constructed.
+        // Deliver the frames that arrived early, but not until the next turn, because the listener is still being
+        // constructed.
         this.#scheduler.defer(() => this.#deliverEarly())
       },
     }
   }
 
   /**
-   * Founding members have no address in the log, only in the config file. If the address is missing there too, the node
-   * counts as unreachable.
+   * Sends a frame, or drops it if the transport has no address for the node. The addresses of founding members are only
+   * in the config file, not in the log. If the config file lacks an address, that node counts as unreachable.
    */
   #send(to: NodeId, frame: Bytes): void {
     try {

@@ -8,11 +8,12 @@ interface GroupCommitOptions<O> {
   /** The maximum size of a transaction in bytes, unless a single write is larger. */
   readonly transactionBytesMax: number
   /**
-   * Makes the operations durable as one transaction. May reject only with a StoreError. After that, the store is dead.
+   * Makes the operations durable as one transaction. May reject only with a StoreError. A rejection makes the store
+   * fail permanently.
    */
   readonly commit: (operations: readonly O[]) => Promise<void>
   readonly onCommit: (commit: StoreCommit) => void
-  /** Called once when the store dies, before any write is rejected. */
+  /** Called once when the store fails permanently, before any write is rejected. */
   readonly onFailure?: () => void
 }
 
@@ -39,7 +40,7 @@ export class GroupCommit<O> {
     this.#options = options
   }
 
-  /** The reason why the store is dead. Undefined as long as the store works. */
+  /** The error with which the store failed permanently. Undefined while the store is working. */
   get failure(): StoreError | undefined {
     return this.#failure
   }
@@ -67,8 +68,8 @@ export class GroupCommit<O> {
   }
 
   /**
-   * Declares the store dead: from now on, every write rejects with this error. If the store was already dead, its first
-   * error remains. Returns the error with which writes reject.
+   * Marks the store as permanently failed: from now on, every write rejects with this error. If the store had already
+   * failed, the first error is kept instead. Returns the error that writes reject with.
    */
   fail(error: StoreError): StoreError {
     if (this.#failure === undefined) {
@@ -95,9 +96,8 @@ export class GroupCommit<O> {
   async #run(): Promise<void> {
     while (this.#waiting.length > 0 || this.#jobs.length > 0) {
       for (const job of this.#jobs.splice(0)) await job()
-      // Waits for one microtask, so that several consecutive writes by one caller share a transaction. It is not
-      // necessary to wait for the whole turn of the event loop, because callers collect the writes of a turn
-      // themselves.
+      // Waits for one microtask, so that several consecutive writes by one caller share a transaction. There is no need
+      // to wait for the end of the event loop turn, because callers already batch their writes per turn.
       await Promise.resolve()
       const group = this.#takeGroup()
       if (group.length > 0) await this.#commit(group)

@@ -5,12 +5,12 @@ import type { Split } from './other-epochs.ts'
 import type { LogStatus } from './ordered-log.ts'
 import type { Slot } from './slot.ts'
 
-/** An election may take this long before callers are told that there is no quorum. */
+/** The grace period for an election. Callers are only told that there is no quorum after this much time has passed. */
 const graceMs = 3000
 /** A node counts as behind if more than this many decided slots are still waiting to be applied. */
 const behindSlots = 256
 
-/** Explains to an operator what has to be decided when the log has two branches. */
+/** Returns the message for a log that has split into two branches. It tells the operator what decision to make. */
 function splitText(self: NodeId, { members, isOurs }: Split, isAvailable: boolean): string {
   const others = members.join(' and ')
   const advice = `stop ${isOurs ? self : others}, give it an empty database, start it, and have it learn again`
@@ -30,9 +30,9 @@ export class Health {
   readonly #outside: LogStatus['state']
   readonly #openedAt: number
   /**
-   * The time at which the epoch lost its quorum, as far as this node can tell. Infinity while the epoch has a quorum. A
-   * node that has just started reports at once that it is unavailable, without waiting for an election, because it has
-   * no callers yet.
+   * The time at which the epoch lost its quorum, as far as this node can tell. Infinity while the epoch has a quorum.
+   * The initial value is -Infinity, so a node that has just started reports itself as unavailable immediately. Such a
+   * node has no callers yet, so it needs no grace period for an election.
    */
   #unavailableSince = -Infinity
 
@@ -71,7 +71,7 @@ export class Health {
       : { state: 'serving' }
   }
 
-  /** Whether the epoch has had enough time for an election since this node was opened. */
+  /** Whether this node has been open long enough for an election to have finished. */
   get hadTimeToElect(): boolean {
     return this.#scheduler.now() - this.#openedAt >= graceMs
   }

@@ -5,13 +5,14 @@
  *
  * Two members compare their histories before they accept each other's protocol messages. Otherwise, the one that is
  * behind would adopt whatever the other one claims to be decided. Each member tells the other its last slot and the
- * hash at that slot. The member that is ahead then compares that hash with its own. If that member no longer has the
- * hash of that slot, it compares the last entries up to that slot instead. If neither member can compare yet, they try
- * again later. The right history is the one that a majority of the voters shares.
+ * hash at that slot. The member that is ahead then compares the reported hash with its own hash at the same slot. If it
+ * no longer has a hash for the slot, it compares the last few entries up to the slot instead. If neither member can
+ * compare yet, they try again later. The right history is the one that a majority of the voters shares.
  *
- * Each start of a node is a new opening of its storage. In its answer, a member also reports the latest opening that it
- * has seen from this node. If that opening is later than the current one, this node's whole disk, including the
- * journal, is an older copy. In that case, the node begins a new incarnation (incarnation.ts).
+ * The same exchange detects a disk that was set back. Each start of a node is identified by an `Opening`. In its
+ * answer, a member also reports the latest start of this node that it has seen. If that start is later than the current
+ * one, this node's whole disk, including the journal, is an older copy. In that case, the node begins a new incarnation
+ * (incarnation.ts).
  */
 import { bool, bytesEqual, bytesToHex, optional, record, u53, unlessMalformed, type Bytes, type NodeId, decode, encode } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
@@ -30,7 +31,7 @@ import { beginIncarnation, drawIncarnation } from './incarnation.ts'
 
 interface HistoryComparisonOptions {
   readonly self: NodeId
-  /** The current opening of this node's storage: its incarnation, boot and nonce. */
+  /** Identifies the current run of this node by its incarnation, boot and nonce. */
   readonly opening: Opening
   readonly peers: LogPeers
   readonly store: LogStore
@@ -38,7 +39,10 @@ interface HistoryComparisonOptions {
   readonly epochs: Epochs
   readonly state: Readonly<Pick<LogState, 'slot' | 'hash'>>
   readonly hashes: RecentHashes
-  /** Whether this node already knows that its history is the wrong one. If so, the node asks no other member. */
+  /**
+   * Whether this node already knows that its history is wrong. If so, it does not ask the other members for
+   * comparisons.
+   */
   readonly hasDiverged: boolean
   /** Called with a warning for the operator if another member has a different history. */
   readonly warn: ((message: string) => void) | undefined
@@ -50,33 +54,36 @@ interface HistoryComparisonOptions {
 }
 
 interface Claim {
-  /** The branch of the claiming node's current epoch. */
+  /** The branch that the reporting node's current epoch belongs to. */
   readonly branch: Bytes
   readonly slot: Slot
   readonly hash: Bytes
 }
 
 interface Question extends Claim {
-  /** A hash of the last entries up to `slot`, or `chainStart` if the node no longer has them. */
+  /** A hash of the last few entries up to `slot`. It is `chainStart` if the asking node no longer has those entries. */
   readonly tail: Bytes
 }
 
 /** This node's knowledge of a member, gathered since that member last opened its storage. */
 interface Member {
   readonly opening: Opening | undefined
-  /** Whether the member has answered and no difference in its history was found. */
+  /** True if the member has answered, and no difference between its history and this node's has been found. */
   isMet: boolean
   /** Whether the operator has been told that the member's history differs. */
   isReported: boolean
   askedAt: number
   /** Whether the histories were equal when they were last compared. Undefined if they have not been compared. */
   isSame: boolean | undefined
-  /** The slot and hash that the member has reported, if this node has not applied that slot yet. */
+  /**
+   * The slot and hash that the member has reported. They are kept here for a later comparison if this node has not
+   * applied that slot yet.
+   */
   claim: Claim | undefined
 }
 
 interface Answer extends Claim {
-  /** The latest opening of the asker's storage that the answering member has seen. */
+  /** The most recent start of the asking node, as far as the answering member knows. */
   readonly seen: Opening
   /** Whether the histories are equal. Undefined if the member cannot tell. */
   readonly isSame?: boolean | undefined
@@ -88,7 +95,10 @@ const shortPauseMs = 1000
 /** The pause between two questions to a member that has not answered since its last start. */
 const meetingPauseMs = 100
 const meetingsMax = 20
-/** If a slot is too old to compare its hash, this many entries up to that slot are compared instead. */
+/**
+ * How many entries are compared when a slot is so old that its hash is no longer kept. The compared entries end at that
+ * slot.
+ */
 const tailSlots = 8
 const answerMs = 1000
 
@@ -100,7 +110,7 @@ const answerShape = record<Answer>({ ...claimFields, seen: openingShape, isSame:
 export class HistoryComparison {
   readonly #options: HistoryComparisonOptions
   readonly #members = new Map<NodeId, Member>()
-  /** Whether a comparison has shown a difference, but not yet which history is right. */
+  /** True if a comparison has found a difference, but it is not yet known which history is right. */
   #isUndecided = false
   #meetings = 0
   #closed = false
@@ -126,8 +136,8 @@ export class HistoryComparison {
   }
 
   /**
-   * Whether to accept protocol messages from this opening of a member's storage. If not, the member is asked about its
-   * history.
+   * Whether to accept protocol messages from a member. `opening` identifies the member's process. If the result is
+   * false, this node also asks the member about its history, unless it has just done so.
    */
   accepts(peer: NodeId, opening: Opening): boolean {
     const member = this.#member(peer)
@@ -150,7 +160,8 @@ export class HistoryComparison {
 
   async #compareAll(): Promise<void> {
     const { self, epochs, hasDiverged } = this.#options
-    // Members of another branch differ because an operator ended an epoch by force, not because of a fault.
+    // Skip the members on another branch. Their history differs because an operator ended an epoch by force, not
+    // because of a fault.
     const apart = epochs.split?.members ?? []
     const { voters } = epochs.running.record.configuration
     const peers = hasDiverged ? [] : voters.map(({ node }) => node).filter((node) => node !== self && !apart.includes(node))
@@ -210,8 +221,9 @@ export class HistoryComparison {
   #onClaim(member: Member, claim: Claim): void {
     const own = this.#isComparable(claim) ? this.#options.hashes.at(claim.slot) : undefined
     if (own !== undefined) this.#onCompared(member, bytesEqual(own, claim.hash))
-    // If this node no longer has the hash of the claimed slot, the member is far behind. The member will make the
-    // comparison itself once it has applied the slot that this node has reported.
+    // If the member is ahead, save its slot and hash for a later comparison. If the member is so far behind that this
+    // node no longer has the hash of its slot, the member makes the comparison itself. It does so when it reaches the
+    // slot that this node reported.
     member.claim = claim.slot > this.#options.state.slot ? claim : undefined
   }
 
@@ -224,12 +236,15 @@ export class HistoryComparison {
     this.#later(shortPauseMs)
   }
 
-  /** Whether the claim is about the branch of the log that this node is on. */
+  /** Whether the member reported its slot and hash from the same branch of the log that this node is on. */
   #isComparable({ branch }: Claim): boolean {
     return bytesEqual(branch, this.#options.epochs.chain.current.branch)
   }
 
-  /** Whether a member has the same history up to its last slot. Undefined if this node cannot tell. */
+  /**
+   * Returns whether a member's history matches this node's, up to the member's last slot. Returns undefined if this
+   * node cannot tell.
+   */
   async #judge({ tail, ...claim }: Question): Promise<boolean | undefined> {
     const { slot, hash } = claim
     if (slot === 0) return true
@@ -241,7 +256,7 @@ export class HistoryComparison {
     return bytesEqual(tail, chainStart) || bytesEqual(ownTail, chainStart) ? undefined : bytesEqual(tail, ownTail)
   }
 
-  /** Returns a hash of the last entries up to a slot, or `chainStart` if the store no longer has them. */
+  /** Returns a hash of the last few entries up to a slot, or `chainStart` if the store no longer has them. */
   async #tail(last: Slot): Promise<Bytes> {
     let hash = chainStart
     try {
@@ -253,7 +268,10 @@ export class HistoryComparison {
     return hash
   }
 
-  /** Whether a member has seen a later opening of this node's storage than the current one. */
+  /**
+   * Whether a member has seen a later start of this node than the current one, or a different start with the same boot
+   * number. If so, this node's disk is an older copy.
+   */
   #isLaterThanOwn({ incarnation, boot, nonce }: Opening): boolean {
     const { opening } = this.#options
     if (!bytesEqual(incarnation, opening.incarnation)) return false
@@ -278,8 +296,8 @@ export class HistoryComparison {
       warn?.(`${what}. A majority shares the history of ${self}: stop ${peer}, empty its store, and replace it`)
       return
     }
-    // Members that have not answered yet may share the history of this node. Until they answer, this node ignores the
-    // member that differs.
+    // The members that have not answered yet may still give this node's history a majority. Until they answer, this
+    // node ignores the member whose history differs.
     const unheard = members.filter(({ isSame }) => isSame === undefined).length
     if ((same + unheard) * 2 > members.length + 1) {
       if (!this.#isUndecided) warn?.(`${what}. ${self} ignores ${peer} until another member shows which history is right`)
@@ -289,7 +307,7 @@ export class HistoryComparison {
     await this.#restart(() => markDiverged(store, what), what, onFailure)
   }
 
-  /** Saves the reason, and then restarts the node. */
+  /** Saves the reason for the restart by calling `remember`, and then requests the restart through `onFailure`. */
   async #restart(remember: () => Promise<void>, why: string, onFailure: (error: Error) => void): Promise<void> {
     this.#closed = true
     await remember().then(

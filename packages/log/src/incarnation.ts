@@ -22,9 +22,9 @@ const incarnationKey = 'life'
 const savedShape = record<{ readonly incarnation: string; readonly why: string }>({ incarnation: hex(16), why: text })
 
 /**
- * Resolves with the current incarnation once it is durable. A store that was set back begins the new incarnation that
- * `draw` returns. But if `isTrusted` is true, an operator vouches for the store, and the store continues in its first
- * incarnation.
+ * Resolves with the current incarnation once it is durable. A store that was set back begins a new incarnation, which
+ * `draw` generates. However, if `isTrusted` is set, an operator has vouched for the store, and the store continues in
+ * its first incarnation.
  */
 export async function presentIncarnation(
   self: NodeId,
@@ -55,7 +55,7 @@ export function beginIncarnation(store: LogStore, incarnation: string, setBack: 
   return writeLogValue(store, incarnationKey, encode(savedShape, { incarnation, why: setBack }))
 }
 
-/** Returns a new incarnation: 32 hexadecimal digits that no other opening of a store will ever get. */
+/** Returns a new incarnation: 32 hexadecimal digits that are unique to this opening of this store. */
 export function drawIncarnation(self: NodeId, incarnation: string, boot: number, nonce: number): string {
   return hash('sha256', `${self} ${incarnation} ${boot} ${nonce}`).slice(0, 32)
 }

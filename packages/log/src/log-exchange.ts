@@ -1,6 +1,6 @@
 /**
  * Questions and answers between nodes about the log as a whole. Answers contain no promises or votes, so a node may ask
- * in any incarnation of its storage, even after its store was wiped. Frames can be lost, so every question has a
+ * questions regardless of its incarnation, even after its store was wiped. Frames can be lost, so every question has a
  * timeout, after which the asker may ask again. An answer that this build cannot read counts as lost.
  *
  *   question = id u53 · topic u8 · body
@@ -11,7 +11,7 @@ import type { Scheduler } from '@synod/scheduler'
 import { LogError } from './ordered-log.ts'
 import type { PeerNetwork } from './peer-network.ts'
 
-/** The subjects of questions, with their numbers on the wire. */
+/** The topics that a question can have, each with the number that identifies it on the wire. */
 const topics = {
   entries: 1,
   snapshot: 2,
@@ -29,7 +29,7 @@ const topics = {
 } as const
 export type Topic = keyof typeof topics
 
-/** Returns undefined to give no answer. In that case, the asker asks again. */
+/** Answers a peer's question. If it returns undefined, no answer is sent, and the peer asks again. */
 type Answerer = (from: NodeId, body: Bytes) => Promise<Bytes | undefined> | Bytes | undefined
 
 interface Question {
@@ -37,7 +37,7 @@ interface Question {
   readonly reject: (error: Error) => void
 }
 
-/** How long to wait for an answer that needs little work, in milliseconds. */
+/** How long to wait for the answer to a question that takes the peer little work, in milliseconds. */
 export const answerMs = 1000
 
 const questionChannel = 1
@@ -59,12 +59,12 @@ export class LogExchange {
   #asked: number
   #answering = 0
   #closed = false
-  /** Called with each message that a peer has sent with `hint`. */
+  /** Called for each one-way message that a peer has sent by calling `hint`. */
   onHint: (from: NodeId, body: Bytes) => void = () => {}
 
   /**
-   * The ids of questions begin at a number that depends on the nonce of this process. So a late answer that was meant
-   * for an earlier process of this node does not match any question.
+   * Question ids start at a number derived from this process's nonce. That way, a late answer that was meant for an
+   * earlier process of this node does not match any question.
    */
   constructor(network: PeerNetwork, scheduler: Scheduler, nonce: number) {
     this.#network = network
@@ -80,8 +80,8 @@ export class LogExchange {
   }
 
   /**
-   * Rejects with a LogError: `unavailable` if no answer comes within `forMs`, or `refused` with the reason that the
-   * other node gives.
+   * Sends a question to a peer, and resolves with the answer. Rejects with a LogError: `unavailable` if no answer comes
+   * within `forMs`, or `refused` with the reason that the other node gives.
    */
   ask(peer: NodeId, topic: Topic, body: Bytes, forMs: number): Promise<Bytes> {
     if (this.#closed) return Promise.reject(new LogError('closed', 'the log was closed'))

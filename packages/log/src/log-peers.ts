@@ -6,8 +6,8 @@ import { PeerNetwork } from './peer-network.ts'
 import type { CompleteOptions } from './virtual-log-options.ts'
 
 /**
- * The objects that a node uses to exchange messages about the log as a whole. They can be used even before the node
- * takes part in an epoch.
+ * The objects that a node uses to exchange messages about the log as a whole. These objects can be used even before the
+ * node takes part in an epoch.
  */
 export interface LogPeers {
   readonly router: FrameRouter
@@ -16,8 +16,8 @@ export interface LogPeers {
 }
 
 /**
- * Listens to the peers in the config. The voters of an epoch are added when it is opened. `identity` is the identity of
- * the cluster, or undefined if this node does not belong to a cluster yet.
+ * Sets up messaging with the peers in the config. Each epoch's voters are added as peers when that epoch is opened.
+ * `identity` is the identity of the cluster, or undefined if this node does not belong to a cluster yet.
  */
 export function openLogPeers(
   options: Omit<CompleteOptions<unknown>, 'machine'>,

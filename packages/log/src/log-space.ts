@@ -4,9 +4,9 @@ import type { LogSpace } from './ordered-log.ts'
 import type { Slot } from './slot.ts'
 
 /**
- * Presents the pieces of all epochs as ranges of slots. The slot of the saved state is never reclaimed: it may be the
- * last applied slot, whose header the protocol needs at the next start. Nothing is reclaimed while `isHeld` returns
- * true, which means that a peer is fetching a snapshot.
+ * Presents the pieces of all epochs as ranges of slots. The slot at which the log last saved its state is never
+ * reclaimed, because it may be the last applied slot, whose header the protocol needs at the next start. Nothing is
+ * reclaimed while `isHeld` returns true, which means that a peer is fetching a snapshot.
  */
 export function logSpace(store: LogStore, chain: () => EpochChain, saved: () => Slot, isHeld: () => boolean): LogSpace {
   const reclaimableThrough = (): Slot => Math.max(0, saved() - 1)

@@ -1,6 +1,7 @@
 /**
- * The state of the log at a slot: the chain hash, and the table of executed entries. It is saved from time to time,
- * after the machine has flushed the same slot. So the next start only has to apply the later entries.
+ * The state of the log at a slot: the chain hash, and the table of executed entries. This state is saved periodically,
+ * once the machine has flushed up to the same slot. On the next start, only the entries after that slot have to be
+ * applied.
  */
 import { ByteReader, ByteWriter, type Bytes } from '@synod/codec'
 import { chainStart } from './chain-hash.ts'

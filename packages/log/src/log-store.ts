@@ -1,6 +1,6 @@
 /**
- * The LogStore port: the storage of one node. For each epoch, it stores slots and small values, regardless of the
- * protocol. A batch of operations is atomic (an idea from OmniPaxos). One process owns a store at a time.
+ * The LogStore port: the storage of one node. For each epoch, it stores slots and small values. It is independent of
+ * the consensus protocol. A batch of operations is atomic (an idea from OmniPaxos). One process owns a store at a time.
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import type { Genesis } from './configuration.ts'
@@ -13,9 +13,9 @@ export type StoreOperation =
    */
   | { readonly op: 'meta'; readonly epoch: Epoch; readonly key: string; readonly value: Bytes }
   /**
-   * Writes a slot, decided or not. There may be gaps before the slot, and it may be overwritten later. The protocol
-   * decides what the header contains. `isEntryThere` means that the slot already has this entry, or gets it from an
-   * earlier operation, so the store does not have to write a large entry again.
+   * Writes a slot, decided or not. Earlier slots may still be missing, and the slot may be overwritten later. The
+   * protocol decides what the header contains. `isEntryThere` means that the slot already holds this entry, or that an
+   * earlier operation writes it there. This saves the store from writing a large entry twice.
    */
   | {
       readonly op: 'slot'
@@ -31,8 +31,8 @@ export type StoreOperation =
    */
   | { readonly op: 'truncateFrom'; readonly epoch: Epoch; readonly index: Index }
   /**
-   * Declares that every slot of the epoch up to this index has its decided entry. Ignored if the index is lower than
-   * before.
+   * Records that every slot of the epoch up to this index holds its decided entry. Ignored if the index is lower than
+   * the one already recorded.
    */
   | { readonly op: 'decidedThrough'; readonly epoch: Epoch; readonly index: Index }
 
@@ -58,7 +58,7 @@ export interface Piece {
   /** `from` and `to` are both inclusive. */
   readonly from: Index
   readonly to: Index
-  /** How many bytes were kept when the piece was reclaimed. Absent while its slots are complete. */
+  /** How many bytes were kept when the piece was reclaimed. Absent if the piece has not been reclaimed. */
   readonly keptBytes?: number
 }
 
@@ -66,8 +66,8 @@ export interface Piece {
 export interface KeptSlot {
   readonly index: Index
   /**
-   * In ascending order, not empty, and without overlaps. `bytes` is present if the part came from a peer, because this
-   * store cannot read its own copy.
+   * The byte ranges to keep: in ascending order, not empty, and without overlaps. `bytes` is present if this store
+   * could not read its own copy of a part, and the part was fetched from a peer.
    */
   readonly parts: readonly { readonly offset: number; readonly length: number; readonly bytes?: Bytes }[]
 }
@@ -75,7 +75,7 @@ export interface KeptSlot {
 /** The parts of an entry that were kept when its slot was reclaimed. */
 export interface KeptEntry {
   readonly index: Index
-  /** In ascending order of the offset, not empty, and without overlaps. */
+  /** The kept parts: sorted by offset, not empty, and without overlaps. */
   readonly parts: readonly { readonly offset: number; readonly bytes: Bytes }[]
 }
 
@@ -92,15 +92,15 @@ export interface LogStore {
    */
   open(self: NodeId, cluster?: string): Promise<Recovered>
   /**
-   * Writes the genesis record into an empty store. Does nothing if the store has the same record already; otherwise
-   * throws a StoreError `already_founded`. A process that has the store open sees the record the next time it opens the
-   * store.
+   * Writes the genesis record into an empty store. Does nothing if the store already has the same record. Throws a
+   * StoreError `already_founded` if the store contains anything else. A process that has the store open sees the record
+   * the next time it opens the store.
    */
   writeGenesis(genesis: Genesis): Promise<void>
   /**
    * Writes a batch atomically, and resolves when it is durable. The caller may make further calls in the meantime: they
-   * take effect in order, and the store may merge them. Until the promise resolves, the caller must not change the
-   * bytes.
+   * take effect in order, and the store may merge them. Until the promise resolves, the caller must not modify the byte
+   * arrays that it passed in.
    *
    * If a write rejects with a StoreError (`fenced`, `disk_full`, `unavailable`), the store is dead: every later call
    * rejects with the same error and writes nothing. An impossible operation, such as an index below 1 or a truncation
@@ -123,15 +123,16 @@ export interface LogStore {
    */
   pieces(epoch: Epoch, through: Index): readonly Piece[]
   /**
-   * Frees the space of a piece, except for the parts in `keep`. Afterwards, only these parts can be read, with `slices`
-   * and at their old offsets. The slots remain decided, but can never be read as a whole again. `keep` must be in
-   * ascending order, and may leave out slots from which nothing is kept. The store reads `keep` while it copies the
-   * parts. Afterwards, the store may merge the piece with its neighbours. A piece can be reclaimed again to keep less.
+   * Frees the space of a piece, except for the parts in `keep`. Afterwards, only these parts can be read. `slices`
+   * returns them at their original offsets. The slots remain decided, but can never be read as a whole again. `keep`
+   * must be in ascending order, and may leave out slots from which nothing is kept. The store reads `keep` while it
+   * copies the parts. Afterwards, the store may merge the piece with its neighbours. A piece can be reclaimed again to
+   * keep less.
    *
    * Atomic: if the promise rejects, the piece is either unchanged or reclaimed. Rejects with a StoreError: `reclaimed`
    * if a part to be kept was already reclaimed, `unavailable` if the caller may try again. Rejects with a RangeError if
    * there is no such piece. Also rejects with a RangeError if nothing after the piece is decided, because a node reads
-   * the whole of the last decided slot every time it starts.
+   * the last decided slot in full every time it starts.
    */
   reclaim(epoch: Epoch, piece: Piece, keep: AsyncIterable<readonly KeptSlot[]>): Promise<void>
   /** Returns the values that `meta` operations have saved in an epoch, by key. */
@@ -142,18 +143,19 @@ export interface LogStore {
    */
   readKept(epoch: Epoch, from: Index, to: Index): AsyncIterable<readonly KeptEntry[]>
   /**
-   * Adds the slots from `from` to `to`, both inclusive, that a peer has applied and then reclaimed. `entries` contains
-   * the parts that the peer has kept. The result is the same as if this store had reclaimed these slots itself, and
-   * every slot up to `to` counts as decided. Existing slots in the range are replaced, and slots after the range
-   * remain. Atomic and durable. The caller must not write anything else at the same time. Throws a RangeError unless
-   * `from` is above `decidedThrough` and the entries are in the range. Throws a StoreError in the same cases as
+   * Adds a range of slots that a peer has applied and then reclaimed. `from` and `to` are both inclusive. `entries`
+   * contains the parts that the peer has kept. The result is the same as if this store had reclaimed these slots
+   * itself, and every slot up to `to` counts as decided. Existing slots in the range are replaced, and slots after the
+   * range remain. Atomic and durable. The caller must not write anything else at the same time. Throws a RangeError
+   * unless `from` is above `decidedThrough` and the entries are in the range. Throws a StoreError in the same cases as
    * `write`.
    */
   writeKept(epoch: Epoch, range: Pick<Piece, 'from' | 'to'>, entries: readonly KeptEntry[]): Promise<void>
   /**
-   * Replaces damaged or missing decided slots with copies from a peer. If the same damage has made other slots
-   * unreadable, these are missing afterwards, and can be repaired in the same way. Atomic and durable. Throws a
-   * RangeError if a slot is undecided or was reclaimed. Throws a StoreError `unavailable` if the caller may try again.
+   * Replaces damaged or missing decided slots with copies from a peer. The same damage may have made other slots
+   * unreadable too. After this call, those slots count as missing, and can be repaired in the same way. Atomic and
+   * durable. Throws a RangeError if a slot is undecided or was reclaimed. Throws a StoreError `unavailable` if the
+   * caller may try again.
    */
   repair(epoch: Epoch, slots: readonly StoredSlot[]): Promise<void>
   /**
@@ -191,8 +193,8 @@ export interface StoreCommit {
 export interface LogStoreFactory {
   readonly name: string
   /**
-   * Throws a StoreError `invalid_options` if the options are invalid. Does no I/O, which only begins with
-   * `writeGenesis` or `open`.
+   * Creates a store. Throws a StoreError `invalid_options` if the options are invalid. Does no I/O: that only begins
+   * with `writeGenesis` or `open`.
    */
   create(options: LogStoreOptions): LogStore
 }
@@ -250,7 +252,7 @@ export class StoreError extends Error {
 
 /**
  * Throws a StoreError if the store belongs to another node or cluster. `open` must call this before it changes
- * anything, because the owner may be running.
+ * anything, because the node that owns the store may be running.
  */
 export function requireOwner(genesis: Genesis | undefined, self: NodeId, cluster: string | undefined): void {
   if (genesis === undefined) return
@@ -265,8 +267,8 @@ export function requireOwner(genesis: Genesis | undefined, self: NodeId, cluster
 }
 
 /**
- * Returns the error for a store that was opened with the boot number `boot`, and has since been reopened with the boot
- * number `present`.
+ * Returns the error for a store that has been taken over. `boot` is the boot number with which the caller opened the
+ * store, and `present` is the store's boot number now.
  */
 export function fencedError(boot: number, present: number): StoreError {
   return new StoreError(

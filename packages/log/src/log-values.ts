@@ -18,7 +18,7 @@ export function logValue({ epochs }: Recovered, key: string): Bytes | undefined 
   return value === undefined || value.length === 0 ? undefined : value
 }
 
-/** Resolves when the value is durable. A store cannot remove a value, so an empty value stands for no value. */
+/** Saves a value, and resolves when it is durable. A store cannot delete values, so an empty value means "not set". */
 export function writeLogValue(store: Pick<LogStore, 'write'>, key: string, value: Bytes): Promise<void> {
   return store.write([{ op: 'meta', epoch: 0, key, value }])
 }

@@ -1,6 +1,7 @@
 /**
  * The Loglet port: orders the entries of one epoch, and does nothing else (Balakrishnan et al., "Virtual Consensus in
- * Delos", OSDI 2020). A protocol core in its runtime is a loglet, and so is an external sequencer.
+ * Delos", OSDI 2020). A loglet can be a protocol core together with the runtime that hosts it, or an external
+ * sequencer.
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
@@ -29,12 +30,12 @@ export interface DecidedEntry {
 }
 
 export interface LogletStatus {
-  /** `leader`, `follower`, `candidate`, or `replica` if there are no leaders. */
+  /** This node's role: `leader`, `follower` or `candidate`. In a protocol without leaders, it is `replica`. */
   readonly role: string
   readonly leader?: NodeId
   /**
-   * Whether a quorum answers, as far as this node can tell, so that an offer is likely to succeed. Safety does not
-   * depend on it.
+   * Whether a quorum is responding, as far as this node can tell. If so, an offer is likely to succeed. Safety does not
+   * depend on this flag.
    */
   readonly available: boolean
   /** Tells an operator why the loglet is not available, if the reason is not just a missing quorum. */
@@ -65,8 +66,8 @@ export interface Loglet {
   /** The listener is called whenever `status()` has changed. */
   onStatus(listener: () => void): void
   /**
-   * Lets another node take over the ordering before this one shuts down. Resolves when that has happened, or after a
-   * short time.
+   * Lets another node take over the job of ordering entries before this node shuts down. Resolves when that has
+   * happened, or after a short time.
    */
   stepDown(): Promise<void>
   counters(): Readonly<Record<string, number>>
@@ -81,7 +82,7 @@ export interface LogletOptions {
   readonly recovered: RecoveredEpoch
   readonly network: PeerNetwork
   readonly scheduler: Scheduler
-  /** The seed for random timeouts, and for nothing else. */
+  /** The random seed. It is used only to randomise timeouts. */
   readonly seed: number
   /** Called at most once, if an invariant is broken or the store is dead. The node must stop. */
   readonly onFailure: (error: Error) => void
@@ -96,8 +97,8 @@ export interface LogletFactory {
   readonly survivors: SurvivorRules
   /**
    * Ensures that an epoch can begin with this configuration: the loglet must support these voters, and all external
-   * resources that it needs must exist. May be called repeatedly. Rejects with an error that says what to do. Factories
-   * without this method can begin every epoch.
+   * resources that it needs must exist. May be called repeatedly. On failure, rejects with an error that says how to
+   * fix the problem. If a factory has no such method, an epoch can begin with any configuration.
    */
   prepare?(configuration: Configuration): Promise<void>
   open(options: LogletOptions): Loglet

@@ -1,14 +1,18 @@
 import type { Bytes, NodeId } from '@synod/codec'
 import type { LogPeers } from './log-peers.ts'
 
-/** Questions between the machines of the nodes. Any message may be lost. */
+/** Lets the state machines on different nodes ask each other questions. Any message may be lost. */
 export interface MachinePeers {
   /** The other nodes that this one knows. They may be down. */
   nodes(): readonly NodeId[]
-  /** Rejects with a LogError if there is no answer within this time, or if the other machine refuses to answer. */
+  /**
+   * Sends a question to the state machine of another node. Rejects with a LogError if there is no answer within
+   * `forMs`, or if the other machine refuses to answer.
+   */
   ask(node: NodeId, question: Bytes, forMs: number): Promise<Bytes>
   /**
-   * Sets the function that answers the questions of the other machines. If it returns undefined, there is no answer.
+   * Sets the function that answers questions from the state machines of other nodes. If that function returns
+   * undefined, no answer is sent.
    */
   answer(answerer: (question: Bytes) => Promise<Bytes | undefined> | Bytes | undefined): void
 }

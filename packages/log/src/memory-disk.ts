@@ -21,7 +21,7 @@ interface EpochRecords {
   readonly meta: Map<string, Bytes>
   decidedThrough: Index
   readonly slots: Map<Index, StoredSlot>
-  /** The keys of `slots` in ascending order. New keys nearly always come last. */
+  /** The keys of `slots` in ascending order. New keys are nearly always added at the end. */
   readonly indexes: Index[]
   readonly pieces: MemoryPieces
 }
@@ -41,7 +41,7 @@ export interface MemoryDiskCopy {
 
 /**
  * The durable data of a memory store. It outlives the store, so that a test can close or crash a store and open another
- * one on the same disk. A test can also let the disk fail.
+ * one on the same disk. A test can also make the disk fail.
  */
 export class MemoryDisk {
   #boot = 0
@@ -59,8 +59,8 @@ export class MemoryDisk {
   }
 
   /**
-   * Acts like a power cut: writes that are not durable yet are lost, and every store that is open on this disk is dead
-   * (`unavailable`).
+   * Acts like a power cut: writes that are not durable yet are lost, and every store that is open on this disk fails
+   * with `unavailable` from then on.
    */
   crash(): void {
     this.#crashes++
@@ -116,8 +116,8 @@ export class MemoryDisk {
   }
 
   /**
-   * The number of power cuts so far. A store notices a power cut because this number has changed since the store was
-   * opened.
+   * The number of power cuts so far. A store detects a power cut by checking whether this number has changed since the
+   * store was opened.
    */
   get crashes(): number {
     return this.#crashes
@@ -232,7 +232,7 @@ export class MemoryDisk {
 
   /**
    * Returns slots from `from` to `to`, both inclusive, in ascending order: as many as fit into `bytesMax`, but at least
-   * one if there is one. Throws `reclaimed` if it reaches a reclaimed piece before the first slot.
+   * one if there is one. Throws `reclaimed` if it reaches a reclaimed piece before it has found any slot to return.
    */
   slots(epoch: Epoch, from: Index, to: Index, bytesMax: number): StoredSlot[] {
     const records = this.#epochs.get(epoch)

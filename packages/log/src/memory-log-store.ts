@@ -202,7 +202,10 @@ class MemoryLogStore implements LogStore {
   }
 }
 
-/** Splits the entries into batches of at most this many bytes, unless a single entry is larger. */
+/**
+ * Splits the entries into batches of at most `bytesMax` bytes. An entry that is larger than that gets a batch of its
+ * own.
+ */
 function* batchesOf(entries: readonly KeptEntry[], bytesMax: number): Iterable<readonly KeptEntry[]> {
   let batch: KeptEntry[] = []
   let bytes = 0
@@ -219,7 +222,10 @@ function* batchesOf(entries: readonly KeptEntry[], bytesMax: number): Iterable<r
   if (batch.length > 0) yield batch
 }
 
-/** The disk needs its own copy of the bytes, because the caller may reuse or release its buffer. */
+/**
+ * Copies an operation together with its bytes. The disk needs its own copy, because the caller may reuse or release its
+ * buffer.
+ */
 function copy(operation: StoreOperation): StoreOperation {
   if (operation.op === 'meta') return { ...operation, value: new Uint8Array(operation.value) }
   if (operation.op === 'slot') return { ...operation, header: new Uint8Array(operation.header), entry: new Uint8Array(operation.entry) }

@@ -2,7 +2,7 @@ import { firstWhere } from '@synod/codec'
 import type { KeptSlot, Piece } from './log-store.ts'
 import type { Index } from './slot.ts'
 
-/** The kept parts of a reclaimed slot, by offset. */
+/** The parts of an entry that were kept when its slot was reclaimed, keyed by their offset in the entry. */
 type KeptParts = ReadonlyMap<number, Uint8Array>
 
 interface MemoryPiece {
@@ -29,7 +29,9 @@ export class MemoryPieces {
     return clone
   }
 
-  /** Called when a slot is written. If the last piece is full, the next one begins after all written slots. */
+  /**
+   * Called when a slot is written. If the last piece is full, a new piece begins after the highest slot written so far.
+   */
   onWrite(index: Index, bytes: number): void {
     const last = this.#pieces.at(-1)
     if (this.#bytes >= this.#bytesMax && index > this.#highest && last !== undefined && this.#highest >= last.from) {
@@ -45,7 +47,7 @@ export class MemoryPieces {
     return this.#pieces[this.#placeOf(index)]?.kept
   }
 
-  /** Returns the first index from `from` to `to` that is in a reclaimed piece. */
+  /** Returns the first index in the range `from` to `to` that lies in a reclaimed piece. */
   nextReclaimed(from: Index, to: Index): Index | undefined {
     if (from > to) return undefined
     for (let at = this.#placeOf(from); at < this.#pieces.length; at++) {
@@ -79,11 +81,12 @@ export class MemoryPieces {
   }
 
   /**
-   * Adds slots that a peer has reclaimed. They follow the decided slots, and either become a reclaimed piece or extend
-   * the previous piece. A new last piece begins after them.
+   * Adds slots that a peer has reclaimed. These slots come right after the decided slots. They either form a new
+   * reclaimed piece or extend the previous one. Later slots go into a new piece.
    */
   add({ from, to }: Pick<Piece, 'from' | 'to'>, decided: Index, kept: Map<Index, KeptParts>): void {
-    // Accepted slots may have filled whole pieces in which nothing is decided yet. These pieces are replaced.
+    // Replace any pieces that begin after the decided index. They contain only slots that were accepted but not yet
+    // decided.
     const free = this.#pieces.findIndex((piece) => piece.from > decided)
     const [first] = free < 0 ? [] : this.#pieces.splice(free)
     const before = this.#pieces.at(-1)?.kept
@@ -128,7 +131,7 @@ export function cutKept(batch: readonly KeptSlot[], part: (index: Index, offset:
   return cut
 }
 
-/** Returns the bytes at an offset if one of the parts contains them. */
+/** Returns the `length` bytes at `offset` if a single kept part contains all of them. */
 export function partOf(kept: KeptParts | undefined, offset: number, length: number): Uint8Array | undefined {
   for (const [from, bytes] of kept ?? []) {
     if (from <= offset && offset + length <= from + bytes.length) return bytes.subarray(offset - from, offset - from + length)

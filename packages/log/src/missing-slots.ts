@@ -20,9 +20,9 @@ const checkMs = 3_000
 const answerMs = 1_000
 
 /**
- * Calls `onMissing` if this node needs slots that no peer can send as entries any more, because the peers have
- * reclaimed them. The protocol does not notice this, and would keep asking forever. Returns a function that stops the
- * checks.
+ * Checks whether the peers have reclaimed slots that this node still needs. Calls `onMissing` if no peer can send the
+ * entries of those slots any more. The consensus protocol does not notice this situation, and would keep asking for the
+ * slots forever. Returns a function that stops the checks.
  */
 export function watchMissingSlots({ scheduler, exchange, peers, chain, progress, onMissing }: MissingSlotsOptions): () => void {
   let last: Slot = -1

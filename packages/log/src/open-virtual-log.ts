@@ -22,8 +22,8 @@ import { VirtualLog } from './virtual-log.ts'
 /**
  * Opens the store, the machine and the loglet of the current epoch, and begins to apply entries. Closing the log closes
  * all of these, and the transport as well. If the store is empty or belongs to another node, the node takes no part in
- * the cluster, and the status of its log says why. Rejects with a StoreError, or with a LogError if the state of the
- * log was saved by a build with another version.
+ * the cluster, and the status of its log says why. Rejects with a StoreError if the store fails, or with a LogError if
+ * the log's saved state has a different format version.
  */
 export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<OrderedLog<O>> {
   const options = completeOptions(given)
@@ -50,8 +50,8 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
   const diverged = await divergence(options.store, found, options.keepsHistory === true)
   const peers = openLogPeers(options, clusterIdentity(genesis.configuration), genesis.incarnation, boot)
   answerJoin(peers.exchange, genesis, knownFormats(machine), () => 0)
-  // Only members send snapshots, and all nodes in the config may have left the cluster by now. So the node also
-  // connects to the members that are named in its store.
+  // This node may need a snapshot, and only members of the cluster send snapshots. The nodes listed in the config may
+  // all have left the cluster by now. So also connect to the members that are recorded in this node's store.
   connectNodes(options, peers.network, savedChain(found)?.current.configuration.voters ?? [])
   const recovered = await fetchSnapshot(options, genesis, found, peers)
   const chain = savedChain(recovered) ?? EpochChain.begin(genesis.configuration)
@@ -68,8 +68,8 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
   try {
     const state = recoverState(recovered, flushed)
     refuseReclaimed(self, recovered, chain, state.slot, flushed)
-    // This repairs the last decided slot of the epoch if it is damaged. After the log has been opened, the timeouts may
-    // be too short for a repair.
+    // Read the last decided slot of the epoch now, so that it gets repaired if it is damaged. Doing this later would be
+    // risky, because the timeouts that apply once the log is open may be too short for a repair.
     const { base, configuration } = chain.current
     await recoverEpoch(store, recovered, configuration.epoch, Math.max(0, flushed - base))
     const log = new VirtualLog(
@@ -94,9 +94,9 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
 }
 
 /**
- * Rethrows the error. If the machine has restored only a part of a snapshot, this function first records that the
- * installation has to continue. This is needed because a store that was set back during the installation has lost the
- * original record. Without that record, the node could never start again.
+ * Rethrows the error. If the error says that the machine has restored only part of a snapshot, this function first
+ * writes the marker that makes the next start resume the installation. The original marker may have been lost, if the
+ * store was set back during the installation. Without the marker, the node could never start again.
  */
 async function continueAtNextStart(store: LogStore, error: unknown): Promise<never> {
   if ((error as { readonly code?: unknown }).code === 'incomplete') await installAtNextStart(store)
@@ -104,8 +104,8 @@ async function continueAtNextStart(store: LogStore, error: unknown): Promise<nev
 }
 
 /**
- * Throws a StoreError if this start would have to apply reclaimed slots again, because the machine would miss their
- * events.
+ * Throws a StoreError if this start would have to reapply slots that have been reclaimed. The machine would never see
+ * the events in those slots.
  */
 function refuseReclaimed(self: string, { epochs }: Recovered, chain: EpochChain, saved: Slot, flushed: Slot): void {
   const reclaimed = epochs.map(({ epoch, reclaimedThrough = 0 }) =>

@@ -1,6 +1,6 @@
 /**
  * The OrderedLog port: the log as an application sees it. An application can propose a command at any node, without
- * knowing the leader. There are three possible outcomes.
+ * knowing the leader. A proposal has three possible outcomes (see `Outcome`).
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import type { Configuration } from './configuration.ts'
@@ -18,7 +18,7 @@ export type Outcome<O> =
    * command, because it has not been upgraded yet.
    */
   | { readonly fate: 'never'; readonly why: 'busy' | 'notServing' | 'tooLarge' | 'newFormat' }
-  /** The command may have been executed, or may still be. */
+  /** The command may have been executed, or may still be executed later. */
   | { readonly fate: 'unknown'; readonly why: 'timeout' | 'closed' }
 
 export interface LogStatus {
@@ -32,24 +32,27 @@ export interface LogStatus {
   /** The highest slot that is known to be decided. */
   readonly decided: Slot
   readonly applied: Slot
-  /** The hash of the chain up to `applied`, in hexadecimal digits. It is the same on every node at the same slot. */
+  /**
+   * The running hash of all entries up to `applied`, in hexadecimal digits. It is the same on every node at the same
+   * slot.
+   */
   readonly hash: string
   /**
-   * `recovering` means that the store was set back, and that the node only learns decided entries until it gets its
-   * vote back. `diverged` means that the node's entries differ from those of the majority, and that the node takes no
-   * part in the cluster until an operator has decided which history is right.
+   * `recovering` means that the store was set back. Until the node gets its vote back, it only learns decided entries.
+   * `diverged` means that the node's entries differ from those of the majority. The node takes no part in the cluster
+   * until an operator has decided which history is right.
    */
   readonly state: 'serving' | 'catchingUp' | 'unavailable' | 'recovering' | 'diverged' | 'wiped' | 'foreign' | 'stopped'
   /** Tells an operator why the state is not `serving`. */
   readonly why?: string
   /**
-   * Present if the log has two branches, because an epoch that was ended by force continues on other nodes. Tells an
-   * operator what to do.
+   * A message that tells the operator what to do about a split log. Present if the log has two branches, which happens
+   * when an epoch was ended by force but continues on other nodes.
    */
   readonly split?: string
   /**
-   * Tells an operator how many slots of this node's copy have been found damaged since it started, and how many of them
-   * have been repaired.
+   * A message for the operator. It says how many damaged slots this node has found in its copy of the log since it
+   * started, and how many of them have been repaired.
    */
   readonly damage?: string
 }
@@ -71,8 +74,8 @@ export interface SlotSlice {
 /** The disk space of this node's copy of the log. */
 export interface LogSpace {
   /**
-   * Returns the last slot that may be reclaimed. The next start does not need the slots up to this one, because a later
-   * state of the log and of the machine is durable.
+   * Returns the last slot that may be reclaimed. The slots up to this one are not needed after a restart, because the
+   * log and the state machine have both made a later state durable.
    */
   reclaimableThrough(): Slot
   /** Like `LogStore.pieces`, but in slots instead of indexes. */
@@ -85,8 +88,8 @@ export interface OrderedLog<O> {
   /** Executes the command at most once. Never rejects: if the signal aborts, the outcome is `unknown` or `never`. */
   propose(command: Envelope, options?: { readonly signal?: AbortSignal }): Promise<Outcome<O>>
   /**
-   * Resolves with a linearization point, after this node has applied every slot up to it. Rejects with a LogError
-   * `unavailable`, `busy` or `aborted`.
+   * Resolves with the slot at which a read is linearized, once this node has applied every slot up to that one. Rejects
+   * with a LogError `unavailable`, `busy` or `aborted`.
    */
   read(options?: { readonly signal?: AbortSignal }): Promise<Slot>
   /**

@@ -1,12 +1,14 @@
 /**
- * Handles messages from other epochs. Usually, such a message means that this node or its sender has missed a seal. But
- * the log may also have two branches: an operator has ended an epoch by force, but the epoch continues elsewhere,
- * because a quorum still serves it or a voter has voted in it since the forced end. The branches never mix, and both
- * sides report them. An operator has to choose one of them, because only people can know which events should be kept.
+ * Handles messages from other epochs. Usually, such a message means that either this node or the sender has missed a
+ * seal. It can also mean that the log has split into two branches. That happens when an operator ends an epoch by force
+ * while the epoch continues elsewhere: either a quorum still serves it, or a voter has voted in it since the forced
+ * end. The branches never mix, and both sides report the split. An operator has to choose one branch, because only
+ * people can know which events should be kept.
  *
- * Anybody can send a frame of a later epoch in the name of a member. So this node does not trust the frame, but asks
- * that member, at its known address, for the seal of the current epoch. Until it gets the seal, it continues to take
- * part in the epoch. If all nodes that know the seal are dead, this node's vote may be needed to end the epoch.
+ * Anyone can forge a frame that claims to come from a member in a later epoch. So instead of trusting the frame, this
+ * node contacts that member at its known address and asks for the seal of the current epoch. Until the seal arrives,
+ * this node continues to take part in the epoch: if all nodes that know the seal are dead, this node's vote may be
+ * needed to end the epoch.
  */
 import { bool, bytesEqual, optional, record, u53, unlessMalformed, type Bytes, type NodeId, decode, encode } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
@@ -28,7 +30,7 @@ interface OtherEpochsOptions {
   readonly part: () => { readonly hasVote: boolean; readonly isAvailable: boolean }
   /** Whether all of this node's votes were taken into account when the epoch was ended by force (taken-votes.ts). */
   readonly isTakenOver: (taken: TakenVotes) => Promise<boolean>
-  /** Called when a member in a later epoch has proved that the running epoch is over. */
+  /** Called when a member in a later epoch has proved that this node's current epoch has ended. */
   readonly onOver: (peer: NodeId, seal: ShownSeal) => void
   readonly onSplit: () => void
 }
@@ -37,8 +39,8 @@ interface OtherEpochsOptions {
 export interface Split {
   readonly members: readonly NodeId[]
   /**
-   * True if these members can still accept commands, and this node's side of the split ended their epoch by force. In
-   * that case, this node's side accepts no more commands.
+   * True if this node's side of the split ended the epoch by force, but `members` are still in that epoch and can
+   * accept commands. In that case, this node's side stops accepting commands.
    */
   readonly isOurs: boolean
 }
@@ -50,7 +52,7 @@ export interface ShownSeal {
   readonly next: EpochRecord
 }
 
-/** A member's answer to a node that asks whether the node's running epoch is over. */
+/** A member's answer to the question of whether the asking node's current epoch has ended. */
 interface Answer {
   /** True if the member is in a different branch than the asker. */
   readonly isApart: boolean
@@ -61,9 +63,12 @@ interface Answer {
   readonly seal?: ShownSeal
 }
 
-/** The minimum time between two hints to a peer. A hint tells the peer that its epoch is over. */
+/** The minimum time between two hints to a peer. A hint tells the peer that its epoch has ended. */
 const hintMs = 200
-/** How long to wait for a seal. After that, the peer's next message triggers another question. */
+/**
+ * How long to wait for a peer's answer to a request for the seal. After that, this node asks again when the peer's next
+ * message arrives.
+ */
 const sealMs = 500
 /**
  * While the log has two branches, a node asks its peers about the other branch at this interval. A member of that
@@ -86,7 +91,10 @@ export class OtherEpochs {
   /** The peers that were asked for the seal and have not answered yet. */
   readonly #asked = new Set<NodeId>()
   readonly #apart = new Map<NodeId, Answer & { readonly heardAt: number }>()
-  /** The last epoch that a member has shown to be over. This node may still be fetching the rest of it. */
+  /**
+   * The latest epoch that is known to have ended, because another member has sent proof. This node may still be
+   * fetching that epoch's remaining entries.
+   */
   #over: EpochRecord | undefined
   #cancel: () => void = () => {}
   #isClosed = false
@@ -104,7 +112,7 @@ export class OtherEpochs {
     })
   }
 
-  /** Undefined if there is only one branch, as far as this node knows. */
+  /** Describes how the log is split. Undefined if this node knows of only one branch. */
   get split(): Split | undefined {
     if (this.#apart.size === 0) return undefined
     const forced = this.#options.chain().lastForced
@@ -141,14 +149,16 @@ export class OtherEpochs {
     try {
       isOver = next !== undefined && chain().leadsTo(next.configuration) && (next.taken === undefined || (await isTakenOver(next.taken)))
     } catch (error) {
-      // If the store has failed, its next write reports the error. After any other error, this node asks again.
+      // Ignore store errors. If the store has failed for good, its next write reports the error. If not, this node asks
+      // again later.
       if (error instanceof StoreError) return
       throw error
     } finally {
       this.#asked.delete(peer)
     }
-    // Once an epoch has been shown to be over, this node stores the rest of that epoch. The node's votes then differ
-    // from those that the forced end took into account, but the node is not in another branch.
+    // Ignore further answers once the epoch is known to have ended (`#over`). From then on, this node stores the
+    // epoch's remaining entries, so its votes no longer match those that the forced end took into account. That
+    // mismatch must not be mistaken for a split.
     if (answer === undefined || current !== chain().current || current === this.#over) return
     if (isOver) this.#over = current
     if (isOver) onOver(peer, answer.seal!)
@@ -156,8 +166,8 @@ export class OtherEpochs {
   }
 
   /**
-   * Answers a request for a seal. The request may be forged, so this node does not trust anything in it. At most, the
-   * node sends a question back.
+   * Answers a request for a seal. The request may be forged, so this node does not trust anything in it. The most that
+   * the request can trigger is a question back to the sender.
    */
   #answer(from: NodeId, epoch: Epoch, branch: Bytes): Answer {
     const { chain: chainNow, part, scheduler } = this.#options
@@ -165,17 +175,18 @@ export class OtherEpochs {
     const [asked, next, current] = [chain.of(epoch), chain.of(epoch + 1), chain.current.configuration.epoch]
     const isOther = asked !== undefined && !bytesEqual(asked.branch, branch)
     if (epoch > current) this.#onOtherEpoch(from, epoch)
-    // This node and the asker are in the same epoch of the same branch, whatever was true before.
+    // If the asking node is now in the same epoch and branch as this node, remove it from the peers that are known to
+    // be in another branch.
     if (epoch === current && !isOther && this.#apart.delete(from)) this.#options.onSplit()
-    // Ask the same question back, but only after the asker has evaluated this answer.
+    // Ask the sender for the seal in return, but first give it time to process this answer.
     if (isOther || next?.taken !== undefined) scheduler.at(scheduler.now() + sealMs, () => this.#ask(from))
     const place = { isApart: isOther || this.#apart.has(from), isAvailable: part().isAvailable, forced: chain.lastForced }
     return isOther || next === undefined ? place : { ...place, seal: { current, next } }
   }
 
   /**
-   * Only nodes with a vote ask for the seal. Nodes without a vote learn from their peers, and have no branch of their
-   * own.
+   * Asks a peer for the seal, but only if this node has a vote. Nodes without a vote learn from their peers, and have
+   * no branch of their own.
    */
   #ask(peer: NodeId): void {
     if (!this.#asked.has(peer) && !this.#isClosed && this.#options.part().hasVote) void this.#askForSeal(peer)

@@ -1,13 +1,14 @@
 /**
- * A LogStore on a slow disk, for tests. It runs one transaction at a time, and a transaction takes as long as its size
- * requires. Writes that arrive in the meantime share the next transaction. The inner store does everything else.
+ * A LogStore on a slow disk, for tests. It runs one transaction at a time, and the duration of a transaction is
+ * proportional to its size. Writes that arrive in the meantime share the next transaction. Everything else is delegated
+ * to the inner store.
  */
 import type { Scheduler } from '@synod/scheduler'
 import type { LogStore, StoreOperation } from './log-store.ts'
 
 /** The maximum size of a transaction, as in the Postgres store. */
 const transactionBytesMax = 8 * 1024 * 1024
-/** The pause before the speed of a stuck disk is checked again. */
+/** While the disk is stuck (its speed is 0), the speed is checked again at this interval. */
 const checkMs = 10
 
 interface Write {
@@ -16,8 +17,8 @@ interface Write {
 }
 
 /**
- * `bytesPerSecond` is called before each transaction, so that a test can change the speed. Infinity means as fast as
- * the inner store, and 0 means that the disk is stuck.
+ * Wraps a store so that it behaves like one on a slow disk. `bytesPerSecond` is called before each transaction, so that
+ * a test can change the speed. Infinity means as fast as the inner store, and 0 means that the disk is stuck.
  */
 export function pacedLogStore(store: LogStore, scheduler: Scheduler, bytesPerSecond: () => number): LogStore {
   const waiting: Write[] = []
@@ -54,7 +55,10 @@ export function pacedLogStore(store: LogStore, scheduler: Scheduler, bytesPerSec
   })
 }
 
-/** Adds a fixed cost for each operation, because even small ones take time. */
+/**
+ * Returns how many bytes an operation counts for. This includes a fixed overhead, because even small operations take
+ * time.
+ */
 function bytesOf(operation: StoreOperation): number {
   return 64 + (operation.op === 'slot' && operation.isEntryThere !== true ? operation.entry.length : 0)
 }

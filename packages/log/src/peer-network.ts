@@ -1,8 +1,8 @@
 /**
  * Exchanges frames between nodes, and decides which frames to accept. A frame names its format, cluster (by its
  * identity), epoch, sender and receiver, and the incarnation, boot and process of the sender. Frames that do not match
- * are dropped and counted, so that a wrong address can neither merge two clusters nor let a wiped store speak for a
- * member. Messages that do not fit into one frame of the transport are split, and joined again here.
+ * are dropped and counted, so that a wrong address can neither merge two clusters nor let a node with a wiped store act
+ * as a member. Messages that do not fit into one frame of the transport are split, and joined again here.
  *
  *   frame = version u8 · group u16 · identity 16 · epoch u32 · branch 8 · from string · to string · incarnation 16 · boot u53
  *         · nonce u53 · mac bytes (empty, reserved) · channel u8 · [message u53 · part u32 · parts u32] · body
@@ -39,11 +39,11 @@ export interface PeerNetworkOptions {
    */
   readonly assemblyBytesMax?: number
   /**
-   * Whether to accept frames from this opening of a peer's storage. By default, all are accepted. Rejected frames are
-   * dropped, as if the network had lost them.
+   * Whether to accept frames from a peer. `opening` identifies which start of the peer sent them. By default, all
+   * frames are accepted. Rejected frames are dropped, as if the network had lost them.
    */
   readonly accepts?: (from: NodeId, opening: Opening) => boolean
-  /** Called once per peer if two processes are sending in that peer's name. */
+  /** Called once per peer if two processes both claim to be that peer. */
   readonly warn?: ((message: string) => void) | undefined
 }
 
@@ -62,9 +62,9 @@ interface Peer {
    * incarnation, because its messages contain no promises or votes.
    */
   readonly incarnation: Bytes | undefined
-  /** The incarnation in the last frame of the peer. */
+  /** The incarnation in the most recent frame from the peer. */
   seenIncarnation: Bytes
-  /** The header of every frame to the peer, up to the channel. */
+  /** The fixed start of every frame that is sent to this peer: all header fields before the channel. */
   readonly header: Bytes
   boot: number
   nonce: number
@@ -119,7 +119,7 @@ export class PeerNetwork {
     return [...this.#peers.keys()]
   }
 
-  /** The latest known opening of a peer's storage. Undefined if the peer has not sent anything yet. */
+  /** Identifies the latest known start of a peer. Undefined if the peer has not sent anything yet. */
   latestOpening(node: NodeId): Opening | undefined {
     const peer = this.#peers.get(node)
     return peer === undefined || peer.boot === 0 ? undefined : { incarnation: peer.seenIncarnation, boot: peer.boot, nonce: peer.nonce }
@@ -201,7 +201,8 @@ export class PeerNetwork {
       const reader = new ByteReader(frame)
       const header = this.#readHeader(reader)
       if (typeof header === 'string') return this.#drop(header)
-      // If the transport proves who sent a frame, no member can send frames in the name of another one.
+      // The header must name the sender that the transport reported. So if the transport authenticates senders, no
+      // member can impersonate another.
       if (header.from !== sender) return this.#drop('impostor')
       const peer = this.#peers.get(header.from)
       if (peer === undefined) return this.#drop('stranger')
@@ -234,10 +235,10 @@ export class PeerNetwork {
   }
 
   /**
-   * Whether to accept the frame: it must come from the latest opening of the sender's store. Frames from earlier
-   * openings are void, because their promises and votes are superseded. Epoch 0 does accept such frames, because it has
-   * neither promises nor votes. So a node whose store is an older copy can still ask its peers, and find that out from
-   * them.
+   * Whether to accept the frame. It must have been sent since the sender last started. Frames from earlier starts are
+   * dropped, because their promises and votes have been superseded. Epoch 0 does accept such frames, because it has
+   * neither promises nor votes. This lets a node whose store is an older copy still query its peers, and learn from
+   * them that its store is out of date.
    */
   #isCurrent({ from, incarnation, boot, nonce }: Header, peer: Peer): boolean {
     if (!bytesEqual(incarnation, peer.seenIncarnation)) {
@@ -277,7 +278,7 @@ export class PeerNetwork {
     const body = reader.raw(reader.remaining)
     let assembly = peer.assembly.get(message)
     if (assembly === undefined) {
-      // The array of parts takes memory too, even before the parts arrive.
+      // Count the `parts` array itself towards the memory limit, because it is allocated before the parts arrive.
       const bytes = parts * 8 + 64
       assembly = { channel, parts: Array.from({ length: parts }, () => undefined), missing: parts, bytes }
       peer.assembly.set(message, assembly)
@@ -313,9 +314,9 @@ export class PeerNetwork {
   }
 
   /**
-   * Warns the operator that two processes are sending in the name of one peer. Only the frames of the first one are
-   * accepted. This node tells neither process to stop, because frames can be forged, and a forged one could then stop a
-   * member.
+   * Warns the operator that two processes both claim to be the same peer. Only frames from the first process are
+   * accepted. This node does not tell either process to stop: frames can be forged, so a forged frame could then shut
+   * down a member.
    */
   #reportCopy(from: NodeId, peer: Peer): void {
     if (peer.isCopyReported) return

@@ -1,7 +1,7 @@
 /**
  * The commands that this node has proposed. All commands of one turn of the event loop become one entry. This node
- * keeps offering the entry until the entry is applied here, or until all callers have given up. The entry keeps its
- * identity, so it is executed at most once however often it is offered (executed-entries.ts).
+ * keeps offering the entry until the entry is applied here, or until all callers have given up. The entry keeps the
+ * same id, so it is executed at most once, no matter how often it is offered (executed-entries.ts).
  */
 import type { Bytes } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
@@ -20,7 +20,7 @@ interface Proposal<O> {
   readonly bytes: number
   readonly signal: AbortSignal | undefined
   readonly settle: (outcome: Outcome<O>) => void
-  /** Undefined while the command is in the queue. */
+  /** The batch that contains the command. Undefined while the command is still in the queue. */
   batch: Batch<O> | undefined
   settled: boolean
 }
@@ -30,8 +30,8 @@ interface Batch<O> {
   readonly number: number
   proposals: readonly Proposal<O>[]
   /**
-   * The encoded entry. Undefined as long as the entry cannot have reached any node. During that time, a command is
-   * removed from the batch if its caller gives up.
+   * The encoded entry. Undefined as long as it is certain that no node has received the entry. While it is undefined, a
+   * command is removed from the batch if its caller gives up.
    */
   entry: Bytes | undefined
 }
@@ -54,7 +54,8 @@ export class Proposals<O> {
   #open = 0
   #openBytes = 0
   /**
-   * The number of offers that count towards `offersMax`. A failed offer counts until its batch is put into `#again`.
+   * The number of offers in progress, which is limited by `offersMax`. A failed offer is still counted until its batch
+   * is put into `#again`.
    */
   #offers = 0
   /** Incremented when a new loglet takes over. The outcomes of offers from earlier generations are ignored. */
@@ -237,7 +238,9 @@ class AbortGroups<T> {
     this.#onAbort = onAbort
   }
 
-  /** The caller must eventually call `delete`, even after the signal has been aborted. */
+  /**
+   * Registers a call with its signal. The caller must eventually call `delete`, even if the signal has been aborted.
+   */
   add(signal: AbortSignal, call: T): void {
     const group = this.#groups.get(signal)
     if (group !== undefined) {

@@ -20,9 +20,9 @@ const pauseMs = 2000
 const raiseMs = 5000
 
 /**
- * Starts using newer formats as soon as every voter knows them. Only the first voter does this. If that voter is down,
- * the other nodes could not succeed either, because every voter has to answer. Returns a function that stops the
- * attempts.
+ * Switches the cluster to newer formats as soon as every voter supports them. Only the first voter attempts this. No
+ * fallback is needed if that voter is down: every voter has to answer, so no other node could succeed either. Returns a
+ * function that stops the attempts.
  */
 export function raiseFormats({ self, known, epochs, scheduler, isServing, reconfigure }: RaiseFormatsOptions): () => void {
   return repeat(scheduler, pauseMs, async () => {

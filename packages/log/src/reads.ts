@@ -1,5 +1,6 @@
 /**
- * Linearizable reads share barriers. Reads that arrive while a barrier is under way wait for the next one, because a
+ * Linearizable reads. A read first needs a barrier (`Loglet.barrier`), which tells it how much of the log it must see.
+ * Several reads can share one barrier. Reads that arrive while a barrier is under way wait for the next one, because a
  * barrier only covers reads that arrived before it was requested.
  */
 import type { Scheduler } from '@synod/scheduler'
@@ -11,7 +12,7 @@ import type { SlotWaiters } from './slot-waiters.ts'
 
 /**
  * The result of a barrier. A read has to see every slot up to `slot`. If the epoch ended at or before that slot, the
- * result is void (`#isVoid`).
+ * result is invalid (see `#isVoid`).
  */
 interface Place {
   readonly epoch: Epoch
@@ -33,7 +34,7 @@ interface ReadsOptions {
   readonly epochs: Epochs
   readonly state: LogState
   readonly waiters: SlotWaiters
-  /** Returns why reads fail immediately instead of waiting for a quorum, or undefined if they should wait. */
+  /** Returns a reason if reads should fail immediately, or undefined if they should wait for a quorum. */
   readonly refusal: () => string | undefined
 }
 

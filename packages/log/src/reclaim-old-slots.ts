@@ -15,15 +15,15 @@ interface OldSlotsOptions {
 
 const pauseMs = 10_000
 /**
- * The pause between pieces while there are more to reclaim. A synchronous store blocks the process while it reclaims a
- * piece.
+ * The pause between pieces while there are more to reclaim. It lets other work run, because a synchronous store blocks
+ * the process while it reclaims a piece.
  */
 const busyPauseMs = 100
 
 /**
- * Frees the space of old slots in the background, for machines that never read the log. Returns a function that stops
- * the reclaiming. If a piece is being reclaimed at that moment, the reclaim is either completed or refused by the
- * closed store.
+ * Frees the space of old slots in the background, for state machines that never read the log. Returns a function that
+ * stops the reclaiming. If a piece is being reclaimed at that moment, that operation either completes, or is refused
+ * because the store has been closed.
  */
 export function reclaimOldSlots({ scheduler, space, applied, keptSlotsMin, warn }: OldSlotsOptions): () => void {
   return repeat(scheduler, pauseMs, async () => {

@@ -1,11 +1,10 @@
 /**
  * Changes the members and the protocol while the log is running: a seal ends the current epoch and names the next
- * configuration. The node that carries out a change may die at any time. So a change describes the desired result, and
- * can be requested again at any node. That node completes the change, or does nothing if the change is already
- * complete.
+ * configuration. The node that carries out a change may die at any time. For that reason, a change is expressed as the
+ * desired end result, and the request can be repeated at any node. The node that receives it completes the change, or
+ * does nothing if the change is already complete.
  *
- * Before a node gets a vote, it catches up as a learner (`join`), so that the next epoch does not have to wait for that
- * node.
+ * Before a node becomes a voter, it catches up as a learner (`join`), so that it does not hold up the next epoch.
  */
 import { bytesEqual, record, u53, type Bytes, type NodeId, decode, encode, hex } from '@synod/codec'
 import { pause } from '@synod/scheduler'
@@ -26,8 +25,8 @@ interface ReconfigurationOptions extends Omit<ForcedEndOptions, 'provide'> {
   readonly isServing: () => boolean
   readonly loadLoglet: (protocol: string, protocolOptions: string) => Promise<LogletFactory>
   /**
-   * Connects to a node that is to be added. Tries only this address, to verify it, because the other members will use
-   * the same address.
+   * Connects to a node that is about to be added. Only the given address is tried. This verifies the address, which the
+   * other members will use too.
    */
   readonly connect: (node: NodeId, address: string) => void
   /** Connects to every member at its known addresses. */
@@ -36,8 +35,8 @@ interface ReconfigurationOptions extends Omit<ForcedEndOptions, 'provide'> {
 
 const pauseMs = 50
 /**
- * A learner that is at most this many slots behind gets its vote. It will have caught up before the next epoch elects a
- * leader.
+ * A learner is promoted to voter once it is at most this many slots behind. It will have caught up before the next
+ * epoch elects a leader.
  */
 const nearSlots = 64
 
@@ -53,8 +52,8 @@ export class Reconfiguration {
       await options.loadLoglet(protocol, protocolOptions)
       return new Uint8Array(0)
     })
-    // Answer only while this node is serving. Until it serves, an operator may still have to roll it back to the
-    // previous build, and the cluster cannot go back to older formats once it has raised them.
+    // Answer only while this node is serving, because the answer allows the cluster to raise its formats, which cannot
+    // be undone. Until the node is serving, an operator may still need to roll it back to the previous build.
     options.exchange.answer('formats', () => (options.isServing() ? encode(formatsShape, options.known) : undefined))
   }
 
@@ -73,13 +72,13 @@ export class Reconfiguration {
       const { configuration } = epochs.running.record
       if ((change.kind === 'add' || change.kind === 'replace') && !configuration.voters.some((voter) => isSame(voter, admitted))) {
         admitted = await this.#admit(change, signal).catch((error: unknown) => {
-          // If the node is a member already, `connect` may have replaced its correct address with a wrong one. Restore
-          // the address.
+          // If the node is already a member, `connect` may have replaced its correct address with a wrong one. Restore
+          // the correct address.
           this.#options.connectMembers()
           throw error
         })
-        // In the meantime, another node may have changed the configuration, and may even have given the vote to a later
-        // incarnation of the same node. If so, start over with the current configuration.
+        // In the meantime, another node may have changed the configuration, and may even have made a later incarnation
+        // of the new member a voter. If so, start over with the current configuration.
         if (epochs.running.record.configuration !== configuration) continue
       }
       const next = change.kind === 'raiseFormats' ? await this.#withCommonFormats(configuration) : wanted(configuration, change, admitted)
@@ -92,8 +91,8 @@ export class Reconfiguration {
   }
 
   /**
-   * Asks every voter which formats it knows. Returns undefined if the epoch already uses the newest formats that all
-   * voters know.
+   * Asks every voter which formats it supports, and returns the configuration with the newest formats that they all
+   * support. Returns undefined if the epoch already uses those formats.
    */
   async #withCommonFormats(configuration: Configuration): Promise<Configuration | undefined> {
     const { self, known, exchange } = this.#options
@@ -136,8 +135,8 @@ export class Reconfiguration {
   }
 
   /**
-   * Ensures that a majority of the members can load the package, and that no member has reported a failure to load it.
-   * Also ensures that all external resources that the protocol needs exist.
+   * Ensures that a majority of the members can load the new protocol's package, and that no member has reported a
+   * failure to load it. Also ensures that all external resources that the protocol needs exist.
    */
   async #prepare(next: Configuration, { acceptDurability }: WantedProtocol): Promise<void> {
     const { self, exchange } = this.#options
@@ -170,7 +169,8 @@ export class Reconfiguration {
     const { node } = change
     const former = epochs.running.record.configuration.voters.find((voter) => voter.node === node)
     const place = change.kind === 'add' && { address: change.address, url: change.url }
-    // This node is serving, so it already has a vote, unless it was removed a moment ago.
+    // The node to admit may be this node itself. Since this node is serving, it is already a voter, unless it has just
+    // been removed.
     if (node === self && former !== undefined) return { ...former, ...place }
     if (node === self) throw new LogError('unavailable', `${self} was removed: send the request to a member`)
     if (change.kind === 'add') connect(node, change.address)
@@ -202,7 +202,10 @@ export class Reconfiguration {
   }
 }
 
-/** Must succeed before the seal is offered. If no node could open the next epoch, the log could not continue. */
+/**
+ * Has the loglet factory prepare the next epoch. This must succeed before the seal is offered: if the current epoch
+ * ended and no node could open the next one, the log would be stuck.
+ */
 async function provide(factory: LogletFactory, next: Configuration): Promise<void> {
   try {
     await factory.prepare?.(next)
@@ -216,8 +219,8 @@ function isSame(one: Voter, other: Voter | undefined): boolean {
 }
 
 /**
- * Returns the next configuration, but still with the number of the current epoch. Undefined if there is nothing to
- * change.
+ * Returns the configuration with the change applied, but with the epoch number unchanged. Returns undefined if there is
+ * nothing to change.
  */
 function wanted(
   current: Configuration,
@@ -258,14 +261,14 @@ interface Joined {
 
 const joinedShape = record<Joined>({ incarnation: hex(16), applied: u53, formats: formatsShape })
 
-/** The answer to `join`. */
+/** Encodes the answer to a `join` request. */
 export function encodeJoined(joined: Joined): Bytes {
   return encode(joinedShape, joined)
 }
 
 /**
- * Answers nodes that ask this node to join a cluster. This node already belongs to a cluster, so it refuses to join a
- * different one.
+ * Answers requests for this node to join a cluster. If the request is for a cluster other than the one that this node
+ * belongs to, it is refused.
  */
 export function answerJoin(exchange: LogExchange, { incarnation, configuration }: Genesis, formats: Formats, applied: () => Slot): void {
   const founding = encode(configurationShape, configuration)

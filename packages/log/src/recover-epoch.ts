@@ -2,8 +2,9 @@ import type { LogStore, Recovered, RecoveredEpoch } from './log-store.ts'
 import type { Epoch, Index } from './slot.ts'
 
 /**
- * Returns the state with which a loglet begins, including the header of the last decided slot. Every slot that the
- * machine has flushed has been applied, so it is decided, even if the store has not recorded that yet.
+ * Returns the state with which a loglet begins, including the header of the last decided slot. Slots that the state
+ * machine has flushed count as decided, even if the store has not recorded that yet, because they have already been
+ * applied.
  */
 export async function recoverEpoch(store: LogStore, { epochs }: Recovered, epoch: Epoch, flushed: Index = 0): Promise<RecoveredEpoch> {
   const found = epochs.find((known) => known.epoch === epoch) ?? { epoch, meta: new Map(), decidedThrough: 0, window: [] }

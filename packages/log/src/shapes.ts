@@ -1,16 +1,20 @@
-/** Shapes for the messages and the stored values of the log, in addition to those of the codec. */
+/**
+ * Shapes (binary encodings) for the log's messages and stored values. They supplement the shapes in the codec package.
+ */
 import { list, record, text as limitedText, type Bytes, type Shape } from '@synod/codec'
 
 const textBytesMax = 65_536
 
 export const text = limitedText(textBytesMax)
 
-/** Bytes of a known length. `read` returns a view. */
+/** The shape of a byte array with a fixed length. `read` returns a view, not a copy. */
 export function fixed(length: number): Shape<Bytes> {
   return { write: (writer, value) => writer.raw(value), read: (reader) => reader.raw(length) }
 }
 
-/** `entryBytesMin` is the minimum number of bytes that a key and its value take up. */
+/**
+ * The shape of a map, encoded as a list of key-value pairs. `entryBytesMin` is the minimum size of one pair, in bytes.
+ */
 export function map<K, V>(key: Shape<K>, value: Shape<V>, entryBytesMin: number): Shape<ReadonlyMap<K, V>> {
   const entries = list(record<{ readonly key: K; readonly value: V }>({ key, value }), entryBytesMin)
   return {

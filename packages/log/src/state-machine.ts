@@ -13,7 +13,7 @@ export interface CommandAt {
   readonly slot: Slot
   /** The index of the command within its slot's batch, counted from 0. */
   readonly index: number
-  /** The encoded entry. The blobs of the command are views of it. */
+  /** The encoded entry. The command's blobs are views into these bytes. */
   readonly entry: Bytes
 }
 
@@ -24,15 +24,15 @@ export interface StateMachine<O> {
    */
   readonly commandVersion?: number
   /**
-   * Called once, before `open`, with a way to ask the machines of the other nodes. Such questions are meant for data
-   * that must not be in the log. The result of a command must not depend on the answers. Absent if the machine asks
-   * nothing.
+   * Gives the machine a way to query the machines on other nodes. Called once, before `open`. Such queries are meant
+   * for data that must not be in the log, and the result of a command must not depend on their answers. A machine that
+   * never queries its peers can omit this method.
    */
   connect?(peers: MachinePeers): void
   /**
-   * Loads the flushed state, and resolves with its slot. The log continues with the next slot. If a snapshot was not
-   * restored completely, this rejects with an error whose `code` is `incomplete`, and the next start of the node
-   * continues the restoration.
+   * Loads the flushed state, and resolves with the last slot that this state includes. The log continues with the next
+   * slot. If a snapshot was not restored completely, this rejects with an error whose `code` is `incomplete`, and the
+   * next start of the node continues the restoration.
    */
   open(): Promise<Slot>
   /**
@@ -42,8 +42,8 @@ export interface StateMachine<O> {
    */
   prefetch?(commands: readonly Envelope[]): Promise<void> | undefined
   /**
-   * Synchronous and deterministic. Throws if it does not know the version of the command. The node then halts, because
-   * a command must never be skipped.
+   * Applies a command. Must be synchronous and deterministic. Throws if the machine does not know the command's
+   * version. The node then halts, because a command must never be skipped.
    */
   apply(command: Envelope, at: CommandAt): O
   /** Called for every slot, after its commands have been applied. Slots without commands are included. */
@@ -53,16 +53,19 @@ export interface StateMachine<O> {
    * crash once it is synced.
    */
   flushed(): Slot
-  /** Makes everything that has been flushed so far durable. Absent if a flush is durable at once. */
+  /**
+   * Makes everything that has been flushed so far durable. A machine whose flushes are immediately durable can omit
+   * this method.
+   */
   sync?(): Promise<void>
   /**
-   * False if so much is waiting to be flushed that new commands must be refused as `busy`. Absent if the machine always
-   * accepts commands.
+   * Returns false if so much data is waiting to be flushed that new commands must be refused as `busy`. A machine that
+   * always accepts commands can omit this method.
    */
   accepting?(): boolean
   /**
-   * Copies the state to nodes that are too far behind to get it from the log. Absent if the machine does not support
-   * this. In that case, an operator has to replace such nodes.
+   * Snapshots transfer the state to nodes that are too far behind to catch up from the log. If the machine does not
+   * support snapshots, this is absent, and an operator has to replace such nodes.
    */
   readonly snapshots?: MachineSnapshots
   /** Flushes and syncs as much as possible before closing. */

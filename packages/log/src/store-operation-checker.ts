@@ -2,8 +2,9 @@ import type { KeptEntry, KeptSlot, Piece, RecoveredEpoch, StoredSlot, StoreOpera
 import type { Epoch, Index } from './slot.ts'
 
 /**
- * Refuses impossible operations before any operation of the same batch is written. Every LogStore uses this class. It
- * keeps track of `decidedThrough` in the order of the calls, because a truncation must never reach down to that index.
+ * Validates a batch of operations before any of them is written, and refuses impossible ones. Every LogStore uses this
+ * class. It tracks `decidedThrough` as each operation is submitted, because a truncation must never remove a slot at or
+ * below that index.
  */
 export class StoreOperationChecker {
   readonly #decided = new Map<Epoch, Index>()
@@ -18,7 +19,7 @@ export class StoreOperationChecker {
 
   /**
    * Throws a RangeError unless every slot of the piece and at least one later slot are decided. After this call, the
-   * slots of the piece may not be written any more.
+   * slots of the piece must not be written again.
    */
   beginReclaim(epoch: Epoch, { to }: Piece): void {
     const decided = this.#decided.get(epoch) ?? 0
@@ -28,8 +29,8 @@ export class StoreOperationChecker {
   }
 
   /**
-   * Throws a RangeError unless `writeKept` accepts these arguments. After this call, the range counts as decided and
-   * reclaimed.
+   * Throws a RangeError unless these are valid arguments for `writeKept`. After this call, the range counts as decided
+   * and reclaimed.
    */
   beginKept(epoch: Epoch, { from, to }: Pick<Piece, 'from' | 'to'>, entries: readonly KeptEntry[]): void {
     const decided = this.#decided.get(epoch) ?? 0
@@ -43,8 +44,9 @@ export class StoreOperationChecker {
   }
 
   /**
-   * Throws a RangeError unless these slots can be repaired. `pieces` are the current pieces of the epoch. They are
-   * needed to determine which slots were really reclaimed, because `beginReclaim` also counts failed attempts.
+   * Throws a RangeError unless these slots can be repaired. `pieces` are the current pieces of the epoch. They show
+   * which slots were really reclaimed. The checker's own record cannot show that, because `beginReclaim` also records
+   * attempts that later fail.
    */
   checkRepair(epoch: Epoch, slots: readonly Pick<StoredSlot, 'index'>[], pieces: readonly Piece[]): void {
     const decided = this.#decided.get(epoch) ?? 0
@@ -87,9 +89,9 @@ function wholeNumber(operation: StoreOperation, name: string, value: number, min
 }
 
 /**
- * Checks one batch of a piece's kept slots: the slots and their parts must be in ascending order and within the piece.
- * Throws a RangeError that names the first mistake. `last` is what the call for the previous batch returned, or 0 for
- * the first batch.
+ * Checks one batch of the slots to keep when a piece is reclaimed. The slots and their parts must be in ascending order
+ * and within the piece. Throws a RangeError that names the first mistake. `last` is what the call for the previous
+ * batch returned, or 0 for the first batch.
  */
 export function checkKept({ from, to }: Pick<Piece, 'from' | 'to'>, batch: readonly KeptSlot[], last: Index): Index {
   let before = last
@@ -107,7 +109,7 @@ export function checkKept({ from, to }: Pick<Piece, 'from' | 'to'>, batch: reado
   return before
 }
 
-/** Checks all entries of a range like `checkKept`. */
+/** Applies the checks of `checkKept` to all entries of a range. */
 export function checkKeptEntries(range: Pick<Piece, 'from' | 'to'>, entries: readonly KeptEntry[]): void {
   const slots = entries.map(({ index, parts }) => ({ index, parts: parts.map(({ offset, bytes }) => ({ offset, length: bytes.length })) }))
   checkKept(range, slots, 0)

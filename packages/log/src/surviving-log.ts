@@ -1,7 +1,7 @@
 /**
- * Finds the slots that survive when an epoch is ended by force. A survivor is a voter that is not lost. The result
+ * Finds the slots that survive when an epoch is ended by force. The survivors are the voters that remain. The result
  * begins with the slots that at least one survivor knows to be decided. After them come the slots that may have been
- * chosen, no matter which survivor has them. So the result is the same on every survivor.
+ * chosen, collected from all survivors. So every survivor computes the same result.
  */
 import { bytesEqual, record, u53, unlessMalformed, type Bytes, type NodeId, decode, encode } from '@synod/codec'
 import { nextHash } from './chain-hash.ts'
@@ -23,8 +23,8 @@ interface SurvivingLogOptions {
   readonly record: EpochRecord
   readonly rules: SurvivorRules
   /**
-   * The states of all survivors, including this node. Each state lists the slots in that survivor's store, beginning
-   * with the last slot that this node has applied.
+   * The states of all survivors, including this node. Each state lists the slots in that survivor's store. All lists
+   * begin at the same slot: the last one that this node has applied.
    */
   readonly states: ReadonlyMap<NodeId, VoterState>
 }
@@ -39,15 +39,15 @@ export interface SurvivingLog {
 }
 
 /**
- * The maximum total size of the surviving entries. They are written all at once, and the next start reads them all at
- * once.
+ * The maximum total size of the surviving entries. It is limited because they are all written in one go, and read back
+ * in one go at the next start.
  */
 const bytesMax = 256 * 1024 * 1024
 const pageBytesMax = 2 * 1024 * 1024
 
 /**
- * Rejects with a LogError: `refused` if two survivors have applied different entries, `unavailable` if a survivor stops
- * answering.
+ * Collects the surviving slots from the survivors' stores. Rejects with a LogError: `refused` if two survivors have
+ * applied different entries, `unavailable` if a survivor stops answering.
  */
 export async function readSurvivingLog(options: SurvivingLogOptions): Promise<SurvivingLog> {
   const { self, record: epochRecord, rules, states } = options
@@ -67,7 +67,8 @@ export async function readSurvivingLog(options: SurvivingLogOptions): Promise<Su
   for (const place of held) {
     const slot = own.applied + slots.length + 1
     const found = place && (await pages.read(place))
-    // A seal that may have been chosen is void, because this forced end takes its place.
+    // A seal that may have been chosen is replaced with a no-op, unless a survivor has applied it. The forced end of
+    // the epoch supersedes that seal.
     const entry = found === undefined || (isSeal(found.entry) && slot > applied) ? noopEntry : found.entry
     slots.push({ slot, header: found?.header ?? new Uint8Array(0), entry })
     hashes.set(slot, nextHash(hashes.get(slot - 1)!, slot, entry))
@@ -96,12 +97,15 @@ export async function readSurvivingLog(options: SurvivingLogOptions): Promise<Su
   return { slots, taken: { from: decided + 1, digests: new Map(digests) } }
 }
 
-/** Reads entries from the stores of the survivors, a page at a time, because they are needed in ascending order. */
+/**
+ * Reads entries from the survivors' stores. The entries are needed in ascending order, so it fetches a whole page at a
+ * time.
+ */
 class HeldPages {
   readonly #options: SurvivingLogOptions
   /**
-   * The votes that the survivors have reported in their states. If a survivor has voted again at an index, its entry
-   * there may have changed, so that entry is not used.
+   * The votes that each survivor reported in its `VoterState`. If a survivor has since voted again at an index, its
+   * entry at that index may have changed, and is not used.
    */
   readonly #votes: ReadonlyMap<NodeId, ReadonlyMap<Index, string | undefined>>
   readonly #pages = new Map<NodeId, ReadonlyMap<Index, StoredSlot>>()

@@ -1,8 +1,8 @@
 /**
  * The rules for recovering the entries of an epoch that has lost its quorum. The remaining voters, the survivors, may
- * not know which entries were decided last. But every voter that accepted an acknowledged entry has it in its store.
- * The protocol decides which of the accepted entries may have been chosen. The protocol cannot run without a quorum, so
- * it bases this decision only on the contents of the stores.
+ * not know which entries were decided last. But an acknowledged entry is in the store of every voter that accepted it.
+ * The protocol has to work out which of the accepted entries may have been chosen. It cannot run a round without a
+ * quorum, so it relies on the contents of the stores alone.
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import type { StoredSlot } from './log-store.ts'
@@ -25,17 +25,18 @@ export interface HeldEntry {
   readonly index: Index
 }
 
-/** The functions of a protocol that are used when an epoch is ended by force. They are pure. */
+/** The pure functions that a protocol provides for ending an epoch by force. */
 export interface SurvivorRules {
   /**
-   * Returns the vote in a stored header as a string, which changes if the node votes again at that index. Returns
-   * undefined if the node has not voted there.
+   * Extracts the vote from a stored header, as a string. The string changes if the node votes again at that index.
+   * Returns undefined if the node has not voted at that index.
    */
   vote(header: Bytes, voters: readonly NodeId[]): string | undefined
   /**
-   * Returns the entries that follow the decided ones, in order. Each entry is the one that may have been chosen at its
-   * index, or undefined if no survivor has an entry there. If the votes do not show which of several entries was chosen
-   * at an index, one of these entries stays at that index, and the rest are added at the end, so that none is lost.
+   * Returns the entries that follow the decided ones, in order. For each index, this is the entry that may have been
+   * chosen there, or undefined if no survivor has one. Sometimes an index has several candidates, and the votes do not
+   * show which one was chosen. In that case, one candidate keeps the index and the rest are added at the end, so that
+   * none is lost.
    */
   mayBeChosen(survivors: Survivors): readonly (HeldEntry | undefined)[]
 }

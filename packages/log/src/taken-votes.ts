@@ -1,14 +1,14 @@
 /**
- * The votes that were taken into account when an epoch was ended by force: for each voter, a digest of the votes in its
- * store at that time (`digestVotes`). A voter that has voted since then may have helped to acknowledge an entry that
- * the new epoch lacks, so that voter does not enter the new epoch.
+ * The votes that were taken into account when an epoch was ended by force. Each voter's votes are recorded as a digest
+ * of what was in its store at that time (`digestVotes`). If a voter has voted since then, it may have helped to
+ * acknowledge an entry that is missing from the new epoch. Such a voter does not enter the new epoch.
  */
 import { record, u53, type Bytes, type NodeId } from '@synod/codec'
 import { fixed, map, text } from './shapes.ts'
 import type { Index } from './slot.ts'
 
 export interface TakenVotes {
-  /** Everything below this index of the previous epoch was decided. */
+  /** The index in the previous epoch from which the digests cover the votes. All entries below it were decided. */
   readonly from: Index
   readonly digests: ReadonlyMap<NodeId, Bytes>
 }

@@ -8,7 +8,7 @@ import type { LogStore } from './log-store.ts'
 import type { InstallProgress } from './snapshot/install-snapshot.ts'
 import type { StateMachine } from './state-machine.ts'
 
-/** docs/limits.md describes what happens at each limit. */
+/** The limits of the log. docs/limits.md describes what happens when each one is reached. */
 export interface VirtualLogLimits {
   /** The maximum number of commands in one slot. */
   readonly batchCommandsMax: number
@@ -17,13 +17,13 @@ export interface VirtualLogLimits {
    * `tooLarge`.
    */
   readonly batchBytesMax: number
-  /** The maximum number of entries that this node offers at the same time. */
+  /** The maximum number of entries that this node has in flight (offered to the loglet) at the same time. */
   readonly offersMax: number
   /** The maximum number of commands waiting to be applied. Further commands are refused as `busy`. */
   readonly pendingCommandsMax: number
   /**
-   * The state of the log is saved after this many slots. When the node starts, it applies the slots after the saved
-   * state again.
+   * The log saves its state after this many slots. On startup, the node reapplies the slots that follow the saved
+   * state.
    */
   readonly saveSlotsMax: number
 }
@@ -42,8 +42,8 @@ export interface VirtualLogOptions<O> {
   readonly transport: Transport
   /**
    * Loads the consensus package that a configuration names. The name may come from a peer or a request, so this
-   * function must reject packages that the operator of this node has not allowed. If loading is rejected, the node only
-   * learns from its peers, and reports why.
+   * function must reject packages that the operator of this node has not allowed. If it rejects, the node takes no part
+   * in consensus: it only learns decided entries from its peers, and it reports the reason.
    */
   readonly loadLoglet: (protocol: string, protocolOptions: string) => Promise<LogletFactory>
   readonly machine: StateMachine<O>
@@ -57,42 +57,46 @@ export interface VirtualLogOptions<O> {
   readonly nonce?: number
   readonly limits?: Partial<VirtualLogLimits>
   /**
-   * The id of the cluster to which the store must belong. If the store belongs to another cluster, the node takes no
-   * part.
+   * The id of the cluster to which the store must belong. If the store belongs to another cluster, the node does not
+   * participate.
    */
   readonly cluster?: string
   /**
    * The protocol of a new cluster. If all nodes in `peers` set this option and have an empty store, they create the
-   * cluster together. Without this option, a node with an empty store takes no part until a member asks it to join.
+   * cluster together. Without this option, a node with an empty store does not participate until a member asks it to
+   * join.
    */
   readonly founding?: Founding
-  /** The nodes in the config. A node without a vote learns from them. By default, the nodes in `addresses`. */
+  /**
+   * The nodes listed in the config. While this node has no vote, it learns the decided entries from them. By default,
+   * the nodes in `addresses`.
+   */
   readonly peers?: readonly NodeId[]
-  /** The addresses of these nodes in the config. */
+  /** The addresses of the nodes in `peers`, as given in the config. */
   readonly addresses?: ReadonlyMap<NodeId, string>
-  /** Called for every entry that this node offers, with the number of its commands and its size. */
+  /** Called for every entry that this node offers to the loglet, with the entry's command count and size in bytes. */
   readonly onBatch?: (batch: { readonly commands: number; readonly bytes: number }) => void
   /** Called with warnings for the operator. By default, warnings are ignored. */
   readonly warn?: (message: string) => void
   /**
-   * The speed at which all slots are read again in the background, to find damage while a peer still has the entry.
-   * Default 0, which turns this off.
+   * The rate at which a background scrub rereads all slots. The scrub aims to find a damaged entry while a peer still
+   * has a copy. Default 0, which turns the scrub off.
    */
   readonly scrubBytesPerSecond?: number
   /**
-   * Frees the space of old slots in the background. Only for machines that never read the log. At least this many slots
-   * are kept, for nodes that have been down. A node that needs older slots starts from a snapshot. By default, the log
-   * grows until the application reclaims pieces (`LogSpace`).
+   * If set, the space of old slots is freed in the background. At least this many slots are kept, so that nodes that
+   * have been down can catch up. A node that needs older slots starts from a snapshot. Use this option only with
+   * machines that never read the log. By default, the log grows until the application reclaims pieces (`LogSpace`).
    */
   readonly keptSlotsMin?: number
   /**
-   * An operator vouches for the store: the node takes part even though its store was set back, or its history differs
-   * from that of the other nodes.
+   * Set by an operator to declare that this store can be trusted. The node then participates in the cluster even if its
+   * store was set back or its history differs from that of the other nodes.
    */
   readonly keepsHistory?: boolean
   /** Aborts the installation of a snapshot. */
   readonly signal?: AbortSignal
-  /** Called with the progress of that installation. */
+  /** Called with progress reports while a snapshot is being installed. */
   readonly onInstall?: (progress: InstallProgress) => void
   /**
    * Called at most once, if an invariant is broken or the store is dead. The log has stopped, and the process should
@@ -101,7 +105,7 @@ export interface VirtualLogOptions<O> {
   readonly onFailure: (error: Error) => void
 }
 
-/** The options after `openVirtualLog` has added the defaults that the parts of the log need. */
+/** The options after `openVirtualLog` has filled in the defaults that the log's components rely on. */
 export type CompleteOptions<O> = VirtualLogOptions<O> & Required<Pick<VirtualLogOptions<O>, 'scheduler' | 'nonce' | 'peers'>>
 
 export function completeOptions<O>(options: VirtualLogOptions<O>): CompleteOptions<O> {

@@ -1,7 +1,8 @@
 /**
  * The implementation of OrderedLog. Each epoch has a loglet that orders its entries (epochs.ts). Commands are batched
- * into entries, which are offered until they are applied (proposals.ts). Every node applies the entries in order
- * (applier.ts), and executes each at most once (executed-entries.ts). Reads share barriers (reads.ts).
+ * into entries, and each entry is offered to the loglet until it has been applied (proposals.ts). Every node applies
+ * the entries in order (applier.ts), and executes each at most once (executed-entries.ts). Reads share barriers
+ * (reads.ts).
  *
  * A node applies a slot when the slot's entry is decided and durable in the node's own store, and all earlier slots
  * have been applied.
@@ -54,8 +55,8 @@ export interface Opened {
   /** Why the store was set back and had to begin a new incarnation. Absent if it is still in its first incarnation. */
   readonly setBack?: string
   /**
-   * Present if the history of this node differs from that of the majority, and explains why the node must not take part
-   * in the cluster.
+   * The reason why this node must not take part in the cluster. Present only if its history differs from that of the
+   * majority.
    */
   readonly diverged?: string
 }
@@ -83,7 +84,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
   readonly #histories: HistoryComparison
   readonly #scrub: Scrub
   readonly #health: Health
-  /** Undefined if the machine does not support snapshots. */
+  /** Undefined if the state machine does not support snapshots. */
   readonly #snapshots: SnapshotSource | undefined
   #applying: Promise<void> = Promise.resolve()
   #failure: Error | undefined
@@ -101,7 +102,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
     const { router, network, exchange } = peers
     this.#peers = peers
     this.identity = bytesToHex(clusterIdentity(configuration))
-    // A node that has diverged may have applied wrong entries, which no other node should learn.
+    // A node that has diverged may have applied wrong entries, so it does not serve entries to its peers.
     if (diverged === undefined) {
       exchange.answer('entries', (_, question) => answerEntries(store.undamaged, this.#epochs.chain, state.slot, question))
       exchange.answer('kept', (_, question) => answerKept(store.undamaged, this.#epochs.chain, state.slot, question))
@@ -266,7 +267,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
   }
 
   reconfigure(change: Change, { signal }: { readonly signal?: AbortSignal } = {}): Promise<Configuration> {
-    // A forced end is meant for epochs that are unavailable, so it must not be refused for that reason.
+    // A forced change exists to end an unavailable epoch, so do not refuse it just because the epoch is unavailable.
     const why = change.kind === 'force' && this.#readiness().state === 'unavailable' ? undefined : this.#refusal()
     return why === undefined ? this.#reconfiguration.apply(change, signal) : Promise.reject(new LogError('unavailable', why))
   }
@@ -312,8 +313,8 @@ export class VirtualLog<O> implements OrderedLog<O> {
 
   async answerSnapshot(request: Bytes): Promise<Bytes | undefined> {
     if (this.#epochs.running.isFollowed) return undefined
-    // A backup contains every command that was acknowledged before it began. Without a quorum, it contains what this
-    // node has applied.
+    // Do a linearizable read first, so that a backup contains every command that was acknowledged before the backup
+    // began. Without a quorum, the read fails, and the backup contains whatever this node has applied.
     if (isFreshRequest(request)) await this.read().catch(() => undefined)
     return this.#snapshots?.answer(request, true)
   }
@@ -337,7 +338,8 @@ export class VirtualLog<O> implements OrderedLog<O> {
     await this.#snapshots?.close()
     await this.#applying
     await this.#applier.saved()
-    // If the machine cannot sync, the next start begins with the last saved state.
+    // If the state machine fails to sync, the log skips saving its own state. At the next start, the log then resumes
+    // from the state that it saved last.
     const isSynced = await this.#machine.close().then(
       () => true,
       () => false,
@@ -349,12 +351,16 @@ export class VirtualLog<O> implements OrderedLog<O> {
   #offerSnapshots(cluster: string, machine: MachineSnapshots): SnapshotSource {
     const { store, scheduler, warn } = this.#options
     const source = new SnapshotSource({ cluster, store, machine, chain: () => this.#epochs.chain, scheduler, ...(warn && { warn }) })
-    // A node that only learns from its peers sends no snapshots, because it may be far behind itself.
+    // A node that takes no part in the epoch and only learns from its peers may be far behind, so it does not serve
+    // snapshots.
     this.#peers.exchange.answer('snapshot', (_, request) => (this.#epochs.running.isFollowed ? undefined : source.answer(request)))
     return source
   }
 
-  /** Restarts the log because no peer has the next entries any more. The next start installs a snapshot. */
+  /**
+   * Restarts the log because all peers have reclaimed the entries that this node needs next. The next start installs a
+   * snapshot.
+   */
   async #restartFromSnapshot(): Promise<void> {
     const { self, store, machine } = this.#options
     const why = `all peers have reclaimed the entries that ${self} needs next`

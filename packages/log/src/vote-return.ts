@@ -19,20 +19,23 @@ interface VoteReturnOptions {
 }
 
 const askPauseMs = 1000
-/** If a member cannot return the vote within this time, it gives up, and can be asked again. */
+/**
+ * The time limit for a member to restore another node's vote. After this time, the member abandons the attempt, and the
+ * node may ask again.
+ */
 const replaceMs = 5000
 
 /**
  * Gives nodes their vote back after their store was set back. Such a node has begun a new incarnation, which has
  * promised nothing and has no vote. The node learns what was decided, and then asks a serving member to replace its old
  * incarnation with the new one. The replacement happens through a seal, which a quorum of the other nodes decides. In
- * the next epoch, no node relies on the forgotten promises.
+ * the next epoch, no node relies on the old incarnation's lost promises.
  *
  * Returns a function that stops this node from asking to get its own vote back.
  */
 export function returnVotes(options: VoteReturnOptions): () => void {
   const { self, incarnation, epochs, exchange, scheduler } = options
-  /** The nodes to which this node is returning the vote. */
+  /** The nodes whose votes this node is currently restoring. */
   const returning = new Set<NodeId>()
   exchange.answer('vote', async (from) => {
     if (!options.isServing() || returning.has(from)) return undefined
@@ -46,7 +49,7 @@ export function returnVotes(options: VoteReturnOptions): () => void {
   })
   if (!options.wasSetBack) return () => {}
   let turn = 0
-  // Asks one member after another until the node has its vote. Any of them may be down or not serving.
+  // Asks one member after another until this node has its vote back, because any one member may be down or not serving.
   return repeat(scheduler, askPauseMs, async () => {
     const { voters } = epochs.running.record.configuration
     const own = voters.find(({ node }) => node === self)

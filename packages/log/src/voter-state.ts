@@ -37,8 +37,8 @@ export async function storedHeaders(store: LogStore, epoch: Epoch, from: Index):
 }
 
 /**
- * Returns a digest that changes if the node votes again at one of these slots. A slot without a header holds no vote: a
- * node writes such slots when it ends the epoch by force.
+ * Returns a digest of the votes in these slots. It changes if the node votes again in any of them. Slots with an empty
+ * header hold no vote, and are skipped. A node writes such slots when it ends the epoch by force.
  */
 export function digestVotes(stored: readonly StoredHeader[], rules: SurvivorRules, voters: readonly NodeId[]): Bytes {
   const votes = stored.flatMap(({ index, header }) => {

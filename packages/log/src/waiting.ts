@@ -9,8 +9,8 @@ export async function until(scheduler: Scheduler, condition: () => boolean, forM
 }
 
 /**
- * Calls `run` again and again. Each call resolves with the pause before the next one in milliseconds, or with undefined
- * to stop. Returns a function that also stops the calls.
+ * Calls `run` repeatedly. Each call resolves with the number of milliseconds to wait before the next call, or with
+ * undefined to stop. The returned function also stops the calls.
  */
 export function repeat(scheduler: Scheduler, firstPauseMs: number, run: () => Promise<number | undefined>): () => void {
   let hasEnded = false

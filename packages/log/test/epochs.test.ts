@@ -34,7 +34,8 @@ it('the first seal ends an epoch: later entries of it are void, even another sea
       expect(log.configuration()).toMatchObject({ protocolOptions: 'third' })
       expect(failures).toEqual([])
     } finally {
-      // The first time, the node crashes, so its store is dead and rejects the last save.
+      // The first run ends with a crash. The store is then dead and rejects the final save, so ignore errors from
+      // `close`.
       if (start === 0) disks.log.crash()
       await log.close().catch(() => undefined)
     }

@@ -1,4 +1,7 @@
-/** Tests reclaiming: which slots may be reclaimed, which ones a start needs, and what happens if they are gone. */
+/**
+ * Tests reclaiming: which slots may be reclaimed, which slots a node needs in order to start, and what happens if those
+ * are gone.
+ */
 import type { KeptSlot, OrderedLog } from '@synod/log'
 import { MemoryDisk } from '@synod/log/memory'
 import { afterEach, expect, it, vi } from 'vitest'

@@ -7,13 +7,13 @@ import { LogError } from '../src/ordered-log.ts'
 import { genesis } from './support/open-node.ts'
 
 const chain = EpochChain.begin(genesis.configuration)
-/** Answers, as decided-entries.ts encodes them. */
+/** Answers from peers, encoded as in decided-entries.ts. */
 const reclaimed = Uint8Array.of(1)
 const anEntry = Uint8Array.of(0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 0)
 
 /**
- * Returns whether a node that has applied 5 of 100 slots notices that no peer can send the next one. A peer whose
- * answer is undefined does not answer.
+ * Returns whether a node that has applied 5 of 100 slots notices that no peer can send the next one. In `answers`,
+ * `undefined` means that the peer does not answer.
  */
 async function findsThemMissing(answers: Readonly<Record<NodeId, Uint8Array | undefined>>): Promise<boolean> {
   const scheduler = new VirtualScheduler()

@@ -1,4 +1,7 @@
-/** Tests that a node can install the snapshot of another one, whatever interrupts it, and then has the same state. */
+/**
+ * Tests that a node can install another node's snapshot despite any interruption, and that both then have the same
+ * state.
+ */
 import type { Bytes } from '@synod/codec'
 import { hash } from 'node:crypto'
 import {
@@ -120,7 +123,7 @@ it('an empty node becomes what the sender was, with reclaimed pieces and the tab
   const slices = [3, 6, 7, 150].map((slot) => ({ slot, offset: 3, length: 2 }))
   expect(await node.log.slices(slices)).toEqual(await from.log.slices(slices))
   expect((await node.log.slices(slices)).map((found) => found?.length)).toEqual([2, 2, undefined, 2])
-  // Decide an entry again that the sender executed before it saved its state.
+  // Decide a duplicate of an old entry. The sender executed the original before it saved its state.
   sequencer.decide(sequencer.entries[100]!)
   await node.log.read()
   expect(node.machine.list).toEqual(from.machine.list)
@@ -246,7 +249,7 @@ it('a node that has reclaimed slots refuses the snapshot of a node that is rebui
   const rebuilt = await start(sequencer, on)
   for (let round = 0; round < 5; round++) await propose(rebuilt, 30)
   await rebuilt.log.close()
-  // The saved state covers more slots than the thirty that this machine has applied.
+  // The machine is rebuilt from only thirty slots, so it is behind the log's saved state.
   const early = new Sequencer()
   early.entries.push(...sequencer.entries.slice(0, 30))
   const from = await start(early, { ...on, list: emptyDisks().list })
@@ -448,8 +451,8 @@ it('a snapshot is dropped when nobody requests it any more', async () => {
     store: from.store,
     machine: from.machine.snapshots,
     chain: () => EpochChain.begin(genesis.configuration),
-    // This is longer than a page takes on a busy machine. If the snapshot is dropped too early, the installation begins
-    // again.
+    // This is longer than transferring a page takes, even on a busy machine. If the snapshot were dropped too early,
+    // the installation would start over.
     idleMsMax: 500,
   })
   open.push(source)

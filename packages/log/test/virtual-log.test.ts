@@ -21,7 +21,7 @@ function command(text: string): Envelope {
   return { version: 1, principal: '', body: encoder.encode(text), blobs: [] }
 }
 
-/** Returns an entry, which may come from any node. */
+/** Returns an encoded entry, as if `node` had proposed it. */
 function entry(node: string, boot: number, number: number, nonce = 0): Uint8Array {
   const id: EntryId = { node, boot, nonce, number }
   return encodeEntry({ kind: 'commands', id, commands: [command(`${node} ${boot}/${number}`)] })
@@ -61,7 +61,7 @@ describe('the log', () => {
     const stays = log.propose(command('stays'))
     expect(await log.propose(command('leaves'), { signal: AbortSignal.timeout(100) })).toEqual({ fate: 'never', why: 'notServing' })
     sequencer.fates.length = 0
-    // Both commands shared an entry, and the aborted one is no longer in it.
+    // The two commands shared an entry at first. The aborted command has been removed from that entry.
     expect(await stays).toMatchObject({ fate: 'answered', output: 1 })
     expect(machine.list).toEqual(['stays'])
     sequencer.fates.push(...Array.from({ length: 1000 }, () => 'abandoned' as const))

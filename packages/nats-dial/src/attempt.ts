@@ -1,11 +1,11 @@
 /**
  * An attempt to connect with nats.js. The attempt's socket can be closed at any time.
  *
- * nats.js does not give access to its sockets, which causes three problems. An attempt that times out leaves its socket
- * open. This happens, for example, with a suspended server, which accepts connections but does not answer. A connection
- * that has become stale is closed only when its last bytes have been written, which never happens if the server is
- * dead. And after a connection has been closed, the kernel still delivers the bytes that it has buffered, however old
- * they are. So this class closes the sockets itself. It gets them from Node, which reports each new socket on a
+ * nats.js does not give access to its sockets, which causes three problems. First, an attempt that times out leaves its
+ * socket open. This happens, for example, with a suspended server, which accepts connections but does not answer.
+ * Second, a stale connection is closed only when its last bytes have been written, which never happens if the server is
+ * dead. Third, after a connection has been closed, the kernel still delivers the bytes that it has buffered, however
+ * old they are. So this class closes the sockets itself. It gets them from Node, which reports each new socket on a
  * diagnostics channel. The asynchronous context shows which attempt a socket belongs to.
  *
  * Reconnecting is turned off, because nats.js would hold messages back in the meantime and deliver them late. To get a
@@ -57,7 +57,8 @@ export class Attempt {
     if (this.#over) return
     this.#sockets.add(socket)
     socket.once('close', () => this.#sockets.delete(socket))
-    // Node reports a socket before it connects. If the socket were destroyed now, it would connect anyway.
+    // Node reports a new socket before connecting it. If we destroyed the socket now, it would connect anyway, so wait
+    // for the next turn.
     if (this.#abandoned) setImmediate(() => end(socket))
   }
 

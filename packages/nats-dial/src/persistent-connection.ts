@@ -19,7 +19,7 @@ export interface PersistentConnectionOptions {
   /** Called when an open connection has been lost or closed. */
   readonly onClosed: (connection: NatsConnection) => void
   readonly onFailed: (error: unknown) => void
-  /** Called before a connection is closed because the server does not answer. */
+  /** Called when the server has stopped answering, just before the connection is closed. */
   readonly onSilent: () => void
   /** Called for errors that the server reports, such as a missing permission. */
   readonly onServerError?: (error: Error, connection: NatsConnection) => void
@@ -27,7 +27,7 @@ export interface PersistentConnectionOptions {
 
 const pauseMsMin = 25
 const pauseMsMax = 250
-/** After a connection that has lasted this long, the pauses between attempts start at `pauseMsMin` again. */
+/** A connection that lasts this long resets the backoff: the pauses between attempts start at `pauseMsMin` again. */
 const stableMs = 1000
 
 export class PersistentConnection {
@@ -54,13 +54,14 @@ export class PersistentConnection {
   }
 
   /**
-   * Resolves when the socket is closed. Messages that were published in this turn of the event loop may still be sent.
+   * Closes the connection, and resolves when the socket is closed. Messages published in the current turn of the event
+   * loop may still be sent.
    */
   async close(): Promise<void> {
     this.#closing.abort()
     if (this.#current === undefined) this.#attempt?.abandon()
-    // nats.js writes published messages at the end of the turn. After that, its `close` closes the socket without
-    // waiting for anything else.
+    // nats.js writes published messages at the end of the current event loop turn. The `close` method of nats.js waits
+    // only for that write, and then closes the socket.
     else await this.#current.close()
     await this.#running
   }
@@ -79,7 +80,7 @@ export class PersistentConnection {
       this.#firstAttempt.resolve()
       failures = connection !== undefined && performance.now() - startedAt > stableMs ? 0 : failures + 1
       const pause = Math.min(pauseMsMax, pauseMsMin * 2 ** Math.min(failures, 10)) * (0.5 + Math.random() / 2)
-      // `close` ends the pause early, and the loop condition ends the loop.
+      // `close` aborts the sleep. The error can be ignored, because the loop condition then ends the loop.
       await sleep(pause, undefined, { signal }).catch(() => undefined)
     }
   }

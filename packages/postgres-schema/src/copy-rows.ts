@@ -1,8 +1,8 @@
 /**
  * Reads rows in the binary format of COPY (Postgres documentation, "COPY", File Formats): a signature, the rows, and a
- * trailer. A row consists of the number of its fields, and the length and bytes of each field. COPY is used because
- * `pg` gets the results of queries as text, in which bytes take twice the space. Converting them would cost Postgres
- * and Node more than everything else.
+ * trailer. A row consists of a field count, followed by the length and bytes of each field. COPY is used because `pg`
+ * receives ordinary query results as text, where binary data takes twice the space. For both Postgres and Node, that
+ * conversion would cost more than all the other work.
  */
 import type pg from 'pg'
 import { to as copyTo } from 'pg-copy-streams'
@@ -12,10 +12,12 @@ export const copySignature = Buffer.from('PGCOPY\n\u{ff}\r\n\0\0\0\0\0\0\0\0\0',
 
 export const copyTrailer = Buffer.of(255, 255)
 
-/** The bytes of each field, as views of the output. Undefined stands for null. */
+/** The bytes of each field, as views into the output of COPY. A null field is undefined. */
 export type CopiedRow = readonly (Buffer | undefined)[]
 
-/** Runs a query without parameters on one of the connections, and returns its rows. Rejects with the errors of pg. */
+/**
+ * Runs a query without parameters on a connection from the pool, and returns its rows. Errors from pg are passed on.
+ */
 export function readRows(pool: pg.Pool, query: string): Promise<readonly CopiedRow[]> {
   return withClient(pool, async (client) => {
     const copy: ReturnType<typeof copyTo> & { callback?: () => void } = client.query(copyTo(`copy (${query}) to stdout (format binary)`))

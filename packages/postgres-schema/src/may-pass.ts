@@ -1,9 +1,9 @@
 import pg from 'pg'
 
 /**
- * The SQLSTATEs of failures that do not depend on the statement: lost connections (08), a server that is stopping or
- * starting, or has cancelled the statement (57), conflicts (40), too little memory (53200), too many connections
- * (53300), and lock and idle timeouts.
+ * The SQLSTATEs of transient failures, which are not the fault of the statement: a lost connection (08), a cancelled
+ * statement or a server that is shutting down or starting up (57), conflicts (40), too little memory (53200), too many
+ * connections (53300), and lock and idle timeouts.
  */
 const passing = /^(08...|57...|40...|53200|53300|53400|55P03|25P0[345])$/
 

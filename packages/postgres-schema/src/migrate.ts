@@ -4,14 +4,15 @@ import type pg from 'pg'
 const table = 'migration'
 
 /**
- * Maps each migration's name to its SQL statements, in order. The statements run with the schema as the search path, so
- * they do not name the schema.
+ * Maps each migration's name to its SQL statements, in order. The statements run with the search path set to the
+ * schema, so table names need no schema prefix.
  */
 export type Migrations = Readonly<Record<string, string>>
 
 /**
- * Brings a schema up to date in one transaction, one process at a time. If another build has applied migrations that
- * this build does not know, nothing is changed, and the error that `newerSchema` returns is thrown.
+ * Brings a schema up to date in one transaction. Only one process migrates at a time. If the schema has migrations that
+ * this build does not know, because another build applied them, this function changes nothing and throws the error
+ * returned by `newerSchema`.
  */
 export async function migrate(
   pool: pg.Pool,
@@ -30,7 +31,7 @@ export async function migrate(
     return known.filter((name) => !applied.includes(name))
   }
   if ((await missing()).length === 0) return
-  // Load kysely only here, because it has about 260 modules, and most starts have nothing to migrate.
+  // Import kysely lazily: it has about 260 modules, and on most starts there is nothing to migrate.
   const [{ Kysely, PostgresDialect, sql }, { Migrator }] = await Promise.all([import('kysely'), import('kysely/migration')])
   const toMigration = (statements: string): Migration => ({
     up: async (db) => void (await sql.raw(`set local search_path to "${schema}"; ${statements}`).execute(db)),

@@ -17,8 +17,8 @@ export async function withClient<T>(pool: pg.Pool, run: (client: pg.ClientBase) 
 }
 
 /**
- * Runs a transaction on one of the connections. Rejects if pg or `run` throws. In that case, nothing was changed,
- * unless the error came from the commit.
+ * Runs a transaction on a connection from the pool. Rejects if pg or `run` throws. After a rejection, the database is
+ * unchanged, unless it was the commit that threw.
  */
 export function inTransaction<T>(pool: pg.Pool, run: (client: pg.ClientBase) => Promise<T>): Promise<T> {
   return withClient(pool, async (client) => {

@@ -15,17 +15,19 @@ export class BackgroundWork {
   readonly #work: Work
   readonly #onError: (error: Error) => void
   #running: { readonly controller: AbortController; readonly ended: Promise<void> } | undefined
-  /** How often the work has failed since this object was created. */
+  /** How many times the work has failed since this object was created. */
   failures = 0
 
-  /** `what` names the work in errors. `succeeded` must be called whenever the work has made progress. */
+  /**
+   * `what` names the work in error messages. `work` must call its `succeeded` argument whenever it has made progress.
+   */
   constructor(what: string, work: Work, onError: (error: Error) => void = console.error) {
     this.#what = what
     this.#work = work
     this.#onError = onError
   }
 
-  /** Has no effect if the work is running. */
+  /** Starts the work. Has no effect if it is already running. */
   start(): void {
     if (this.#running !== undefined) return
     const controller = new AbortController()

@@ -34,14 +34,15 @@ export type FollowUpEvent =
 
 /** How many messages are read ahead. */
 const queueMax = 500
-/** The maximum time that a timer runs. A newly scheduled follow-up ends the wait early. */
+/** The longest single wait for the next follow-up to become due. A newly scheduled follow-up ends the wait early. */
 const waitMsMax = 60_000
 /**
- * Once a follow-up has been appended, the events that track it are hidden after this time. Until then, a handler that
- * is called again for the same event does not schedule its follow-ups a second time.
+ * The events that track a follow-up are hidden once they are at least this old and the follow-up has been appended.
+ * While they are visible, they prevent the follow-up from being scheduled twice if the handler runs again for the same
+ * event.
  */
 const keptMs = 30 * 24 * 60 * 60 * 1000
-/** Events are only hidden if there are at least this many, because hiding them takes an entry in the log. */
+/** The minimum number of old events that are hidden in one go. Each such change costs an entry in the log. */
 const hiddenMin = 1000n
 
 export class FollowUps {
@@ -58,13 +59,14 @@ export class FollowUps {
     const tags = [tagOf(id)]
     const { subject } = event
     const data = { due: due.toISOString(), stream, event }
-    // This event contains the follow-up's data. It gets the same subject, so that both are forgotten together.
+    // The scheduling event contains the follow-up's data. It gets the same subject as the follow-up, so that both are
+    // forgotten together.
     const scheduled = { type: 'FollowUpScheduled', id, tags, data, ...(subject !== undefined && { subject }) }
     const condition = { failIfEventsMatch: { items: [{ types: ['FollowUpScheduled'], tags }] } }
     await unlessDone(this.#client.append({ writes: [{ stream: this.#stream, events: scheduled }], condition }))
   }
 
-  /** Appends follow-ups when they are due, until the signal aborts. */
+  /** Appends follow-ups when they are due, until the signal aborts. Calls `succeeded` after each successful pass. */
   async run(signal: AbortSignal, succeeded: () => void): Promise<void> {
     const queue = new MessageQueue(this.#client.subscribe({ stream: this.#stream, signal }), queueMax)
     const open = new OpenFollowUps()
@@ -142,7 +144,7 @@ class OpenFollowUps {
   readonly #oldest = Date.now() - keptMs
   /** The first revision that was read. */
   first = 0n
-  /** The first revision that is too recent to be hidden. */
+  /** The revision of the first event that is too recent to hide (see `keptMs`). */
   #young: bigint | undefined
   #last = -1n
 
@@ -179,7 +181,10 @@ class OpenFollowUps {
   }
 }
 
-/** The cause of a follow-up is the event that the reactor handled, not the event that scheduled the follow-up. */
+/**
+ * Returns the `causationId` for a follow-up. It refers to the event that the reactor handled, not to the
+ * `FollowUpScheduled` event.
+ */
 function causeOf({ scheduled }: FollowUp): { readonly causationId?: unknown } {
   const { causationId } = (scheduled.metadata ?? {}) as { readonly causationId?: unknown }
   return { causationId }
@@ -189,7 +194,7 @@ function tagOf(id: string): string {
   return `follow-up:${id}`
 }
 
-/** Waits for an append. Ignores a refusal if it means that the same events were already appended. */
+/** Waits for an append. Ignores errors that indicate that the same events have already been appended. */
 async function unlessDone(appending: Promise<unknown>): Promise<void> {
   try {
     await appending

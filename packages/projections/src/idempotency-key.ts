@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto'
 
 /**
- * Returns a UUID that depends only on its arguments: version 5 of RFC 9562, with the event's id as the namespace. An id
- * identifies an event only within its stream, so `names` has to include the stream.
+ * Returns a deterministic UUID: version 5 of RFC 9562, with the event's id as the namespace. An event id is unique only
+ * within its stream, so `names` has to include the stream.
  */
 export function idempotencyKey(eventId: string, ...names: readonly string[]): string {
   const hash = createHash('sha1')

@@ -1,4 +1,7 @@
-/** Takes messages from a subscription in advance, so that everything that has arrived can be handled together. */
+/**
+ * Reads ahead from a subscription and queues the messages, so that all messages that have arrived can be handled as one
+ * batch.
+ */
 import { setTimeout as sleep } from 'node:timers/promises'
 
 export class MessageQueue<M> {
@@ -13,8 +16,9 @@ export class MessageQueue<M> {
   }
 
   /**
-   * Returns the messages that have arrived, up to `countMax`. If there are none, waits for the next one, and returns an
-   * empty list if none arrives in time. Rejects when the subscription has failed and all its messages are taken.
+   * Returns up to `countMax` queued messages. If the queue is empty, first waits up to `milliseconds` for a message,
+   * and returns an empty list on timeout. If the subscription has failed, rejects once all queued messages have been
+   * taken.
    */
   async take(countMax: number, milliseconds: number): Promise<M[]> {
     if (this.#messages.length === 0 && this.#end === undefined) {

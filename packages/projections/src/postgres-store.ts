@@ -9,7 +9,9 @@ export interface PgConnection {
   release(isBroken?: boolean): void
 }
 
-/** A pool of `pg`. The second signature lets the compiler infer the type of its connections. */
+/**
+ * A `pg` connection pool. The second `connect` signature lets the compiler infer the type of the pool's connections.
+ */
 export interface PgPool<Connection extends PgConnection> {
   connect(): Promise<Connection>
   connect(callback: never): void
@@ -37,13 +39,14 @@ export function postgresStore(client: PgPool<PgConnection> | SqlClient<unknown>)
  * statement fails anyway.
  */
 const ignore = (): void => undefined
-/** The connections whose errors are ignored. */
+/** The connections that already have `ignore` as an error listener. */
 const heard = new WeakSet<PgConnection>()
 
 /**
- * Takes a connection from the pool, and listens to its errors, which would otherwise end the process. This function
- * cannot await `pool.connect`, because the server may close the connection before the promise resolves. The listener is
- * never removed, because the pool stops listening to a connection while it closes that connection.
+ * Takes a connection from the pool and adds an error listener to it, because an unhandled error event would crash the
+ * process. The callback form of `pool.connect` is used so that the listener is added immediately. With a promise, the
+ * server could close the connection before the listener is in place. The listener is never removed, because the pool
+ * does not listen for errors on a connection that it is closing.
  */
 function connect(pool: PgPool<PgConnection>): Promise<PgConnection> {
   return new Promise((resolve, reject) => {

@@ -16,9 +16,11 @@ import type { Projection, ProjectionOptions, ProjectionProgress, ProjectionTarge
 
 /** The maximum number of messages that are handled in one transaction. */
 const batchMax = 500
-/** A transaction should not take longer than this. */
+/** The target for the duration of a transaction. If one takes longer, the batch size is halved. */
 const batchMs = 250
-/** Events older than this are not traced, because a projection that is rebuilt handles very many of them. */
+/**
+ * Events older than this are not traced, because rebuilding a projection processes a very large number of old events.
+ */
 const tracedMsMax = 60_000
 const waitMsDefault = 30_000
 const pollMsMin = 2
@@ -37,7 +39,7 @@ export function project<In extends EventType, Out extends EventType, Db, const F
   for (const [option, value] of Object.entries({ version, leaseMs })) {
     if (!Number.isInteger(value) || value < 1 || value > 2 ** 31 - 1) throw new InvalidArgumentError(`${option} must be a positive integer`)
   }
-  // The client only delivers what passes the filter.
+  // The cast is safe, because the client only delivers events that pass the filter.
   return new RunningProjection({ ...(options as unknown as ProjectionOptions<In, Out, Db>), version, leaseMs })
 }
 
@@ -46,7 +48,7 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
   readonly #work: BackgroundWork
   readonly #lag: LagMetric
   #isActive = false
-  /** Resolves when this instance has saved a position. */
+  /** Resolves the next time this instance saves a position. */
   #saved = Promise.withResolvers<void>()
 
   constructor(options: ProjectionOptions<In, Out, Db> & { readonly version: number; readonly leaseMs: number }) {
@@ -76,8 +78,8 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
       const saved = this.#saved.promise
       const reached = (await this.#live())?.position ?? 0n
       if (reached >= position) return
-      // Positions of events that do not pass the filter are only saved now and then. So stop waiting if none of the
-      // remaining events passes the filter.
+      // While no new event passes the filter, the projection saves its position only occasionally. Do not wait for the
+      // next save: return now if none of the events from `reached + 1` to `position` passes the filter.
       if (reached > seen && !(await this.#hasMatch(reached + 1n, position, signal))) return
       seen = reached
       await Promise.race([saved, sleep(pause, undefined, { signal })]).catch((error: unknown) => {
@@ -143,8 +145,8 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
 
   /**
    * Handles the events that have arrived, all in one transaction: a single event if the projection is up to date, and
-   * up to `batchMax` if it is behind. After each start, the first transactions are small. So if an event cannot be
-   * handled, the events before it still get saved.
+   * up to `batchMax` if it is behind. After each start or restart, the batch size begins at 1 and then grows. So if one
+   * event keeps failing, the events before it still get saved.
    */
   async #follow(lease: ProjectionLease<Db>, signal: AbortSignal, succeeded: () => void): Promise<void> {
     const { client, filter, leaseMs } = this.#options
@@ -187,14 +189,14 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
   }
 }
 
-/** Whether more events that were upcast from the same stored event are still to come. */
+/** Whether the message is one of several events that were upcast from one stored event, and is not the last of them. */
 function isPartial(message: SubscriptionMessage | undefined): boolean {
   return message?.kind === 'event' && message.position < message.event.position
 }
 
 /**
- * Returns the position of the last event, or 0. Does not read that event, because the client may refuse it or leave it
- * out.
+ * Returns the position of the last event, or 0. It avoids reading the event itself, because the client library might
+ * throw on that event or omit it from the result.
  */
 async function lastPosition<In extends EventType, Out extends EventType>(client: Client<In, Out>): Promise<number> {
   const { position } = await client.query({ items: [{ tags: ['no event has this tag'] }] }, { consistency: 'local' })

@@ -1,7 +1,7 @@
 /**
  * The port for the database in which a projection keeps its rows. The rows and the checkpoint are saved in one
- * transaction. A lease ensures that one instance of a projection writes at a time: an instance that was paused and has
- * lost its lease can change nothing.
+ * transaction. A lease ensures that only one instance of a projection writes at a time. An instance that has lost its
+ * lease during a pause cannot change anything.
  */
 
 /** Identifies one version of a projection. Each version has its own rows, checkpoint and lease. */
@@ -10,7 +10,7 @@ export interface ProjectionVersion {
   readonly version: number
 }
 
-/** How far a projection has got. */
+/** A projection's saved progress. */
 export interface SavedPosition {
   readonly position: bigint
   /** The checkpoint, as text, from which a subscription resumes. Undefined before the first event. */
@@ -36,26 +36,34 @@ export interface ProjectionLease<Db> {
   /** Where the previous owner of the lease stopped. */
   readonly start: SavedPosition
   /**
-   * Runs `write` and saves the position, in one transaction, and renews the lease. If `hasCaughtUp` is true, readers
-   * use this version from now on, unless another live version has got further. If `save` rejects, nothing was saved.
+   * Runs `write`, saves the position and renews the lease, all in one transaction. If `hasCaughtUp` is true, readers
+   * use this version from now on, unless another live version is further ahead. If `save` rejects, the transaction
+   * was rolled back, with one exception: if the connection was lost during COMMIT, it may have been committed.
    * @throws LeaseLostError, and whatever `write` throws
    */
   save(next: SavedPosition, hasCaughtUp: boolean, write: (db: Db) => Promise<void>): Promise<void>
   /** @throws LeaseLostError */
   renew(): Promise<void>
-  /** Lets another instance take over at once. Has no effect if the lease is lost already. */
+  /**
+   * Releases the lease, so that another instance can take over immediately. Has no effect if the lease has already been
+   * lost.
+   */
   release(): Promise<void>
 }
 
 export interface ProjectionStore<Db> {
-  /** Returns undefined while another instance holds the lease. The first version of a projection is live at once. */
+  /**
+   * Acquires the lease for a version, or returns undefined if another instance holds it. The first version of a
+   * projection becomes live immediately.
+   */
   acquire(options: LeaseOptions<Db>): Promise<ProjectionLease<Db> | undefined>
   /** Returns all versions that were ever acquired, the newest first. */
   versions(name: string): Promise<readonly VersionState[]>
 }
 
 /**
- * Thrown if another instance has taken over, or if the last transaction was rolled back although it seemed to succeed.
+ * Thrown if another instance has taken over the lease, or if the last transaction appeared to succeed but was in fact
+ * rolled back.
  */
 export class LeaseLostError extends Error {
   override readonly name = 'LeaseLostError'

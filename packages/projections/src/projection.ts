@@ -47,7 +47,10 @@ export interface ProjectionOptions<
 > extends ProjectionDefinition<Out, Db, F> {
   readonly client: Client<In, Out>
   readonly store: ProjectionStore<Db>
-  /** How long other instances wait before they take over from a silent instance, in milliseconds. Defaults to 5,000. */
+  /**
+   * How long other instances wait before they take over from an unresponsive instance, in milliseconds. Defaults to
+   * 5,000.
+   */
   readonly leaseMs?: number
   /** Called with the error when the projection has failed, before it starts again. Defaults to `console.error`. */
   readonly onError?: (error: Error) => void
@@ -55,15 +58,15 @@ export interface ProjectionOptions<
 
 /** Numbers for metrics. */
 export interface ProjectionProgress {
-  /** The position up to which this version contains every event. */
+  /** This version has processed every event up to this position. */
   readonly position: number
-  /** The number of events after that position, including those that do not pass the filter. */
+  /** The number of events after `position`, including those that do not pass the filter. */
   readonly lag: number
   /** 1 if this instance is the one that writes, otherwise 0. */
   readonly active: number
   /** 1 if readers use this version, and 0 while it is being built. */
   readonly live: number
-  /** How often this instance has failed and started again. */
+  /** How many times this instance has failed and restarted. */
   readonly failures: number
 }
 
@@ -73,11 +76,14 @@ export interface Projection extends AsyncDisposable {
    * When the active instance stops or dies, another one takes over.
    */
   start(): void
-  /** Waits for the current transaction, and lets another instance take over at once. */
+  /**
+   * Waits for the current transaction to end, and releases the lease so that another instance can take over
+   * immediately.
+   */
   stop(): Promise<void>
   /**
-   * Resolves when readers see the event at this position and all before it. It works in every process, whichever
-   * instance is active. By default, rejects after 30 s with a TimeoutError.
+   * Resolves when readers of the read model see the effects of all events up to and including this position. You can
+   * call it in any process, whichever instance is active. By default, rejects after 30 s with a TimeoutError.
    */
   waitFor(position: bigint, options?: { readonly signal?: AbortSignal }): Promise<void>
   /**

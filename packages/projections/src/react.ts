@@ -6,7 +6,7 @@ import { idempotencyKey } from './idempotency-key.ts'
 import { LagMetric } from './lag-metric.ts'
 import type { FollowUpTime, Reaction, Reactor, ReactorOptions, ReactorProgress } from './reactor.ts'
 
-/** With these values, an event is tried for about an hour before it is parked. */
+/** With this default and the retry delays below, an event is retried for about an hour before it is parked. */
 const attemptsMaxDefault = 20
 const retryMsMin = 1000
 const retryMsMax = 5 * 60_000
@@ -15,7 +15,7 @@ const retryMsMax = 5 * 60_000
 export function react<In extends EventType, Out extends EventType, const F extends EventFilter = EventFilter>(
   options: ReactorOptions<In, Out, F>,
 ): Reactor {
-  // The client only delivers what passes the filter.
+  // The cast is safe, because the client only delivers events that pass the filter.
   return new RunningReactor(options as unknown as ReactorOptions<In, Out>)
 }
 
@@ -28,7 +28,8 @@ class RunningReactor<In extends EventType, Out extends EventType> implements Rea
   constructor(options: ReactorOptions<In, Out>) {
     this.#options = options
     const { client, name, onError } = options
-    // Follow-ups and the events that schedule them may have types that the caller did not declare.
+    // The cast is needed because follow-ups, and the events that schedule them, may have types that the caller did not
+    // declare.
     const followUps = new FollowUps(client as unknown as Client, name)
     this.#followUps = followUps
     this.#works = [

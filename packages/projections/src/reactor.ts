@@ -1,8 +1,8 @@
 /**
  * A reactor causes effects outside of the database, such as emails and payments. It is a consumer group: the events
- * are shared among all instances, and those of one stream are handled in order. An event whose handler fails is
- * delivered again, so an effect may be attempted more than once. An idempotency key lets the receiver recognise
- * repeated attempts.
+ * are shared among all instances, and events with the same partition key are handled in order. That key is the event's
+ * stream, unless `partitionBy` selects a tag. An event whose handler fails is delivered again, so an effect may be
+ * attempted more than once. An idempotency key lets the receiver recognise repeated attempts.
  */
 import type { Client, EventFilter, EventType, FilterOf, GroupDefinition, NewEvent, OnlyTypes, RecordedEvent, Selected } from '@synod/client'
 
@@ -11,21 +11,24 @@ export type FollowUpTime = { readonly at: Date } | { readonly after: number }
 
 export interface Reaction<In extends EventType = EventType> {
   /**
-   * A UUID that is the same at every attempt, and in every instance. Pass it to the service that carries out the
-   * effect. If one event causes several effects, add a suffix for each. You can also use the key as the `id` of an
-   * event that you append, or as the `id` of a decision.
+   * An idempotency key: a UUID that is the same for every attempt to handle this event, on every instance. Pass it to
+   * the service that carries out the effect. If one event causes several effects, add a suffix for each. You can also
+   * use the key as the `id` of an event that you append, or as the `id` of a call to `decide`.
    */
   readonly key: string
   /** The number of this attempt, counted from 1. */
   readonly attempt: number
   /**
-   * Schedules an event to be appended to a stream later. The schedule is itself stored as an event, so it outlives
-   * every process. If the handler is called again for the same event, its follow-ups are not scheduled twice.
+   * Schedules an event to be appended to a stream later. The schedule is itself stored as an event, so it survives
+   * process restarts. If the handler is called again for the same event, its follow-ups are not scheduled twice.
    */
   readonly followUp: (stream: string, event: NewEvent<In>, time: FollowUpTime) => Promise<void>
 }
 
-/** Describes a reactor. Like a ProjectionDefinition, it can be declared separately. */
+/**
+ * Describes a reactor. Like a ProjectionDefinition, it can be declared on its own, and then spread into the options of
+ * `react`.
+ */
 export interface ReactorDefinition<In extends EventType, Out extends EventType = In, F extends EventFilter = FilterOf<Out>> extends Pick<
   GroupDefinition,
   'from' | 'partitionBy' | 'ackDeadlineMs' | 'attemptsMax'
@@ -34,7 +37,7 @@ export interface ReactorDefinition<In extends EventType, Out extends EventType =
   readonly name: string
   /** Defaults to all events. */
   readonly filter?: F & OnlyTypes<F, Out['type']>
-  /** Causes the effects of an event. If the handler throws, the event is delivered again after a pause. */
+  /** Performs the side effects for an event. If the handler throws, the event is delivered again after a pause. */
   readonly handle: (event: RecordedEvent<Selected<Out, F>>, reaction: Reaction<In>) => unknown
 }
 
@@ -45,7 +48,8 @@ export interface ReactorOptions<In extends EventType, Out extends EventType, F e
 > {
   readonly client: Client<In, Out>
   /**
-   * How many events this instance handles at a time. These events always belong to different streams. Defaults to 1.
+   * How many events this instance handles at a time. Defaults to 1. Events with the same partition key (see
+   * `partitionBy`; by default, the stream) are never handled at the same time.
    */
   readonly concurrencyMax?: number
   /** Called with every error. Defaults to `console.error`. */
@@ -54,14 +58,17 @@ export interface ReactorOptions<In extends EventType, Out extends EventType, F e
 
 /** Numbers for metrics. */
 export interface ReactorProgress {
-  /** The number of positions that are not settled, including those of events that do not pass the filter. */
+  /**
+   * The number of event positions that the group has not settled yet. This count includes events that the filter
+   * excludes.
+   */
   readonly lag: number
   /** The number of events that failed too often and were set aside. */
   readonly parked: number
 }
 
 export interface Reactor extends AsyncDisposable {
-  /** Joins the consumer group. Instances share the events. */
+  /** Joins the consumer group. The events are distributed among all running instances. */
   start(): void
   /** Waits for the running handlers, and leaves the group. */
   stop(): Promise<void>

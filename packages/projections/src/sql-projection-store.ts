@@ -1,10 +1,10 @@
 /**
  * A ProjectionStore for SQL databases. It keeps one row for each version of a projection, in a table that it creates.
  *
- * Every transaction first updates that row, on condition that the row still names this lease and the position that was
- * saved last. The row then stays locked until the transaction ends, so nobody can take over in between. The condition
- * on the position also reveals a transaction that was rolled back without an error, for instance because `write`
- * ignored a failed statement.
+ * Every transaction starts by updating that row. The update only succeeds if the row still contains this lease and the
+ * last saved position. The row then stays locked until the transaction ends, so no other instance can take over in the
+ * meantime. Checking the position also detects an earlier transaction that was silently rolled back, for instance
+ * because `write` ignored a failed statement.
  */
 import { randomUUID } from 'node:crypto'
 import {
@@ -27,11 +27,17 @@ export interface SqlClient<Db> {
 }
 
 export interface SqlDialect {
-  /** An expression for the database's time in milliseconds, which advances within a transaction. */
+  /**
+   * An SQL expression for the database's current time in milliseconds. The value must keep advancing during a
+   * transaction.
+   */
   readonly now: string
   /** A statement that lets only one transaction at a time create the table. */
   readonly lockSchema?: string
-  /** Returns an expression that ends the current transaction if its process does nothing for this long. */
+  /**
+   * Returns an SQL expression that sets an idle timeout: the database ends the current transaction if the client
+   * process does nothing for this long.
+   */
   readonly limitPause?: (milliseconds: number) => string
 }
 
@@ -101,7 +107,7 @@ export class SqlProjectionStore<Db> implements ProjectionStore<Db> {
     }
   }
 
-  /** Looks for the table first, because a service may have no right to create one. */
+  /** Checks whether the table exists before creating it, because the service may lack permission to create tables. */
   async #createOnce(): Promise<void> {
     const isThere = await this.#client
       .transaction((db) => this.#client.query(db, `select name from ${table} limit 0`, []))
@@ -157,9 +163,9 @@ class SqlLease<Db> implements ProjectionLease<Db> {
   }
 
   /**
-   * Makes this version live if no live version has got further. The first statement locks the live versions until the
-   * transaction ends. Without that lock, a reader could see an event in one of those versions, and a moment later miss
-   * it in this version.
+   * Makes this version live, unless a version that is already live has reached a later position. The first statement
+   * locks the live versions until the transaction ends. Without that lock, one of them could advance in the meantime. A
+   * reader could then see an event in that version, and a moment later not find it in this one.
    */
   async #replace(db: Db, position: bigint): Promise<boolean> {
     const { name, version } = this.#options

@@ -1,19 +1,19 @@
-/** Keeps projections in a SQLite database of `node:sqlite`. */
+/** Stores projections in a SQLite database, using `node:sqlite`. */
 import type { DatabaseSync } from 'node:sqlite'
 import type { ProjectionStore } from './projection-store.ts'
 import { SqlProjectionStore, type SqlClient } from './sql-projection-store.ts'
 
 /**
  * Settles when the most recent transaction of this process has ended. The process runs one transaction at a time,
- * because SQLite blocks the whole process while it waits for another connection. Two concurrent transactions could wait
- * for each other forever.
+ * because SQLite blocks the whole process while it waits for another connection's lock. Two concurrent transactions
+ * could therefore deadlock.
  */
 let lastTransaction: Promise<unknown> = Promise.resolve()
 
 /**
- * Keeps a projection in SQLite. All projections of a process can share the connection. All other writes of the process
- * need another connection, because on this one they would become part of a projection's transaction. A handler must not
- * wait for anything but the database, because other connections cannot write in the meantime.
+ * Stores a projection in SQLite. All projections in a process can share the connection. Use a separate connection for
+ * any other writes, or they would become part of a projection's transaction. A handler must not wait for anything but
+ * the database, because other connections cannot write while the handler runs.
  */
 export function sqliteStore(database: DatabaseSync): ProjectionStore<DatabaseSync> {
   const client: SqlClient<DatabaseSync> = {
@@ -38,7 +38,7 @@ async function inTransaction<R>(database: DatabaseSync, run: (db: DatabaseSync) 
     database.exec('commit')
     return result
   } catch (error) {
-    // SQLite has already rolled back after some errors, for instance when the disk is full.
+    // After some errors, such as a full disk, SQLite has already rolled back the transaction.
     if (database.isTransaction) database.exec('rollback')
     throw error
   }

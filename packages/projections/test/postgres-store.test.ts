@@ -73,7 +73,7 @@ test('a connection that the server ends as soon as it is ready does not end the 
   const reason = Buffer.from('SFATAL\0C57P01\0Mthe server is shutting down\0\0')
   const ending = Buffer.concat([Buffer.from([0x45, 0, 0, 0, reason.length + 4]), reason])
   let endings = 0
-  /** A socket on which the server’s last message comes together with the one that says that it is ready. */
+  /** A socket that delivers the server’s ReadyForQuery message and a fatal error in the same chunk. */
   class EndingSocket extends Socket {
     override emit(event: string, ...given: unknown[]): boolean {
       const [data] = given

@@ -1,5 +1,6 @@
 /**
- * The clock, timers and turns of the event loop. All other code uses this port, so that the simulator can control time.
+ * Provides the clock, timers and deferred calls. All other code goes through this interface, which lets the simulator
+ * control time.
  */
 export interface Scheduler {
   /** The time in milliseconds on a monotonic clock, which starts at an arbitrary value. */

@@ -22,7 +22,7 @@ import type { Serving, SimNode } from './world/sim-node.ts'
 
 const pageEvents = 4096
 const checkMsMax = 60_000
-/** A node must have deleted a forgotten key from its disk within this time. */
+/** The time limit for a node to delete the key of a forgotten subject from its disk. */
 const deleteMsMax = 5_000
 
 export async function checkRun(run: Run): Promise<void> {
@@ -55,7 +55,7 @@ async function check(run: Run): Promise<void> {
     compare(run, visible, events.map(seen), name)
     for (const violation of checkPersonalData(name, events, model)) onViolation(violation)
   }
-  // The slots after `applied` were added to the log after the events had been read from the nodes.
+  // The log may have grown since the events were read from the nodes. Run the model on those later slots too.
   checkAnswered(run, answered + runModel(run, model, log, applied + 1, log.length), log.length)
   run.tally.add('hidden events', model.events.filter(({ hiddenAfter }) => hiddenAfter !== undefined).length)
   const { agreement, plan } = run
@@ -123,7 +123,7 @@ async function readAll({ events }: Serving): Promise<RecordedEvent[]> {
   }
 }
 
-/** Checks that the forgotten keys are gone from the disks of the nodes that serve. */
+/** Checks that the forgotten keys are gone from the disks of the serving nodes. */
 async function checkKeys({ world, asked, onViolation }: Run, { subjects }: LogModel): Promise<void> {
   const until = world.now + deleteMsMax
   for (const { id, disk } of asked.nodes) {
@@ -200,10 +200,10 @@ function checkAnswered({ agreement, onViolation }: Run, answered: number, slots:
 }
 
 /**
- * Checks that every decided slot on the disk of any node, even a frozen one, is the same as in the log. If the node has
- * reclaimed a slot, the copy in the archive is checked instead. Slots after the seal of an epoch do not belong to the
- * log, and are not checked. The seals come from the disk that knows the latest epoch, because a frozen node may not
- * know them.
+ * Checks that every decided slot on every node's disk matches the log. This includes nodes that the simulator has
+ * frozen. If a node has reclaimed a slot, the copy in the archive is checked instead. Slots after the seal of an epoch
+ * do not belong to the log, and are not checked. The seals are taken from the disk with the latest epoch, because a
+ * frozen node may have missed some.
  */
 function checkDisks({ nodes, archive, onViolation }: Run, log: readonly LogSlot[]): void {
   const chains = nodes.flatMap(({ disk }) => disk.chain ?? [])
@@ -238,7 +238,7 @@ function firstWrong(
   for (let slot = base + 1; slot <= through; slot++) {
     const bytes = disk.gaveBack(slot) ? archive.entry(slot) : held.get(slot)
     if (bytes === undefined) return { slot, what: 'is missing there' }
-    // If the slot is missing in the log, it was decided after the log had been read.
+    // A slot that is missing from `log` is not an error: it was decided after the log had been read.
     if (Buffer.compare(log[slot - 1]?.bytes ?? bytes, bytes) !== 0) return { slot, what: 'differs from the log' }
   }
   return undefined

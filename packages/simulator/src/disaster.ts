@@ -1,8 +1,8 @@
 /**
- * Permanently loses a majority of the machines while clients append. Then an operator asks a survivor to end the epoch
- * by force, as `synod members force` does. A forced end loses every entry that only the lost machines had accepted. If
- * one of these had been acknowledged, the final checks would report it. The machines are therefore lost at a moment
- * when the survivors have accepted everything that any node has applied.
+ * Simulates the permanent loss of a majority of the machines while clients are appending. Then an operator asks a
+ * survivor to end the epoch by force, as `synod members force` does. A forced end loses every entry that only the lost
+ * machines had accepted. If such an entry had been acknowledged, the final checks would report its loss. So the
+ * simulation destroys the machines at a moment when the survivors have accepted everything that any node has applied.
  */
 import { bytesEqual, type Bytes } from '@synod/codec'
 import { convergeMsMax, demandServing } from './liveness.ts'
@@ -11,13 +11,14 @@ import type { Run } from './run.ts'
 import type { SimNode } from './world/sim-node.ts'
 
 /**
- * How long to wait for a moment when the survivors have accepted everything that any node has applied, but have not
- * applied all of it themselves. After this time, a moment when they have applied all of it will also do.
+ * How long to wait for the preferred moment to destroy a majority of the machines. At that moment, the survivors have
+ * accepted every entry that any node has applied, but have not applied all of them yet. After this timeout, the
+ * simulation only requires that the survivors have accepted these entries.
  */
 const undecidedMsMax = 2_000
 const anyMsMax = 10_000
 const probeMs = 2_000
-/** How long a node that fetches a snapshot waits for a silent peer. */
+/** How long a node waits for an unresponsive peer while it fetches a snapshot. */
 const silentMs = 5_000
 
 export async function loseMajority(run: Run): Promise<void> {
@@ -70,8 +71,8 @@ function append({ clients, dice }: Run, nodes: readonly SimNode[]): { readonly i
 }
 
 /**
- * True if the survivors have accepted everything that any node has applied. With `isUndecided`, they must also not have
- * applied all of it yet.
+ * True if the survivors have accepted every entry that any node has applied. If `isUndecided` is true, there must also
+ * be at least one such entry that no survivor has applied yet.
  */
 function isAllHeld(run: Run, survivors: readonly SimNode[], lost: readonly SimNode[], isUndecided: boolean): boolean {
   const { agreement, latest } = run

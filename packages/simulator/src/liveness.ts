@@ -9,18 +9,21 @@ import { parkedMaxWide } from './workload/group-consumer.ts'
 import type { SimNode } from './world/sim-node.ts'
 
 /**
- * A quorum has to serve within 10 s after it was healed. The slowest of 1,000 seeds took 4.4 s, including retries of
- * clients and slow clocks.
+ * A quorum has to serve within 10 s after it was healed. The slowest of 1,000 seeds took 4.4 s, including delays from
+ * client retries and slow clocks.
  */
 export const convergeMsMax = 10_000
 const settleMsMax = 30_000
 /**
- * To get its vote back, a node asks up to four other members one after another, and loses 6 s for each member that does
- * not answer (`vote-return.ts`).
+ * The time limit for a node to get its vote back and serve again. The node asks up to four other members one after
+ * another, and waits 6 s for each member that does not answer (`vote-return.ts`).
  */
 export const returnMsMax = 4 * 6_000 + convergeMsMax
 
-/** Returns how many milliseconds the quorum took to serve again, or undefined if the run cannot continue. */
+/**
+ * Heals a quorum. Returns how many milliseconds the quorum took to serve again, or undefined if the run cannot
+ * continue.
+ */
 export async function heal(run: Run): Promise<number | undefined> {
   const { world, dice, nodes, trace } = run
   const healthy = dice.shuffled(nodes.filter(({ isWiped }) => !isWiped))
@@ -41,8 +44,8 @@ export async function heal(run: Run): Promise<number | undefined> {
 }
 
 /**
- * Waits until the nodes whose disks were set back have learned the log and got their votes back. They must do this
- * without help.
+ * Waits until the nodes whose disks were set back have caught up with the log and regained their votes. They must do
+ * this without help.
  */
 async function demandReturn(run: Run, quorum: readonly SimNode[], returning: readonly SimNode[]): Promise<boolean> {
   if (returning.length === 0) return true
@@ -54,7 +57,7 @@ async function demandReturn(run: Run, quorum: readonly SimNode[], returning: rea
 
 /**
  * Waits until each node has accepted an append and answered a linearizable read. If a node does not do this in time,
- * that is a violation, unless too many disks are lost for any cluster to continue.
+ * that is a violation, unless so many disks are lost that no cluster could continue.
  */
 export async function demandServing(run: Run, nodes: readonly SimNode[], when: string, msMax = convergeMsMax): Promise<boolean> {
   const { world, clients, tally, violations, onViolation } = run
@@ -74,15 +77,18 @@ export async function demandServing(run: Run, nodes: readonly SimNode[], when: s
   return false
 }
 
-/** False if the node was removed, for example because an earlier request to remove it has succeeded in the meantime. */
+/**
+ * True if the node is still a member. It may have been removed, for example by an earlier request that has succeeded in
+ * the meantime.
+ */
 function isMember({ latest }: Run, { id }: SimNode): boolean {
   return latest.configuration.voters.some(({ node }) => node === id)
 }
 
 /**
- * True if no quorum of intact disks is left. This happens if a change removed a node with an intact disk while another
- * node lost its disk. The previous configuration is checked too, because the members may not know yet that its epoch
- * has ended.
+ * True if no quorum of intact disks is left. This happens if a membership change removed a node with an intact disk
+ * while another node lost its disk. The previous configuration is checked too, because the members may not know yet
+ * that its epoch has ended.
  */
 function isBeyondRepair({ latest, nodes }: Run): boolean {
   return [latest.configuration, latest.former].some(({ voters }) => {
@@ -93,8 +99,8 @@ function isBeyondRepair({ latest, nodes }: Run): boolean {
 }
 
 /**
- * True if none of the nodes that have to serve has the keys of personal data. If so, nobody can read that data any
- * more, and a node waits for the keys before it continues.
+ * True if the keys for personal data are missing on every node that has to serve. In that case, the data can no longer
+ * be read, and the nodes stall while they wait for the keys.
  */
 export function hasLostKeys({ nodes, asked }: Run): boolean {
   return nodes.some(({ disk }) => disk.keys.wasUsed) && asked.nodes.every(({ disk }) => disk.keys.contents.size === 0)
@@ -122,8 +128,8 @@ export async function settle(run: Run): Promise<void> {
   const clients = clientsOf(run)
   let clientsLeft = clients.length
   for (const client of clients) void client.done.then(() => clientsLeft--)
-  // `applied` is undefined while a node starts. A node that was already stopping when it was healed may have served
-  // first, then stopped, and may now be starting again.
+  // `applied` is undefined while a node is starting. That can happen even now: a node that was already stopping when it
+  // was healed may have served requests first, and only then stopped and begun to restart.
   const isEqual = (): boolean => {
     const applied = quorum.map(({ serving }) => serving?.log.status().applied)
     return applied[0] !== undefined && new Set(applied).size === 1
@@ -144,7 +150,7 @@ export async function settle(run: Run): Promise<void> {
   })
 }
 
-/** Watches the progress of the consumer group. Without a group, `settled` is infinite. */
+/** Watches the progress of the consumer group. If the seed has no group, `settled` is Infinity. */
 function watchGroup({ world, group: watchedGroup }: Run, quorum: readonly SimNode[]): { settled: number; why: string; end(): void } {
   const watched = { settled: Infinity, why: '', isOver: false, end: () => void (watched.isOver = true) }
   if (watchedGroup === undefined) return watched
@@ -157,8 +163,9 @@ function watchGroup({ world, group: watchedGroup }: Run, quorum: readonly SimNod
       const status = await groups?.get(group).catch(() => undefined)
       watched.settled = status?.settled ?? 0
       watched.why = status === undefined ? ', and its status is unknown' : `: ${status.why ?? 'it makes progress'}`
-      // Too many parked events stop the group, so the limit is raised here, as an operator would do after reading the
-      // reason. This is repeated, because each consumer that connects sets the old definition again.
+      // The group stops when it has too many parked events. So raise the limit here, as an operator would after reading
+      // why the group stopped. This has to be repeated, because each consumer that connects restores the old
+      // definition.
       if (status !== undefined && status.definition.parkedMax < parkedMaxWide)
         await groups?.put(group, { ...definition, parkedMax: parkedMaxWide }).catch(() => undefined)
       await world.sleep(200)

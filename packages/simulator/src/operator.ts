@@ -1,7 +1,7 @@
 /**
- * When the healed quorum serves again, an operator changes the cluster, as with `synod members` and `synod switch`.
- * There are no more faults, so each change must succeed within a time limit. Then every node with a vote must serve,
- * even one that lost its disk and then got a new vote.
+ * Once the repaired quorum (liveness.ts) is serving again, a simulated operator changes the cluster, as `synod members`
+ * and `synod switch` do. No more faults are injected, so each change must succeed within a time limit. After each
+ * change, every node with a vote must be serving. This includes a node that lost its disk and was given a new vote.
  */
 import type { Change } from '@synod/log'
 import { cores } from './cores/index.ts'
@@ -16,7 +16,7 @@ const changeMsMax = 20_000
 export async function operate(run: Run): Promise<void> {
   const { plan, asked, reconfigurer, violations } = run
   if (plan.changesAfter === 0) return
-  // Requests from the safety phase could contradict these changes.
+  // Abandon the requests from the safety phase, because they could conflict with the changes below.
   reconfigurer.giveUp()
   const dice = run.dice.named('operator')
   for (let left = plan.changesAfter; left > 0 && violations.length === 0; left--) {
@@ -24,21 +24,21 @@ export async function operate(run: Run): Promise<void> {
     await demand(run, dice, change)
     if (violations.length > 0) return
     asked.nodes = run.nodes.filter((node) => hasVote(run, node))
-    // One of these nodes may have got its vote in the safety phase, and still be stopped.
+    // Start these nodes, because one of them may have become a voter in the safety phase and may still be stopped.
     mend(run, asked.nodes)
     await demandServing(run, asked.nodes, `after ${changeText(change)}`)
   }
-  // Some readers may be connected to a node that was removed.
+  // Make the readers reconnect, because some of them may be connected to a node that was removed.
   for (const reader of [...run.subscribers, ...run.consumers]) reader.hurry()
 }
 
 /**
- * Draws a change after which a quorum still has its disks. If a node has to lose its disk for the change, this wipes
- * the disk.
+ * Picks a random change that leaves a quorum of nodes with intact disks. If the change requires a node to lose its
+ * disk, this function wipes that disk.
  */
 function drawChange(run: Run, dice: Dice): Change {
   const { voters } = run.latest.configuration
-  // Other nodes may have votes too, but be stopped.
+  // Consider only the nodes that clients send requests to. Other nodes may be voters too, but they may be stopped.
   const serving = dice.shuffled(run.asked.nodes.filter((node) => hasVote(run, node)))
   const outside = dice.shuffled(run.nodes.filter((node) => !hasVote(run, node)))
   const [victim, away] = [serving[0]!, outside[0]]
@@ -83,7 +83,7 @@ export async function demand(run: Run, dice: Dice, change: Change): Promise<void
   onViolation({ kind: 'liveness', message: `${changeText(change)} did not succeed within ${changeMsMax} ms: epoch ${epoch}, ${members}` })
 }
 
-/** True if the node has a vote, and still has the disk for which it got the vote. */
+/** True if the node has a vote, and still has the disk (the same incarnation) that the vote was given to. */
 export function hasVote({ latest }: Run, { id, disk }: SimNode): boolean {
   return latest.configuration.voters.some(({ node, incarnation }) => node === id && incarnation === disk.incarnation)
 }

@@ -1,7 +1,8 @@
 /**
- * Replaces a node's whole disk, including the journal, with an older copy while the other nodes continue, as when a
- * snapshot of a machine is restored. Nothing on the disk reveals this, so the other members have to tell the node. The
- * node must start a new incarnation of its storage and get its vote back without help.
+ * Replaces a node's whole disk, including the journal, with an older copy while the other nodes keep running. This is
+ * what happens when a machine is restored from a disk snapshot. Nothing on the disk shows that it is an old copy, so
+ * the other members have to tell the node. The node must start a new incarnation of its storage and get its vote back
+ * without help.
  */
 import { demandServing, returnMsMax } from './liveness.ts'
 import { hasVote } from './operator.ts'
@@ -9,19 +10,20 @@ import type { Run } from './run.ts'
 
 export async function restoreCopy(run: Run): Promise<void> {
   const { plan, world, asked, trace, tally, violations, onViolation } = run
-  // A node that got its vote only after the healing may still be stopped, so only the nodes that clients use are
-  // considered.
+  // Consider only the nodes that clients use. Any other node may still be stopped, even if it has received a vote since
+  // the quorum was healed.
   const voters = run.dice.named('copy').shuffled(asked.nodes.filter((node) => hasVote(run, node)))
   const [node, ...others] = voters
   if (!plan.restoresCopy || violations.length > 0 || node === undefined) return
   if (others.length * 2 <= run.latest.configuration.voters.length) return
   const [disk, restoreReadSide] = [node.disk.copy(), node.readDisk.copy()]
-  // The node starts once more after the copy was made. The other members know of this start, but the copy does not.
+  // Restart the node after making the copy. The other members will know about this restart, but the copy has no record
+  // of it.
   node.crash('started again')
   if (!(await demandServing(run, voters, 'after a crash'))) return
   node.isKeptUp = false
   node.crash('restored')
-  // While the node is down, the others decide the entries that it has voted for.
+  // While the node is down, the other nodes decide the entries that it voted for before the crash.
   asked.nodes = others
   if (!(await demandServing(run, others, `without ${node.id}`))) return
   trace.add(world.now, 'world', 'restore', node.id)

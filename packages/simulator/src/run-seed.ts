@@ -48,8 +48,8 @@ export interface SeedOptions {
   /** True to keep the lines of the trace, and not only its hash. Default: false. */
   readonly isTraced?: boolean
   /**
-   * True to shorten the safety phase to a quarter, without changing the other draws. This tests more starts and
-   * recoveries per hour. Default: false.
+   * True to shorten the safety phase to a quarter of its length. The other random choices in the plan stay the same.
+   * Shorter runs test more starts and recoveries per hour. Default: false.
    */
   readonly isShort?: boolean
   /**
@@ -80,10 +80,10 @@ export interface SeedResult {
 
 /**
  * After this many turns, no more faults are injected. Without this limit, a tenth of the seeds would take as long as
- * all the others.
+ * all the other seeds together.
  */
 const faultyTurnsMax = 60_000
-/** One violation is sufficient for a failure, and a few more help to find the cause. */
+/** The limit on recorded violations. One is enough to fail the seed, and a few more help to find the cause. */
 const violationsMax = 10
 
 export async function runSeed(options: SeedOptions): Promise<SeedResult> {
@@ -138,8 +138,8 @@ export async function runSeed(options: SeedOptions): Promise<SeedResult> {
 
 /**
  * Replays the steps of the cores through the specification. A step that is not allowed is a violation. Runs with a
- * single node are not replayed, because a single node sends its proposals to nobody. Runs with several epochs are not
- * replayed either, because the specification has only one epoch.
+ * single node are not replayed, because a single node never sends its proposals as messages. Runs with several epochs
+ * are not replayed either, because the specification has only one epoch.
  */
 function compare({ recorder, nodes, plan, quorums, onViolation, tally }: Run): Replayed | undefined {
   if (nodes.length === 1 || plan.changeRate > 0 || !coreOf(plan.mode).isReplayed) return undefined
@@ -263,8 +263,8 @@ function configurationOf(members: readonly NodeId[], plan: SeedPlan): Configurat
     voters: members.map((node, at) => ({
       node,
       incarnation: (at + 1).toString(16).padStart(2, '0').repeat(16),
-      // If this seed moves nodes to new addresses, the log contains their old ones, as if each node had been replaced
-      // once.
+      // If nodes move to new addresses in this run, record their original addresses in the log. The log then looks as
+      // if each node had been replaced once.
       ...(plan.faults.move > 0 && { address: node, url: `http://${node}` }),
     })),
   }

@@ -23,7 +23,7 @@ export interface Run extends Surroundings {
   readonly clients: readonly Client[]
   readonly subscribers: readonly Subscriber[]
   readonly consumers: readonly GroupConsumer[]
-  /** Undefined if the seed has no consumer group. */
+  /** The consumer group. Undefined if the seed has none. */
   readonly group?: GroupWatched
   readonly boundaryClients: readonly BoundaryClient[]
   readonly retentionClients: readonly RetentionClient[]

@@ -25,7 +25,7 @@ const multi: Bounds = { ...small, core: 'multi', proposers: 2 }
 const fast: Bounds = { ...small, core: 'fast', nodes: 4, proposers: 2, ballots: 1 }
 const raft: Bounds = { ...small, core: 'raft', proposers: 2, values: 0 }
 
-/** Changes the effects of a core. */
+/** Wraps a protocol core, and passes the effects of each step through `change`. */
 function changed<M>(
   definition: ProtocolDefinition<M>,
   change: (effects: readonly Effect<M>[], input: Input<M>) => readonly Effect<M>[],
@@ -53,7 +53,8 @@ describe('single-decree Paxos', () => {
     expect(result.violation).toBeUndefined()
     expect(result.isCut).toBe(false)
     expect(result.states).toBeGreaterThan(3_000)
-    // The model of this size has 3,921 states. Not all of them are reached, because the proposers are also acceptors.
+    // At this size, the specification has 3,921 states. The explorer does not reach all of them, because its proposers
+    // are also acceptors.
     expect(result.specification?.coverage?.states).toBe(3_921)
     expect(result.specification?.coverage?.covered).toBeGreaterThan(2_500)
     expect(result.specification?.stepCounts.length).toBeLessThanOrEqual(4)
@@ -75,7 +76,7 @@ describe('single-decree Paxos', () => {
   it('finds a quorum that is too small, with the shortest trace', async () => {
     const { violation } = await explore({ ...small, hasSmallQuorum: true })
     expect(violation?.what).toMatch(/^agreement: slot 1 was decided as v[12] and as v[12]/)
-    // Each of two rounds is one offer, one prepare and one promise.
+    // There are two rounds, and each takes three steps: an offer, a prepare and a promise.
     expect(violation?.trace).toHaveLength(6)
   })
 

@@ -1,6 +1,6 @@
 /**
- * Tests that every planted fault fits the current product, that some of them are noticed, and that a fault that
- * survives is reported.
+ * Tests that every planted fault still applies to the current code, that some of the faults are detected, and that an
+ * undetected fault is reported.
  */
 import { readFileSync } from 'node:fs'
 import { stripTypeScriptTypes } from 'node:module'
@@ -20,7 +20,10 @@ import { describe, expect, test } from 'vitest'
 
 const root = new URL('../../../', import.meta.url)
 
-/** These faults are noticed quickly. They cover all layers and all kinds of killers. */
+/**
+ * These faults are detected quickly. They cover all layers, and all kinds of `killers` (the checks that must detect a
+ * fault).
+ */
 const quickest = [
   'vote-not-persisted',
   'own-value-over-an-accepted-one',

@@ -1,6 +1,6 @@
 /**
- * Tests that the specification allows the trace of a simulated cluster, and refuses it when it was changed.
- * `simulation.long.test.ts` replays many more, with all faults.
+ * Tests that the specification accepts the trace of a simulated cluster, and refuses the trace once it has been
+ * tampered with. `simulation.long.test.ts` replays many more traces, with all faults.
  */
 import { majority } from '@synod/consensus'
 import { runSeed } from '@synod/simulator'
@@ -20,7 +20,7 @@ describe.each([
   const { trace } = recorder
   const quorums = majority(Array.from({ length: plan.nodes }, (_, at) => `n${at + 1}`))
 
-  /** Returns the index of the first such event. */
+  /** Returns the index of the first event of this `kind` that satisfies `is`. */
   function placeOf<K extends Kind>(kind: K, is: (event: Event<K>, at: number) => boolean = () => true): number {
     const at = trace.findIndex((event, place) => event.kind === kind && is(event as Event<K>, place))
     if (at < 0) throw new Error(`this trace has no such ${kind}: take another seed`)
@@ -33,7 +33,7 @@ describe.each([
   const at = <K extends Kind>(place: number): Event<K> => trace[place] as Event<K>
   const some = at<'learned'>(placeOf('learned'))
   const proposal = at<'2a'>(placeOf('2a', ({ index, value }) => index === some.index && value === some.value))
-  /** A vote for the value that `some` learned. */
+  /** A vote for the value that was learned in the event `some`. */
   const vote = at<'2b'>(placeOf('2b', ({ index, ballot }) => index === some.index && ballot.round === proposal.ballot.round))
 
   it('the unchanged trace is allowed', () => {
@@ -81,7 +81,8 @@ describe.each([
       trace.filter((event) => event.kind !== '2b' || event.index !== some.index || event.node !== vote.node),
       /says 2b .* its vote is not durable|it does not know the decision|had applied slot|but is not chosen|disk holds something else|says otherwise/,
     )
-    // This removes a vote that its node reports in its next event, so no earlier event is refused.
+    // Remove a vote that its node reports in its very next event. That way, the report is the first event that the
+    // specification refuses.
     const durable = placeOf('2b', ({ node, index }, place) => {
       const next = trace.slice(place + 1).find((event) => 'node' in event && event.node === node)
       return next?.kind === 'says2b' && next.index === index

@@ -9,7 +9,10 @@ const hour = 3_600_000
 // Tests of real clusters run at the same time and have time limits. The threads inherit this low priority.
 setPriority(19)
 
-/** Checks that the steps of a Paxos core were replayed through the specification, and with which faults. */
+/**
+ * Checks that the steps of a Paxos core were replayed through the specification, and that the runs included the
+ * expected faults.
+ */
 function requireReplayed(mode: (typeof modes)[number], counts: Readonly<Record<string, number>>): void {
   const faults = [
     'crash',
@@ -48,7 +51,7 @@ describe('simulation', () => {
       expect(of?.twice).toBe(seeds / 100)
       expect(of?.simulatedMs).toBeGreaterThan(2 * hour)
       if (coreOf(mode).isReplayed) requireReplayed(mode, of?.counts ?? {})
-      // Appends to several streams, filters and groups were included.
+      // The runs included multi-stream appends, filters and groups.
       for (const what of ['boundary appends appended', 'boundary appends refused', 'queries answered', 'group deliveries'])
         expect(of?.counts[what]).toBeGreaterThan(1_000)
       // Clients changed retention, and nodes reclaimed space.
@@ -63,8 +66,8 @@ describe('simulation', () => {
     expect((await runSeed({ mode: 'jetstream', seed: 87 })).violations).toEqual([])
   })
 
-  // These seeds were found in runs of 20,000 seeds per mode. The disk of a node had lost its last writes. As these
-  // writes had not raised the decided prefix, the recorder concluded that they were still there.
+  // These seeds were found in runs of 20,000 seeds per mode. A node's disk had lost its last writes. But those writes
+  // had not advanced the decided prefix, so the trace recorder wrongly concluded that they had survived.
   test.each([
     ['multi', 2957],
     ['multi', 7945],

@@ -8,7 +8,7 @@ export interface ProjectedTo<Db> {
   readonly table: string
 }
 
-/** The options of `project` in `@synod/projections`. The client and the store are not needed. */
+/** The options of `project` in `@synod/projections`, except that the client and the store are not needed. */
 export interface TestedProjection<E extends EventType, Db> {
   readonly name: string
   readonly version?: number
@@ -28,7 +28,7 @@ interface TestedReaction<E extends EventType> {
   readonly followUp: (stream: string, event: NewEvent<E>, time: FollowUpTime) => Promise<void>
 }
 
-/** The options of `react` in `@synod/projections`. The client is not needed. */
+/** The options of `react` in `@synod/projections`, except that the client is not needed. */
 export interface TestedReactor<E extends EventType> {
   readonly filter?: EventFilter
   handle(event: RecordedEvent<E>, reaction: TestedReaction<E>): unknown

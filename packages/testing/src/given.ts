@@ -1,7 +1,7 @@
 /**
  * Tests deciders, projections and reactors without a store: given these events, when this decision is made, then these
- * events follow. The events pass through the client's own encoding. So the tested functions get them as a read returns
- * them, and events that the client would refuse are refused here too.
+ * events follow. The events pass through the client's own encoding. So the functions under test get the events exactly
+ * as a read would return them, and events that the client would refuse are refused here too.
  */
 import { deepStrictEqual, throws } from 'node:assert/strict'
 import type { EventType, Fold, NewEvent, RecordedEvent, StreamWrite } from '@synod/client'
@@ -15,13 +15,19 @@ import {
   type TestedReactor,
 } from './given-handlers.ts'
 
-/** An event that has happened. Name its stream only if the tested functions or their filter look at it. */
+/**
+ * An event that has already happened. You only need to name its stream if the functions under test, or their filter,
+ * use the stream name.
+ */
 export type GivenEvent<E extends EventType = EventType> = NewEvent<E> & { readonly stream?: string }
 
-/** The result of a decision: events if it is made on a stream, or writes if it is made on a query. */
+/** The result of a decision: events for a decision on a stream, or writes for a decision on a query. */
 export type Decision<E extends EventType = EventType> = NewEvent<E> | StreamWrite<E>
 
-/** The decider that `client.decide` takes. If `decide` returns a promise, the test fails; use `memoryClient` instead. */
+/**
+ * A decider, as passed to `client.decide`. The test fails if `decide` returns a promise. To test an asynchronous
+ * decider, use `memoryClient` instead.
+ */
 export interface TestedDecider<S, E extends EventType = EventType> extends Fold<S, E> {
   readonly decide: (state: S) => Decision<E> | readonly Decision<E>[] | undefined | Promise<unknown>
 }
@@ -29,9 +35,9 @@ export interface TestedDecider<S, E extends EventType = EventType> extends Fold<
 export interface Given<E extends EventType = EventType> {
   when<S>(decider: TestedDecider<S, E>): Outcome<E>
   /**
-   * Creates a projection's tables and handles the events that pass its filter. Afterwards, query the database as the
-   * projection's readers do. There is no transaction and no checkpoint, so `db` can be any database that the handlers
-   * accept.
+   * Creates a projection's tables and handles the events that pass its filter. The test can then query the database in
+   * the same way as the projection's readers would. No transaction or checkpoint is involved, so `db` can be any
+   * database that the handlers accept.
    */
   project<Db>(projection: TestedProjection<E, Db>, db: Db): Promise<ProjectedTo<Db>>
   /**
@@ -42,7 +48,10 @@ export interface Given<E extends EventType = EventType> {
   react(reactor: TestedReactor<E>): Promise<readonly FollowUp<E>[]>
 }
 
-/** Each method throws an AssertionError if something else happened. Every test runner shows the difference. */
+/**
+ * Assertions about a decision. Each method throws an AssertionError if the outcome is different, and every test runner
+ * can show the difference.
+ */
 export interface Outcome<E extends EventType = EventType> {
   /** The decision leads to these events or writes, and to no others. Ids are not compared. */
   thenAppends(...expected: readonly Decision<E>[]): void
@@ -82,7 +91,7 @@ function recorded(events: readonly GivenEvent[]): readonly RecordedEvent[] {
   return events.map(({ stream = 'stream', ...event }, index) => {
     const revision = lengths.get(stream) ?? 0
     lengths.set(stream, revision + 1)
-    // Without a schema, the codec answers at once.
+    // Without a schema, `encode` returns synchronously.
     const [record] = codec.encode([event]) as readonly Uint8Array[]
     return codec.decodeAsStored({ stream, revision, position: index + 1, record: record! })
   })

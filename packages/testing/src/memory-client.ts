@@ -16,9 +16,9 @@ import { startMemoryNode } from 'synod/testing'
 export type MemoryClientOptions = Omit<ConnectOptions, 'nodes'>
 
 /**
- * Resolves with a client of an empty event store in this process. It needs no Postgres, starts in milliseconds, and
- * behaves like a client of a cluster, because it is one: the store is a single Synod node with its disk in memory.
- * Closing the client discards the events.
+ * Starts an empty event store in this process, and resolves with a client for it. The store needs no Postgres, and
+ * starts in milliseconds. It is a real Synod node with its disk in memory, so the client behaves as it would with a
+ * cluster. Closing the client discards the events.
  */
 export function memoryClient<S extends EventSchemas>(
   options: MemoryClientOptions & SchemaOptions<S> & UpcastOptions<InputsOf<S>>,

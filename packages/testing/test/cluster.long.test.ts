@@ -1,4 +1,4 @@
-/** Runs the client's tests on real nodes too, and checks that a cluster for tests leaves nothing behind. */
+/** Runs the client's tests on real nodes too, and checks that a test cluster leaves nothing behind. */
 import { execFile } from 'node:child_process'
 import { chmodSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -76,7 +76,7 @@ test('a new student gets a letter, and a reminder later', async () => {
 })
 
 test('what was tested is what runs', () => {
-  // The compiler accepts these functions. They are never called.
+  // These functions are never called. The test only checks that they compile.
   const running = (client: Client<CourseEvent>, pool: PgPool<PgConnection>, database: DatabaseSync) => [
     project({ client, store: sqliteStore(database), ...seats }),
     project({ client, store: postgresStore(pool), ...students }),

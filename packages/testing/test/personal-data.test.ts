@@ -29,7 +29,7 @@ async function register(customer: string, name: string, email: string): Promise<
 }
 
 async function order(customer: string, article: string, cents: number): Promise<void> {
-  // This says nothing about a person except who ordered, so it has a tag, but no subject.
+  // The only personal detail in this event is who placed the order. So the event has a tag, but no subject.
   await client.append(`order-${article}`, { type: 'OrderPlaced', data: { article, cents }, tags: [customer] })
 }
 

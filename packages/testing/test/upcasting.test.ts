@@ -4,24 +4,24 @@ import { connect, type Client, type Upcasters } from '@synod/client'
 import { followUpEvents, project, react, sqliteStore } from '@synod/projections'
 import { startMemoryNode, type MemoryNode } from '@synod/testing'
 
-/** The current events. */
+/** The event types of the current release. */
 type CourseEvent =
   | { type: 'CourseOpened'; data: { seats: number; room: string } }
   | { type: 'StudentEnrolled' | 'StudentLeft'; data: { student: string } }
   | { type: 'TeacherAssigned'; data: { teacher: string } }
 
-/** How the events of older releases are read now. */
+/** Converts the events of older releases to the current types. */
 const upcast: Upcasters<CourseEvent> = {
   // `CourseOpened` has a new field.
   CourseOpened: { CourseOpened: ({ seats, room = 'to be announced' }: { seats: number; room?: string }) => ({ seats, room }) },
   // `Registered` and its field were renamed.
   Registered: { StudentEnrolled: ({ name }: { name: string }) => ({ student: name }) },
-  // `CourseCreated` was two events in one.
+  // `CourseCreated` has been split into two events.
   CourseCreated: {
     CourseOpened: ({ seats }: { seats: number }) => ({ seats, room: 'to be announced' }),
     TeacherAssigned: ({ teacher }: { teacher: string }) => ({ teacher }),
   },
-  // `StatusChanged` had several meanings.
+  // `StatusChanged` becomes one of two events, depending on its `status`.
   StatusChanged: {
     StudentEnrolled: ({ student, status }: { student: string; status: string }) => (status === 'in' ? { student } : undefined),
     StudentLeft: ({ student, status }: { student: string; status: string }) => (status === 'out' ? { student } : undefined),
@@ -86,7 +86,7 @@ test('a projection handles the parts of an event in one transaction, and each on
 test('a projection takes many events at a time, even if all of them are split', async () => {
   const created = Array.from({ length: 64 }, () => ({ type: 'CourseCreated', data: { seats: 1, teacher: 'emmy' } }))
   const { position } = await old.append('lab-1', created)
-  /** The position that a transaction saves. */
+  /** The distinct saved positions that the handler sees. There is one for each transaction. */
   const saved = new Set<unknown>()
   await using rows = project({
     client,

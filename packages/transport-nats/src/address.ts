@@ -22,7 +22,7 @@ const subjectCharactersMax = 200
 const serversMax = 16
 const form = 'nats://host:port[,host:port…]/subject, as in nats://127.0.0.1:4222/synod.orders.n1'
 
-/** Throws a TransportError `invalid_options` that names the node if `text` is not an address. */
+/** If `text` is not a valid address, throws a TransportError `invalid_options` whose message names the node. */
 export function parseAddress(node: NodeId, text: string): Address {
   const refuse = (why: string): TransportError =>
     new TransportError('invalid_options', `the address of ${node} must be ${form}, not ${JSON.stringify(text)}: ${why}`)

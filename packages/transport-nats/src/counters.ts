@@ -2,30 +2,38 @@
 export type Counters = ReturnType<typeof countersFromZero>
 export type PeerCounters = ReturnType<typeof peerCountersFromZero>
 
-/** Counters of one peer. A node's own counters contain the sums. */
+/** Counters for a single peer. The node-wide counters contain the sums over all peers. */
 export function peerCountersFromZero() {
   return {
     framesSent: 0,
     framesReceived: 0,
-    /** Bytes in messages with frames, including headers. */
+    /** The total size of the NATS messages that carry frames, including headers. */
     bytesSent: 0,
     bytesReceived: 0,
     messagesSent: 0,
     messagesReceived: 0,
-    /** There was no connection to a server, or the peer did not answer. */
+    /** Frames that were dropped because there was no connection to a server, or because the peer did not answer. */
     droppedUnreachable: 0,
-    /** More than `queueBytesMax` bytes would have waited for the peer. */
+    /** Frames that were dropped because the queue for the peer would have exceeded `queueBytesMax`. */
     droppedQueueFull: 0,
-    /** The server only accepts smaller messages. Its limit became known only after `send` had accepted the frame. */
+    /**
+     * Frames that were dropped because they were too large for the server. The server's limit became known only after
+     * `send` had accepted the frames.
+     */
     droppedTooLargeForServer: 0,
-    /** Frames that were overtaken by frames from a later connection of the same peer. */
+    /** Frames that were dropped because frames from a newer connection of the same peer had already arrived. */
     droppedStale: 0,
-    /** How many times the peer has started to answer. Frames are sent to a peer only while it answers. */
+    /**
+     * How many times the peer has gone from not answering to answering. Frames are sent to a peer only while it
+     * answers.
+     */
     linksOpened: 0,
     linksClosed: 0,
     /** Links that were closed because the peer did not answer two probes. */
     linksSilent: 0,
-    /** The peer's subject led to another node, or to a node that does not know this one. */
+    /**
+     * How many times the peer's NATS subject was answered by the wrong node, or by a node that does not know this node.
+     */
     linksMisdirected: 0,
   }
 }
@@ -33,9 +41,9 @@ export function peerCountersFromZero() {
 /** Counters that do not belong to a particular peer. */
 export function countersFromZero() {
   return {
-    /** The frame arrived before there was a listener. */
+    /** Frames that were dropped because they arrived before there was a listener. */
     droppedNoListener: 0,
-    /** Connections to a server. */
+    /** Connections that were opened to a NATS server. */
     connectionsOpened: 0,
     connectionsClosed: 0,
     /** Connections that were closed because the server did not answer two probes. */
@@ -49,7 +57,7 @@ export function countersFromZero() {
     /** Messages for another node. */
     messagesMisaddressed: 0,
     messagesOfOtherVersion: 0,
-    /** Messages without the required proof of who sent them, and repeated messages. */
+    /** Messages that lack the required proof of their sender, or that are repeats of an earlier message. */
     messagesUnproven: 0,
     /** Errors that the server reports, such as a missing permission. */
     serverErrors: 0,

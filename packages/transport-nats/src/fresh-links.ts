@@ -1,18 +1,20 @@
 import type { NodeId } from '@synod/codec'
 
-/** The maximum number of instances to remember for each peer. The oldest one is forgotten first. */
+/**
+ * The maximum number of instances (`life` in message.ts) to remember for each peer. The oldest one is forgotten first.
+ */
 const livesMax = 4
 
 /**
- * Recognises messages that a peer sent before its latest connection to a server. When a suspended server continues, it
- * may deliver messages from several connections of a peer, in any order.
+ * Recognises messages that a peer sent before its latest connection to a server. Such messages can arrive late: when a
+ * suspended server resumes, it may deliver messages from several of the peer's connections, in any order.
  */
 export class FreshLinks {
   readonly #links = new Map<NodeId, Map<number, number>>()
 
   /**
-   * Returns false for a message from an earlier connection. Call this only for peers, because each sender takes up
-   * memory.
+   * Returns false for a message from an earlier connection. Call this only for known peers, because it keeps state for
+   * every sender.
    */
   isFresh(from: NodeId, life: number, link: number): boolean {
     let lives = this.#links.get(from)

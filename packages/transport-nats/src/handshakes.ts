@@ -1,7 +1,7 @@
 /**
  * The TLS handshakes in which two nodes prove to each other who they are. As with TCP, each node begins a handshake for
- * the messages that it sends itself. A handshake travels in ordinary messages, usually three. If one of them is lost,
- * the handshake ends after `handshakeMs`, and the next one begins.
+ * its own outgoing messages. A handshake travels in ordinary messages, usually three. If one of these messages is lost,
+ * the handshake times out after `handshakeMs`, and a new handshake begins.
  */
 import { randomBytes } from 'node:crypto'
 import { connect, type TLSSocket } from 'node:tls'
@@ -23,12 +23,12 @@ type HandshakeMessage = Extract<Message, { kind: 'handshake' }>
 
 export interface HandshakesOptions {
   readonly credentials: Credentials
-  /** This node's own subject. */
+  /** This node's own NATS subject, to which peers send their replies. */
   readonly answerTo: string
   readonly send: (to: NodeId, subject: string, part: Handshake) => void
   /** Called when a handshake that this node has begun succeeds. */
   readonly onBegun: (session: Session) => void
-  /** Called when a handshake that a peer has begun with the message `first` succeeds. */
+  /** Called when a handshake begun by a peer succeeds. `first` is the peer's first message. */
   readonly onAccepted: (session: Session, first: HandshakeMessage) => void
   readonly warn: (message: string) => void
 }
@@ -42,7 +42,10 @@ interface Begun extends Pending {
   readonly id: string
   /** Whether the handshake is complete for this node. This node's last handshake message may not have been sent yet. */
   isDone: boolean
-  /** The process that answered first (`life` in message.ts). Another process may listen on the same subject. */
+  /**
+   * The id of the first process that answered (`life` in message.ts). Later answers from any other process that listens
+   * on the same subject are ignored.
+   */
   life?: number
 }
 
@@ -99,7 +102,7 @@ export class Handshakes {
     } else if (answerTo !== '') (this.#accepted.get(id) ?? this.#accept(message)).stream.push(part)
   }
 
-  /** Ends all handshakes that are in progress, because their messages are lost. */
+  /** Ends all handshakes that are in progress. Called when their messages can no longer be delivered. */
   abandon(): void {
     for (const peer of this.#begun.keys()) this.#end(this.#begun, peer)
     for (const id of this.#accepted.keys()) this.#end(this.#accepted, id)

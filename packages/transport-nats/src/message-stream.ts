@@ -1,7 +1,7 @@
 import { Duplex } from 'node:stream'
 import type { Bytes } from '@synod/codec'
 
-/** A stream of bytes that travels in messages. */
+/** A byte stream whose data is carried in NATS messages. */
 export class MessageStream extends Duplex {
   readonly #send: (part: Bytes) => void
 

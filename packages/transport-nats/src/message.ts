@@ -10,9 +10,9 @@
  *   shake   4 · head · session 8 · [length u8, subject] · [length u32, part] of a TLS handshake (handshakes.ts). The
  *                                                   subject is the one to answer on, and is empty in an answer
  *
- * `life` identifies an instance of the sender, and `link` counts its connections. A frame is stale if it arrives after
- * a frame from a later connection. Without certificates, anybody who may publish on the subject can claim to be any
- * node.
+ * `life` identifies an instance of the sender, and `link` counts the sender's connections to a server. A frame is stale
+ * if it arrives after a frame from a later connection. Without certificates, anybody who may publish on the subject can
+ * claim to be any node.
  */
 import { ByteReader, type Bytes, bytesToHex, ByteWriter, hexToBytes, isNodeId, MalformedError, type NodeId } from '@synod/codec'
 import { isSubject } from './address.ts'
@@ -24,12 +24,15 @@ const kinds = ['frames', 'hello', 'answer', 'bye', 'handshake'] as const
 const verdicts = ['welcome', 'wrongAddress', 'notAPeer'] as const
 const lengthBytes = 4
 
-/** A message with more frames is malformed. Otherwise, a message full of empty frames could cost a lot of memory. */
+/**
+ * The maximum number of frames in a message. A message with more is malformed. Without this limit, a message full of
+ * empty frames could use a lot of memory.
+ */
 export const framesMax = 4096
 
 /**
- * The maximum combined size of a seal, a head, and one frame's length field. The largest possible frame is this many
- * bytes smaller than the largest message that the server accepts.
+ * The maximum overhead of a message with one frame: the message's head, the frame's length field, and the bytes added
+ * by sealing. The largest possible frame is this many bytes smaller than the largest message that the server accepts.
  */
 export const overheadBytesMax = sealBytes + 4 + 1 + 1 + 65 + 65 + 8 + 4 + lengthBytes
 
@@ -94,9 +97,12 @@ export function encodeHandshake(head: Head, { id, answerTo, part }: Handshake): 
     .finish()
 }
 
-/** Returns frames as views into `bytes`. Throws a MalformedError if the message is not valid. */
+/**
+ * Decodes a message. Its frames are views into `bytes`, not copies. Throws a MalformedError if the message is not
+ * valid.
+ */
 export function decodeMessage(bytes: Bytes): Message {
-  // The frames are plain Uint8Arrays, because `slice` on a Buffer does not copy.
+  // Use a plain Uint8Array, so that the decoded frames are not Buffers: `slice` on a Buffer does not copy.
   const reader = new ByteReader(new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length))
   if (reader.u32() !== magic) throw new MalformedError('this is not a message from a Synod node')
   if (reader.u8() !== version) return { kind: 'otherVersion' }

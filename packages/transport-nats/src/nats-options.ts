@@ -27,7 +27,7 @@ export function parseNatsOptions(given: unknown): NatsOptions {
   return { ...numbers, ...Object.fromEntries(texts) }
 }
 
-/** The error does not quote the value, which may be a secret. */
+/** Validates a string option. The error message does not quote the value, which may be a secret. */
 function textIn(name: string, value: unknown): string {
   if (typeof value === 'string' && value !== '' && value.length <= textCharactersMax) return value
   throw invalidOption(`.${name} must be a string of 1 to ${textCharactersMax} characters`)

@@ -1,11 +1,11 @@
 /**
  * The Transport over NATS. Each node receives messages on a subject of its own, and publishes to the subjects of its
- * peers. Frames from the same turn of the event loop leave together. They are published, not sent as requests, because
- * the NATS client would have to track the answer to every request. A frame is never kept for later: if the server or
- * the peer does not answer, the frame is dropped and counted.
+ * peers. Frames from the same turn of the event loop are sent together. They are published, not sent as requests,
+ * because the NATS client would have to track the answer to every request. A frame is never kept for later: if the
+ * server or the peer does not answer, the frame is dropped and counted.
  *
- * Three measures ensure that a hanging server is noticed, and does not cost much memory. The client probes the server
- * (server-connection.ts). Each node probes its peers, and limits the bytes that the server has not confirmed
+ * Three measures ensure that a node notices a hung server, and does not buffer much data for it. The client probes the
+ * server (server-connection.ts). Each node probes its peers, and limits the bytes that the server has not confirmed
  * (peer-link.ts). If the server stops answering, the socket is closed immediately (@synod/nats-dial).
  */
 import { randomBytes } from 'node:crypto'
@@ -43,9 +43,12 @@ export const transport: TransportFactory = {
   },
 }
 
-/** The server is asked to confirm what it has received when this many bytes are unconfirmed, and every `pingMs`. */
+/** The node asks the server to confirm receipt whenever this many bytes are unconfirmed, and also every `pingMs`. */
 const confirmBytes = 256 * 1024
-/** The maximum number of messages from strangers to answer per `pingMs`. */
+/**
+ * The maximum number of refusals to send per `pingMs`. A message is refused if it is misaddressed or does not come from
+ * a peer.
+ */
 const refusalsMax = 16
 
 type KnownMessage = Exclude<Message, { kind: 'otherVersion' }>
@@ -91,8 +94,8 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
   }
 
   /**
-   * Only the subject of an address is needed, because this node publishes through its own servers. Throws if another
-   * node has the same subject.
+   * Returns the NATS subject in a peer's address. The servers in the address are not needed, because this node
+   * publishes through its own servers. Throws if another node has the same subject.
    */
   protected parseAddress(peer: NodeId, text: string): string {
     const { subject } = parseAddress(peer, text)
@@ -138,7 +141,7 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
 
   /**
    * Asks the server to confirm what has been published, if at least `fromBytes` are unconfirmed. Only one such request
-   * is open at a time. Bytes that are published in the meantime wait for the next one.
+   * is in flight at a time. Bytes that are published in the meantime are covered by the next request.
    */
   #confirm(fromBytes: number): void {
     let unconfirmed = 0
@@ -188,7 +191,8 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
     if (message.kind !== 'handshake' && !this.#isProven(message, session)) return this.#onUnproven(message)
     if (message.to !== this.self) return this.#onMisaddressed(message)
     const link = this.links.get(message.from)
-    // If the address of a peer is wrong, the refusal comes from a node that is not a peer.
+    // Handle refusals before rejecting unknown senders. If this node has the wrong address for a peer, the refusal can
+    // come from a node that is not a peer.
     if (message.kind === 'answer' && message.verdict !== 'welcome') return this.#onRefusal(message)
     if (link === undefined) return this.#onStranger(message)
     if (message.kind === 'frames') this.#onFrames(message, link, received.length)
@@ -198,7 +202,9 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
     else link.onBye(message.life)
   }
 
-  /** A refusal needs no proof, because it only causes a warning. */
+  /**
+   * Whether the message proves who sent it, or needs no proof. A refusal needs none, because it only causes a warning.
+   */
   #isProven(message: KnownMessage, session: Session | undefined): boolean {
     if (session !== undefined) return session.peer === message.from
     return !this.#isProofRequired || (message.kind === 'answer' && message.verdict !== 'welcome')
@@ -236,8 +242,8 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
   }
 
   /**
-   * A hello shows that its sender is listening. So if the link to that peer is down, this node sends its own hello
-   * immediately, not at the next tick.
+   * Answers a `hello` message. The message shows that the peer is listening, so if the link to the peer is down, this
+   * node sends its own `hello` immediately instead of waiting for the next tick.
    */
   #onHello(hello: Incoming<'hello'>, link: PeerLink, session: Session | undefined): void {
     this.#answer(hello, 'welcome', session)

@@ -3,8 +3,8 @@
  * a `hello` every `pingMs`, and frames are published only while it answers. As with TCP, the two directions are
  * independent of each other.
  *
- * Bytes count as waiting until the server has confirmed them, whether they are in this turn's batch, in the client or
- * in a socket. `queueBytesMax` limits them, and thus the memory that a hanging server can cost.
+ * Bytes count as queued until the server has confirmed them, whether they are in this turn's batch, in the NATS client
+ * or in a socket. `queueBytesMax` limits the queued bytes, so memory stays bounded if the server hangs.
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import type { Link, LinkState } from '@synod/transport'
@@ -18,8 +18,8 @@ import type { Session } from './session.ts'
 const probesMissedMax = 2
 /**
  * Frames are packed into one message until it reaches this size or the server's limit. A message with a single frame
- * may be larger. Larger shared messages would not be faster, and a receiver that keeps one small frame keeps its whole
- * message in memory.
+ * may be larger. Larger messages would not be faster, and they would waste memory: as long as the receiver holds on to
+ * one small frame, the whole message stays in memory.
  */
 const messageBytesMax = 64 * 1024
 
@@ -35,7 +35,7 @@ export interface PeerLinkOptions {
   readonly counters: PeerCounters
   readonly server: ServerConnection
   readonly onState: (state: LinkState) => void
-  /** Absent without credentials. */
+  /** Undefined if this node has no credentials. */
   readonly handshakes: Handshakes | undefined
   /** Whether the peer must prove who it is before it gets any frames. */
   readonly isProofRequired: boolean
@@ -49,7 +49,8 @@ export class PeerLink implements Link<string> {
   #batch: Bytes[] = []
   #batchBytes = 0
   /**
-   * The bytes that have been published on this connection to the server, and the bytes that the server has confirmed.
+   * The number of bytes published on the current connection to the server, and how many of them the server has
+   * confirmed.
    */
   #published = 0
   #confirmed = 0
@@ -153,7 +154,7 @@ export class PeerLink implements Link<string> {
     if (this.#up) this.#send(encodeBye(this.#head()))
   }
 
-  /** Called when the peer has begun a handshake. If the peer is a new process, the link has to start again. */
+  /** Called when the peer has begun a handshake. If the peer is a new process, the link has to be established again. */
   onHandshake(life: number): void {
     if (this.#up && life === this.#answeredBy) return
     this.#down()
@@ -171,8 +172,9 @@ export class PeerLink implements Link<string> {
   }
 
   /**
-   * The link counts ticks instead of measuring time, because a process that was suspended must first read what has
-   * arrived in the meantime.
+   * Probes the peer, and takes the link down after too many missed probes. The link counts ticks instead of measuring
+   * time. That way, if this process was suspended, it reads the answers that arrived in the meantime before it gives up
+   * on the peer.
    */
   tick(): void {
     if (this.#up && !this.#answered && ++this.#probesMissed >= probesMissedMax) {
@@ -184,9 +186,13 @@ export class PeerLink implements Link<string> {
     this.hello()
   }
 
-  /** `session` is the session that sealed the answer. */
+  /**
+   * Handles the peer's answer to a hello. If the answer was sealed (encrypted and authenticated), `session` is the
+   * session that sealed it.
+   */
   onAnswer(life: number, session: Session | undefined): void {
-    // The peer has already proven who it is, so it would have sealed its answer. This answer may come from anybody.
+    // Ignore an unsealed answer once the peer has proven who it is. The real peer would have sealed its answer, so this
+    // one could be from anyone.
     if (session === undefined && this.#session !== undefined) return
     this.#session = session
     this.#answeredBy = life
@@ -198,7 +204,10 @@ export class PeerLink implements Link<string> {
     this.#with.onState('up')
   }
 
-  /** Sends a hello immediately, because another instance of the peer may already be running. */
+  /**
+   * Takes the link down when the peer says that it is closing. Then sends a hello immediately, because another instance
+   * of the peer may already be running.
+   */
   onBye(life: number): void {
     if (!this.#up || life !== this.#answeredBy) return
     this.#down()

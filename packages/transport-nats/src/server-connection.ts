@@ -1,6 +1,6 @@
 /**
- * The connection of this node to its NATS servers. Without a connection, `publish` refuses messages, so that no
- * outdated messages wait to be sent.
+ * The connection of this node to its NATS servers. Without a connection, `publish` refuses messages, so that messages
+ * are not queued and then sent when they are out of date.
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import { PersistentConnection } from '@synod/nats-dial'
@@ -11,11 +11,11 @@ import type { Counters } from './counters.ts'
 import type { NatsOptions } from './nats-options.ts'
 
 /**
- * A server whose `max_payload` is lower than this is not used, because large messages would have to be split into too
- * many frames.
+ * The lowest `max_payload` that a server may have. A server with a lower limit is not used, because large messages
+ * would have to be split into too many frames.
  */
 const payloadBytesMin = 8 * 1024
-/** The default limit of a NATS server. */
+/** The default `max_payload` of a NATS server. */
 const payloadBytesUsual = 1024 * 1024
 /** The largest message that nats.js can read. */
 const payloadBytesMax = 64 * 1024 * 1024
@@ -88,7 +88,7 @@ export class ServerConnection {
    */
   confirm(taken: () => void): void {
     const connection = this.#connection.current
-    // If the connection is lost, `onDown` reports it.
+    // A failed flush is ignored here, because `onDown` reports the lost connection.
     connection?.flush().then(
       () => this.#connection.current === connection && taken(),
       () => undefined,

@@ -2,9 +2,9 @@
  * Seals (encrypts and authenticates) the messages between two nodes that have proven to each other who they are. Other
  * users of the NATS server cannot read, change or repeat a sealed message.
  *
- * The proof is a TLS handshake (handshakes.ts), which also yields the keys, as in RFC 5705. The messages themselves
- * cannot use that TLS connection, because the connection would break as soon as a message was lost or a stranger sent
- * one.
+ * The nodes prove who they are in a TLS handshake (handshakes.ts), which also yields the keys, as in RFC 5705. The
+ * messages themselves cannot use that TLS connection, because the connection would break as soon as a message was lost
+ * or a stranger sent one.
  *
  *   sealed message = "SYNs" · version u8 · session 8 · number u53 · content, encrypted with AES-256-GCM · tag 16
  *
@@ -35,7 +35,7 @@ export interface SessionOptions {
   readonly peer: NodeId
   /** The TLS connection of the handshake. Only the constructor uses it. */
   readonly socket: TLSSocket
-  /** Whether this node has begun the handshake. */
+  /** True if this node initiated the handshake, and false if the peer did. */
   readonly isOwn: boolean
 }
 
@@ -72,7 +72,10 @@ export class Session {
     return sealed
   }
 
-  /** Returns undefined if the peer did not seal this message, or if a later message has already been opened. */
+  /**
+   * Decrypts a message. Returns undefined if the peer did not seal it, or if this message or a later one has already
+   * been opened.
+   */
   open(sealed: Bytes): Bytes | undefined {
     const bytes = Buffer.from(sealed.buffer, sealed.byteOffset, sealed.length)
     const number = Number(bytes.readBigUInt64BE(numberAt))
@@ -96,7 +99,7 @@ export function sessionOf(bytes: Bytes): string | undefined {
   return isSealed ? bytesToHex(bytes.subarray(5, numberAt)) : undefined
 }
 
-/** 12 bytes, of which the last 8 are the number of the message. */
+/** Returns the nonce of a sealed message: 12 bytes, of which the last 8 are the message's number. */
 function nonceOf(sealed: Buffer): Buffer {
   const nonce = Buffer.alloc(12)
   sealed.copy(nonce, 4, numberAt, contentAt)

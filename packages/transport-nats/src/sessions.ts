@@ -2,8 +2,8 @@ import type { Bytes } from '@synod/codec'
 import { sessionOf, type Session } from './session.ts'
 
 /**
- * How many sessions are kept for each peer and direction. A restarted peer may have two processes for a moment. The
- * oldest session is forgotten first.
+ * The maximum number of sessions kept for each peer and direction. More than one is needed because a restarting peer
+ * may briefly have two processes. When the limit is reached, the oldest session is dropped.
  */
 const sessionsMax = 4
 
@@ -18,8 +18,8 @@ export class Sessions {
   readonly #byId = new Map<string, Session>()
 
   /**
-   * Does nothing if the id is in use. Ids are not secret, so another member could begin a handshake with the id of an
-   * existing session.
+   * Adds a session, unless its id is already in use. Ids are not secret, so another member could begin a handshake with
+   * the id of an existing session.
    */
   add(session: Session): void {
     if (this.#byId.has(session.id)) return
@@ -29,8 +29,9 @@ export class Sessions {
   }
 
   /**
-   * Returns undefined if a sealed message cannot be opened: because its session is unknown, or because it was changed
-   * or repeated.
+   * Decrypts a sealed (encrypted) message. A message that is not sealed is returned unchanged. Returns undefined if a
+   * sealed message cannot be opened, for example because its session is unknown, or because it was tampered with or
+   * replayed.
    */
   open(received: Bytes): Opened | undefined {
     const id = sessionOf(received)

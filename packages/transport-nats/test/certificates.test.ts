@@ -1,5 +1,5 @@
-// Tests what a stranger can do if nodes have certificates. The stranger is a user of the NATS server who may publish
-// and subscribe to everything.
+// Tests what a stranger can do when nodes have certificates. The stranger is a user of the NATS server who is allowed
+// to publish and subscribe to every subject.
 import { connect as connectTls } from 'node:tls'
 import { connect, type NatsConnection } from '@nats-io/transport-node'
 import { TestCertificates } from '@synod/certificates/testing'
@@ -45,7 +45,8 @@ test('without certificates, anyone can publish in the name of a member', async (
   const n2 = await open('n2')
   const heard = vi.fn<(from: string) => void>()
   n2.onFrame(heard)
-  // The server may read this message before it reads the subscription of n2, which arrives on another connection.
+  // Publish repeatedly, because the server may read a message before it reads n2's subscription, which arrives on
+  // another connection.
   await vi.waitFor(() => {
     stranger.publish(subjectOf(nodes.addresses, 'n2'), encodeFrames(head, [secret]))
     expect(heard).toHaveBeenCalledWith('n1', secret)

@@ -3,7 +3,7 @@ import { connect, createServer, type AddressInfo, type Server, type Socket } fro
 
 /**
  * A proxy that can stop forwarding while its connections stay open. In that state, it reads nothing, so bytes pile up
- * at the sender, and it does not forward that a connection was closed.
+ * at the sender. If one side closes its connection, the other side is not told.
  */
 export class HalfOpenProxy {
   readonly #server: Server

@@ -58,7 +58,7 @@ export async function counted(node: Transport, wanted: Readonly<Record<string, n
   )
 }
 
-/** Sends a frame until the peer has sent one back. Returns how long that took, in milliseconds. */
+/** Sends a frame repeatedly, until the peer sends one back. Returns how long that took, in milliseconds. */
 export async function echoed(node: Transport, peer: string, timeout = 15_000): Promise<number> {
   const { promise, resolve, reject } = Promise.withResolvers<void>()
   const token = new TextEncoder().encode(crypto.randomUUID())

@@ -92,7 +92,8 @@ describe('a server that fails and comes back', () => {
     // This allows for the queues here and in nats.js, and for frames that have not been garbage-collected yet.
     expect(most).toBeLessThan(20 * queueBytesMax)
     expect(n1.peerCounters?.().get('n2')).toMatchObject({ queueBytes: 0 })
-    // The kernel accepts the connections, but the server never answers. Each attempt has to be given up completely.
+    // The kernel accepts the connections, but the server never answers. The node has to abandon each attempt
+    // completely.
     await counted(n1, { dialsFailed: 3 }, 20_000)
     n2.onFrame((_, frame) => {
       if (frame.length < 100) n2.send('n1', frame)
@@ -123,7 +124,7 @@ describe('a server that fails and comes back', () => {
       }
       await until(({ connectionsOpened }) => connectionsOpened === 1)
       process.kill(server.pid, 'SIGSTOP')
-      // The kernel accepts each connection for the server, which does not answer.
+      // The server is suspended. The kernel still accepts connections on its behalf, but they get no answer.
       await until(({ connectionsSilent, dialsFailed }) => connectionsSilent === 1 && dialsFailed! >= 3)
       const ended = once(child, 'exit', { signal: AbortSignal.timeout(10_000) })
       child.stdin.end()
@@ -153,7 +154,7 @@ describe('a connection that loses everything', () => {
     await echoed(n2, 'n3')
     n2.onFrame((from, frame) => n2.send(from, frame))
     proxy.swallow()
-    // This is more than the kernel buffers. So a client that waits for its socket to drain would wait forever.
+    // This is more data than the kernel can buffer. So a client that waits for its socket to drain would wait forever.
     for (let turn = 0; turn < 64; turn++) {
       n1.send('n2', new Uint8Array(256 * 1024))
       await new Promise((resolve) => setImmediate(resolve))

@@ -10,8 +10,8 @@ export interface Address {
 }
 
 /**
- * Parses `host:port`. An IPv6 address must be in brackets. Throws a TransportError `invalid_options` that names the
- * node.
+ * Parses `host:port`. An IPv6 address must be in brackets. If `text` is invalid, throws a TransportError
+ * `invalid_options` whose message names the node.
  */
 export function parseAddress(node: NodeId, text: string): Address {
   const parts = /^(?:\[([0-9a-fA-F:.%a-z]+)\]|([^\s:[\]/@]+)):(\d{1,5})$/.exec(text)

@@ -25,7 +25,7 @@ export interface CallBackOptions {
  * not answer.
  */
 export async function callBack({ addresses, ...question }: CallBackOptions): Promise<Verdict> {
-  // If certificates are not required yet, the member may not have one.
+  // While certificates are optional, the member might not have one.
   const mayBePlain = question.credentials?.isRequired === false
   const answers = addresses.map(
     async (address) => (await ask(question, address)) ?? (mayBePlain ? ask({ ...question, credentials: undefined }, address) : undefined),
@@ -41,7 +41,9 @@ export async function callBack({ addresses, ...question }: CallBackOptions): Pro
   return (await Promise.all(answers)).includes('notYou') ? 'notYou' : 'notFound'
 }
 
-/** Returns undefined if the member does not answer at this address. */
+/**
+ * Asks the member at this address whether it sent the greeting. Returns undefined if the member does not answer there.
+ */
 async function ask(
   { self, cluster, greeted: { from, token }, credentials, signal }: Omit<CallBackOptions, 'addresses'>,
   address: Address,

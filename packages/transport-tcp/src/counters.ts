@@ -2,18 +2,18 @@
 export type Counters = ReturnType<typeof countersFromZero>
 export type PeerCounters = ReturnType<typeof peerCountersFromZero>
 
-/** Counters of one peer. A node's own counters contain the sums. */
+/** Counters for a single peer. The node-wide counters contain the sums over all peers. */
 export function peerCountersFromZero() {
   return {
     framesSent: 0,
     framesReceived: 0,
     bytesSent: 0,
     bytesReceived: 0,
-    /** There was no connection to the peer. */
+    /** Frames that were dropped because there was no connection to the peer. */
     droppedUnreachable: 0,
-    /** More than `queueBytesMax` bytes would have waited for the peer. */
+    /** Frames that were dropped because the queue for the peer would have exceeded `queueBytesMax`. */
     droppedQueueFull: 0,
-    /** The peer accepts only smaller frames, because its `frameBytesMax` differs. */
+    /** Frames that were dropped because they were too large for the peer, which has a lower `frameBytesMax`. */
     droppedTooLargeForPeer: 0,
   }
 }
@@ -21,27 +21,31 @@ export function peerCountersFromZero() {
 /** Counters that do not belong to a particular peer. */
 export function countersFromZero() {
   return {
-    /** The frame arrived before there was a listener. */
+    /** Frames that were dropped because they arrived before there was a listener. */
     droppedNoListener: 0,
-    /** Connections to peers that have accepted this node. */
+    /** Outgoing connections that the peer accepted. */
     linksOpened: 0,
     linksClosed: 0,
     /** Links that were closed because the peer did not answer two probes. */
     linksSilent: 0,
     /** Attempts to connect that failed: refused, timed out, or without a DNS entry. */
     dialsFailed: 0,
-    /** The peer's address led to another node, to a node that does not know this one, or to a different program. */
+    /**
+     * Outgoing connections that reached the address, but were closed because the TLS handshake failed, the greeting was
+     * refused, or the answer was invalid. For example, the address leads to the wrong node or to another program, or
+     * the peer does not know this node or runs a different version.
+     */
     dialsMisdirected: 0,
     accepted: 0,
     /** Connections that did not begin with a greeting. */
     strangersMalformed: 0,
     /** Connections that did not send a greeting within `greetingMsMax`. */
     strangersLate: 0,
-    /** Connections closed to make room for newer ones. */
+    /** Connections that had not sent a greeting yet, and were closed to make room for newer ones. */
     strangersEvicted: 0,
     /** Greetings that were not answered with `welcome`, for example because the sender is not a peer. */
     strangersRefused: 0,
-    /** Links from a peer that were closed because it had opened newer ones. */
+    /** Incoming links that were closed because the same peer had opened newer links. */
     linksSuperseded: 0,
     /** Links that were closed because of an invalid frame length. */
     framesMalformed: 0,

@@ -1,7 +1,7 @@
 /**
- * Finds out whether a new connection uses TLS. A node with credentials asks for a certificate, which is later compared
- * with the greeting. While certificates are not required, the node also accepts connections without TLS. The first byte
- * of a connection shows whether it uses TLS.
+ * Finds out whether a new connection uses TLS. The connection's first byte shows whether it does. A node with
+ * credentials asks the other side for a certificate, which is later checked against the greeting. If certificates are
+ * not required, the node also accepts connections without TLS.
  */
 import type { Socket } from 'node:net'
 import type { Credentials } from '@synod/transport'
@@ -9,7 +9,7 @@ import { TlsServer, type Doubt } from '@synod/transport/tls'
 
 export interface EntranceOptions {
   readonly credentials: Credentials | undefined
-  /** Called when the greeting can be read. */
+  /** Called when the socket is ready, and the greeting can be read from it. */
   readonly onEntered: (socket: Socket, doubt: Doubt) => void
   /** Called with the reason, which continues the sentence "refused a connection …". */
   readonly onRefused: (why: string) => void

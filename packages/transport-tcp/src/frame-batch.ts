@@ -19,7 +19,8 @@ export class FrameBatch {
   #parts: Bytes[] = []
   #slab: Buffer = Buffer.allocUnsafeSlow(slabBytes)
   /**
-   * Offsets in the slab: the end of the bytes that are already in `#parts`, and where the next byte will be written.
+   * Two offsets in the slab. `#taken` is the end of the bytes that are already in `#parts`. `#at` is where the next
+   * byte will be written.
    */
   #taken = 0
   #at = 0

@@ -1,6 +1,7 @@
 /**
  * Splits a stream of bytes into frames. A frame that lies within one chunk is a view of it, not a copy. A frame that
- * spans several chunks is copied into a buffer that grows as its bytes arrive, so a false length does not cost memory.
+ * spans several chunks is copied into a buffer that grows as its bytes arrive, so a bogus length cannot force a large
+ * allocation.
  */
 import { MalformedError, type Bytes } from '@synod/codec'
 import { pingLength } from './frame-batch.ts'
@@ -8,7 +9,7 @@ import { pingLength } from './frame-batch.ts'
 const gatherBytesInitial = 256 * 1024
 
 export interface FrameHandler {
-  /** Returns false to drop the rest of the chunk. */
+  /** Called for each complete frame. If it returns false, the parser drops the rest of the chunk. */
   onFrame(frame: Bytes): boolean
   onPing(): void
 }
@@ -16,7 +17,7 @@ export interface FrameHandler {
 export class FrameParser {
   readonly #frameBytesMax: number
   readonly #handler: FrameHandler
-  /** A partly received length, and how many of its bytes have arrived. */
+  /** A frame's length header that has only partly arrived, and how many of its bytes have arrived. */
   #header = 0
   #headerBytes = 0
   /** A partly received frame: its length, its buffer, and how many of its bytes have arrived. */
@@ -63,14 +64,18 @@ export class FrameParser {
         this.#gather(chunk, at)
         return
       }
-      // The handler gets a plain Uint8Array, because `slice` on a Buffer does not copy.
+      // Give the handler a plain Uint8Array instead of a Buffer. The handler may call `slice` to get a copy, but a
+      // Buffer's `slice` does not copy.
       const frame = new Uint8Array(chunk.buffer, chunk.byteOffset + at, length)
       at += length
       if (!this.#handler.onFrame(frame)) return
     }
   }
 
-  /** Copies the missing bytes of the frame from the chunk, starting at `at`. Returns the offset of the next frame. */
+  /**
+   * Copies as many of the frame's missing bytes as the chunk contains, starting at `at`. Returns the offset after the
+   * last byte copied.
+   */
   #gather(chunk: Bytes, at: number): number {
     const end = Math.min(chunk.length, at + this.#wanted - this.#filled)
     const filled = this.#filled + end - at

@@ -1,7 +1,7 @@
 /**
- * The first bytes of a connection, in both directions. The node that connects names itself and the node that it wants
- * to reach, so that a wrong address is noticed before any frame is sent. The answer names the node that was reached,
- * and the largest frame that it accepts.
+ * The first bytes of a connection, in both directions. The connecting node sends its own id and the id of the node that
+ * it wants to reach, so that a wrong address is noticed before any frame is sent. The answer names the node that was
+ * reached, and the largest frame that it accepts.
  *
  *   hello     "SYNh" · length u8 of the rest · version u8 · [length u8, id] of the sender · [length u8, id] that it wants to reach ·
  *             [length u8, identity] of its cluster, empty before it has joined one · token u53 · pingMs u32
@@ -28,11 +28,11 @@ const verdicts = [
   'wrongVersion',
   /** The two nodes belong to different clusters. */
   'otherCluster',
-  /** The member that the greeting names denies having sent the greeting. */
+  /** The node named as the greeting's sender denies having sent it. */
   'notYou',
-  /** The member that the greeting names does not answer at its known addresses. */
+  /** The node named as the greeting's sender does not answer at its known addresses. */
   'notFound',
-  /** The sender's certificate does not name the node that the greeting names. */
+  /** The sender's certificate is not for the node that the sender claims to be. */
   'unproven',
 ] as const
 export type Verdict = (typeof verdicts)[number]
@@ -53,15 +53,15 @@ export interface Answer {
   readonly frameBytesMax: number
 }
 
-/** A greeting, and its length in bytes. Everything after it belongs to the link. */
+/** A greeting, and its length in bytes. All bytes after the greeting are ordinary traffic of the link. */
 export interface Greeted<T> {
   readonly greeting: T
   readonly bytes: number
 }
 
 /**
- * A node that has not joined a cluster yet may link with any node. It holds no data, and the layer above decides which
- * cluster it joins.
+ * Whether two cluster identities are compatible. An empty identity matches any other: it belongs to a node that has not
+ * joined a cluster yet. Such a node holds no data, and the layer above decides which cluster it joins.
  */
 export function isSameCluster(one: Bytes, other: Bytes): boolean {
   return one.length === 0 || other.length === 0 || bytesEqual(one, other)
@@ -81,9 +81,9 @@ export function encodeAnswer({ verdict, self, frameBytesMax }: Answer): Bytes {
 }
 
 /**
- * Decodes a hello or a question. Returns undefined while bytes are missing. `known` is false if the sender has a
- * different version. In that case, the rest of the greeting is not read. Throws a MalformedError at the first wrong
- * byte.
+ * Decodes a hello or a question. Returns undefined if the greeting is still incomplete. `known` is false if the sender
+ * has a different version. In that case, the rest of the greeting is not read. Throws a MalformedError at the first
+ * wrong byte.
  */
 export function decodeHello(bytes: Bytes): Greeted<Hello | { readonly known: false }> | undefined {
   const kind = bytes[3] === (magics.question & 0xff) ? 'question' : 'hello'

@@ -1,7 +1,8 @@
 /**
- * A connection that another node has opened. It must begin with a greeting, which the member named in it has to confirm
- * (call-back.ts). After that, the connection carries the peer's frames. This node writes only its answer and signs of
- * life, and writes no new sign of life before the previous one has left. So a peer that does not read costs no memory.
+ * A connection that another node has opened. It must begin with a greeting. The greeting names a member, and that
+ * member must confirm that it sent the greeting (call-back.ts). After that, the connection carries the peer's frames.
+ * This node writes only its answer to the greeting, and signs of life. It skips a sign of life if the previous one is
+ * still unsent. So nothing piles up in memory if the peer stops reading.
  */
 import type { Socket } from 'node:net'
 import { type Bytes, MalformedError, type NodeId } from '@synod/codec'
@@ -12,11 +13,13 @@ import { decodeHello, encodeAnswer, isSameCluster, type Hello, type Verdict } fr
 import { signOfLife } from './outgoing-link.ts'
 import type { TcpOptions } from './tcp-options.ts'
 
-/** How often this node sends signs of life while frames arrive, even if the peer does not ask for them. */
+/**
+ * While frames are arriving, this node sends a sign of life at least this often, even if the peer does not ask for one.
+ */
 const signMsMin = 100
 /**
- * The peer sends probes at its own `pingMs` interval. The peer counts as gone when this many probes in a row have
- * failed to arrive.
+ * The peer sends probes at its own `pingMs` interval. It is considered dead when this many probes in a row have failed
+ * to arrive.
  */
 const pingsMissedMax = 3
 const pingMsMax = 60_000
@@ -29,7 +32,7 @@ export interface IncomingConnectionOptions {
   readonly isPeer: (node: NodeId) => boolean
   /** Whether this node's greetings to the peer contain this token. */
   readonly isOwnToken: (peer: NodeId, token: number) => boolean
-  /** Asks the peer whether it greeted with this token. */
+  /** Asks the peer whether it really sent a greeting with this token. */
   readonly callBack: (greeted: Hello) => Promise<Verdict>
   readonly options: TcpOptions
   readonly counters: Counters
@@ -66,16 +69,17 @@ export class IncomingConnection {
   }
 
   /**
-   * The token of the peer's greeting, once it has been accepted. A different token means a different process or a
-   * different link.
+   * The random token in the peer's greeting. Undefined until the greeting has been accepted. If two connections have
+   * different tokens, they come from different processes or different links.
    */
   get token(): number | undefined {
     return this.#token
   }
 
   /**
-   * Called at this node's `pingMs` interval. The connection counts these calls instead of measuring time, because a
-   * process that was suspended must first read what has arrived in the meantime.
+   * Called once per `pingMs` of this node. Closes the connection if the peer has been silent for too many ticks.
+   * Counting ticks instead of measuring time helps if this process was suspended: it gets to read the data that arrived
+   * in the meantime before it gives up on the peer.
    */
   tick(): void {
     if (++this.#ticksSilent > this.#ticksSilentMax) {
@@ -134,7 +138,7 @@ export class IncomingConnection {
     this.#peerCounters = this.#with.countersOf(from)
     this.#ticksSilentMax = Math.ceil((pingsMissedMax * Math.min(pingMs, pingMsMax)) / options.pingMs) + 1
     this.#parser = new FrameParser(options.frameBytesMax, {
-      // The listener may have closed this connection. If so, the rest of the chunk is dropped.
+      // The `onFrame` callback may have closed this connection. If so, the rest of the chunk is dropped.
       onFrame: (frame) => this.#with.onFrame(from, frame) && !this.#socket.destroyed,
       onPing: () => {
         this.#pinged = true

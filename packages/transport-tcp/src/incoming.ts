@@ -1,8 +1,9 @@
 /**
- * Accepts connections and limits their number. At most `strangersMax` connections may wait for a greeting. If there are
- * more, the oldest one is closed. So a flood of idle connections cannot keep out the peers, which send their greetings
- * immediately. A peer is a single process: once a new process has been confirmed, the connections of the previous one
- * are closed. One process may have up to four connections, because a broken network may leave old ones behind.
+ * Accepts connections and limits their number. At most `strangersMax` connections that have not sent a greeting yet may
+ * be open. If there are more, the oldest one is closed. So a flood of idle connections cannot keep out the peers, which
+ * send their greetings immediately. A peer runs only one process at a time, so the connections of its previous process
+ * are closed once a greeting from its new process has been confirmed. One process may have up to four connections,
+ * because a broken network may leave old ones behind.
  */
 import { createServer, type Server, type Socket } from 'node:net'
 import { type Credentials, TransportError } from '@synod/transport'
@@ -65,7 +66,8 @@ export class Incoming {
       throw cannotListen(options, error)
     }
     incoming.#server.off('error', reject)
-    // For example, too many open files. The next connection may succeed.
+    // An error here may be temporary, such as too many open files. It is only counted, because the next connection may
+    // succeed.
     incoming.#server.on('error', () => options.counters.acceptErrors++)
     return incoming
   }
@@ -113,7 +115,10 @@ export class Incoming {
     this.#entrance.enter(socket)
   }
 
-  /** With TLS, `socket` is not the socket that was accepted, but it has the same origin. */
+  /**
+   * Starts to read from a new connection. With TLS, `socket` wraps the socket that was accepted, so it is a different
+   * object, but `originOf` returns the same key for both.
+   */
   #receive(socket: Socket, doubt: Doubt): void {
     const origin = originOf(socket)
     const connection = new IncomingConnection(socket, {
@@ -158,7 +163,10 @@ export class Incoming {
   }
 }
 
-/** The local address is included, because one remote port can have connections to several addresses of this machine. */
+/**
+ * Returns a key that identifies the connection. It includes the local address, because one remote port can have
+ * connections to several addresses of this machine.
+ */
 function originOf({ remoteAddress, remotePort, localAddress }: Socket): string {
   return `${remoteAddress}:${remotePort} ${localAddress}`
 }

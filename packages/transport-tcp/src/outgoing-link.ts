@@ -46,7 +46,10 @@ export interface OutgoingLinkOptions {
 
 export class OutgoingLink implements Link<Address> {
   readonly #with: OutgoingLinkOptions
-  /** The peer uses this token to ask whether this node has really greeted it. */
+  /**
+   * A random number that this node sends in its greeting. The peer connects back to this node and presents the number,
+   * to check that the greeting really came from here.
+   */
   readonly token = randomBytes(6).readUIntBE(0, 6)
   #addresses: readonly Address[]
   /** The index of the address in use. */
@@ -103,7 +106,10 @@ export class OutgoingLink implements Link<Address> {
     return this.#addresses
   }
 
-  /** Tells an operator why the last answer did not open the link. Undefined while the link is up. */
+  /**
+   * A message for the operator that says why the link failed to open the last time the peer answered. Undefined while
+   * the link is up.
+   */
   get refusal(): string | undefined {
     return this.#refusal
   }
@@ -143,14 +149,17 @@ export class OutgoingLink implements Link<Address> {
       return
     }
     this.#heard = false
-    // Bytes that are already waiting serve as a probe. No ping is added, so the queue does not grow if the peer is not
-    // reading.
+    // If bytes are already waiting to be sent, they serve as the probe. Skip the ping, so that the queue does not grow
+    // while the peer is not reading.
     if (this.#socket!.writableLength > 0) return
     this.#batch.addPing()
     this.flush()
   }
 
-  /** Ends the pause before the next attempt, because the peer has just connected to this node. */
+  /**
+   * Skips the rest of the wait before the next attempt to connect. Called when the peer has just connected to this
+   * node.
+   */
   hurry(): void {
     if (this.#retry === undefined) return
     clearTimeout(this.#retry)
@@ -188,7 +197,7 @@ export class OutgoingLink implements Link<Address> {
       this.#onData(chunk)
       if (this.#up) clearTimeout(late)
     })
-    // Other errors need no handling here, because they are followed by 'close', which counts the failure.
+    // Only TLS errors need handling here. Every error is followed by 'close', which counts the failure.
     socket.on('error', (error) => credentials && this.#onTlsError(error, credentials))
     socket.once('close', () => {
       clearTimeout(late)
@@ -196,7 +205,8 @@ export class OutgoingLink implements Link<Address> {
       this.#socket = undefined
       const isNextPlain = this.#isPlain && credentials !== undefined
       this.#isPlain = isNextPlain
-      // Keep an address that has worked, because the peer is likely to return there.
+      // Move to the next address only after a failed attempt. If an address has worked, the peer is likely to come back
+      // on it.
       if (!this.#up && !isNextPlain) this.#turn = (this.#turn + 1) % this.#addresses.length
       const isTried = !isNextPlain && (this.#up || this.#turn === 0)
       this.#down()
@@ -213,7 +223,10 @@ export class OutgoingLink implements Link<Address> {
     this.#with.onState('down')
   }
 
-  /** Schedules the next attempt. It is delayed only if all addresses have been tried (`isTried`). */
+  /**
+   * Schedules the next connection attempt. The attempt is delayed only if `isTried` is true, which means that all
+   * addresses have been tried.
+   */
   #pause(isTried: boolean): void {
     if (this.#closed) return
     const pause = isTried ? Math.min(reconnectMsMax, reconnectMsMin * 2 ** Math.min(this.#failures++, 10)) : 0
@@ -221,7 +234,10 @@ export class OutgoingLink implements Link<Address> {
     this.#retry = setTimeout(() => this.#dial(), pause * (0.5 + Math.random() / 2))
   }
 
-  /** Explains a failed handshake. Other errors only mean that the peer cannot be reached. */
+  /**
+   * Reports why a TLS handshake failed. Errors outside the handshake are ignored, because they only mean that the peer
+   * cannot be reached.
+   */
   #onTlsError(error: NodeJS.ErrnoException, { isRequired }: Credentials): void {
     if (this.#up || error.syscall === 'connect' || error.syscall === 'getaddrinfo') return
     const { peer } = this.#with
@@ -239,9 +255,10 @@ export class OutgoingLink implements Link<Address> {
     if (signs.some((byte) => byte !== signOfLife)) this.#refuse('another program answers there: correct the address')
   }
 
-  /** Collects the answer. Returns the bytes after it once the link is up. */
+  /** Buffers the peer's answer to the greeting. Once the link is up, returns the bytes that follow the answer. */
   #onGreeting(chunk: Bytes): Bytes | undefined {
-    // An answer that is longer than the longest valid one is malformed, so the rest is not needed.
+    // Copy only the start of the chunk. It is enough for any valid answer, and a longer answer would be malformed
+    // anyway.
     this.#greeting = Buffer.concat([this.#greeting ?? new Uint8Array(0), chunk.subarray(0, greetingBytesMax * 2)])
     try {
       const greeted = decodeAnswer(this.#greeting)

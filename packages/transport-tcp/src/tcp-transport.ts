@@ -23,7 +23,8 @@ import { OutgoingLink } from './outgoing-link.ts'
 import { parseTcpOptions, type TcpOptions } from './tcp-options.ts'
 
 /**
- * Addresses have the form `host:port`, and a node listens on its own address. The options are those of `TcpOptions`.
+ * The factory for the TCP transport. Addresses have the form `host:port`, and each node listens on its own address. See
+ * `TcpOptions` for the options.
  */
 export const transport: TransportFactory = {
   name: '@synod/transport-tcp',
@@ -44,8 +45,8 @@ class TcpTransport extends LinkedTransport<Address, OutgoingLink, PeerCounters> 
   readonly #credentials: Credentials | undefined
   readonly #options: TcpOptions
   /**
-   * Warnings about peers and about strangers are rate-limited separately. Strangers can cause many warnings, which must
-   * not suppress warnings about peers.
+   * Warnings about the links to peers are rate-limited separately from warnings about incoming connections, which
+   * anyone can open. This way, a flood of warnings caused by strangers cannot suppress a warning about a peer.
    */
   readonly #peerWarning: SeldomWarning
   readonly #strangerWarning: SeldomWarning
@@ -63,7 +64,8 @@ class TcpTransport extends LinkedTransport<Address, OutgoingLink, PeerCounters> 
   }
 
   /**
-   * Connects to the peers only after this node is listening, because the peers connect back to confirm its greetings.
+   * Starts listening, and only then connects to the peers. The order matters, because each peer connects back to this
+   * node to verify its greeting.
    */
   async listen(places: ReadonlyMap<NodeId, Address>): Promise<void> {
     const own = places.get(this.self)
@@ -135,7 +137,10 @@ class TcpTransport extends LinkedTransport<Address, OutgoingLink, PeerCounters> 
     return this.#incoming?.close() ?? Promise.resolve()
   }
 
-  /** Takes at most half of the time that is allowed for a greeting, so that the answer can still arrive in time. */
+  /**
+   * Connects back to a peer to confirm that it sent this greeting. The check times out after half of `greetingMsMax`,
+   * which leaves enough time to answer the greeting.
+   */
   #callBack(greeted: Hello): Promise<Verdict> {
     const signal = AbortSignal.any([this.#closing.signal, AbortSignal.timeout(this.#options.greetingMsMax / 2)])
     const addresses = this.links.get(greeted.from)?.addresses ?? []

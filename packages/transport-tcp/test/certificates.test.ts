@@ -1,4 +1,5 @@
-// Tests whose frames are accepted if nodes have certificates. The stranger has the address of a member that is down.
+// Tests whose frames are accepted when nodes have certificates. In these tests, a stranger uses the address of a member
+// that is down.
 import { once } from 'node:events'
 import { connect } from 'node:net'
 import { connect as connectTls } from 'node:tls'

@@ -1,4 +1,4 @@
-// Tests which nodes are linked if ids, addresses or clusters are wrong.
+// Tests which nodes connect to each other when ids, addresses or clusters are wrong.
 import { afterEach, expect, test, vi } from 'vitest'
 import { counted, echoed, Nodes } from './nodes.ts'
 

@@ -87,8 +87,8 @@ describe('a link that stops answering', () => {
 
   test('an idle link stays up, and so does one that is busy in one direction only', async () => {
     nodes = await Nodes.create('n1', 'n2')
-    // Even a busy machine delays a process by much less than `pingMs`. So if a link is closed here, signs of life are
-    // missing.
+    // Even a busy machine delays a process by much less than `pingMs`. So if a link closes in this test, the cause is
+    // missing signs of life, not a slow machine.
     const options = { pingMs: 300, queueBytesMax: 64 * 1024 * 1024 }
     const n1 = await nodes.open('n1', { options })
     const n2 = await nodes.open('n2', { options })

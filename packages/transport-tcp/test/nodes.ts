@@ -61,7 +61,7 @@ export async function counted(node: Transport, wanted: Readonly<Record<string, n
   )
 }
 
-/** Sends a frame until the peer has sent one back. */
+/** Sends a frame repeatedly, until the peer sends one back. */
 export async function echoed(node: Transport, peer: string, timeout = 10_000): Promise<void> {
   const { promise, resolve, reject } = Promise.withResolvers<void>()
   const token = new TextEncoder().encode(crypto.randomUUID())

@@ -1,6 +1,6 @@
 /**
  * Runs one node in its own process: `peer-process.ts self options-as-json node=address…`. It prints `ready`, and then
- * sends every frame back. It exits when its standard input ends, and thus at the latest when the test does.
+ * sends every frame back. It exits when its standard input ends, so it never outlives the test.
  */
 import { transport } from '@synod/transport-tcp'
 

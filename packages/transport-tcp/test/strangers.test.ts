@@ -9,7 +9,7 @@ let nodes: Nodes
 let n1: Transport
 let n2: Transport
 let sockets: Socket[] = []
-/** Stands in for the member n3. It only confirms every greeting that names n3. */
+/** A stub for the member n3. All it does is confirm every greeting that names n3. */
 let n3: Server
 
 beforeEach(async () => {

@@ -12,16 +12,19 @@ export interface Link<A> {
   readonly isUp: boolean
   /** Whether the peer has proven who it is. */
   readonly isProven: boolean
-  /** The bytes that wait for the peer. */
+  /** The number of bytes queued for the peer. */
   readonly queueBytes: number
-  /** Queues a frame, or drops and counts it. Returns whether the frame is the first one since the last `flush`. */
+  /**
+   * Queues a frame, or drops it and counts the drop. Returns true if this is the first frame queued since the last
+   * `flush`.
+   */
   send(frame: Bytes): boolean
   flush(): void
   /** Called every `pingMs`. */
   tick(): void
   /**
-   * Replaces the peer's addresses. Returns false if the link does not lead to any of the new ones, so that a new link
-   * is needed.
+   * Replaces the peer's addresses. Returns false if the address that the link currently uses is not among the new ones.
+   * In that case, a new link is needed.
    */
   readdress(addresses: readonly A[]): boolean
   /**
@@ -45,7 +48,10 @@ export abstract class LinkedTransport<A, L extends Link<A>, C extends { framesRe
   protected abstract readonly counts: { droppedNoListener: number }
   readonly #with: LinkedTransportOptions<C>
   readonly #onLink: NonNullable<TransportOptions['onLink']>
-  /** Counters by peer. Those of removed peers are kept for the totals, and because a peer may come back. */
+  /**
+   * Counters by peer. The counters of a removed peer are kept, because they are part of the totals and because the peer
+   * may come back.
+   */
   readonly #peerCounters = new Map<NodeId, C>()
   #ticker: NodeJS.Timeout | undefined
   #unflushed: L[] = []
@@ -61,7 +67,7 @@ export abstract class LinkedTransport<A, L extends Link<A>, C extends { framesRe
   /** Throws a TransportError `invalid_options` if this is not a valid address for the peer. */
   protected abstract parseAddress(peer: NodeId, text: string): A
   protected abstract open(peer: NodeId, addresses: readonly A[], counters: C, onState: (state: LinkState) => void): L
-  /** Calls `flush` once all frames of this turn have been sent. */
+  /** Schedules `flush` to run after all `send` calls in this turn of the event loop. */
   protected abstract defer(flush: () => void): void
   protected abstract shutDown(): Promise<void>
 

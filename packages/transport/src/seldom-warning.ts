@@ -1,8 +1,8 @@
 const reasonsMax = 100
 
 /**
- * Passes on one message per minute for each reason, and at most a hundred per minute, so that strangers cannot flood
- * the log.
+ * Rate-limits warnings, so that strangers cannot flood the log. Passes on one message per minute for each reason, and
+ * at most a hundred messages per minute in total.
  */
 export class SeldomWarning {
   readonly #warn: (message: string) => void
@@ -19,14 +19,17 @@ export class SeldomWarning {
     if (this.untold(reason) !== undefined) this.#warn(message)
   }
 
-  /** Whether messages with this reason are counted. Once there are too many reasons, new ones are not counted. */
+  /**
+   * True if suppressed messages with this reason are being counted. At most `reasonsMax` reasons are tracked at a time,
+   * and messages with any further reason are not counted.
+   */
   counts(reason: string): boolean {
     return this.#reasons.has(reason)
   }
 
   /**
-   * For callers that write the message themselves. Returns how many messages with this reason were suppressed since the
-   * last one, or undefined if this one must be suppressed, too.
+   * For callers that write the message themselves. Returns undefined if this message must be suppressed. Otherwise,
+   * returns how many messages with this reason were suppressed since the last one that was written.
    */
   untold(reason: string): number | undefined {
     const now = performance.now()

@@ -19,8 +19,8 @@ export interface Transport {
    */
   connect(peer: NodeId, addresses: readonly string[]): void
   /**
-   * Removes a peer. Its link is closed, frames that are waiting for it are dropped, and its own frames are ignored.
-   * Unknown nodes are ignored.
+   * Removes a peer. Its link is closed, frames queued for it are dropped, and frames from it are ignored. Does nothing
+   * if the node is unknown.
    */
   disconnect(peer: NodeId): void
   /**
@@ -41,12 +41,16 @@ export interface Transport {
    */
   counters(): Readonly<Record<string, number>>
   /**
-   * Returns the same counters for each current peer (`framesSent`, `bytesSent`, `framesReceived`, `dropped…`), and four
-   * gauges: `linked` (1 if the peer seems to be reachable, otherwise 0), `proven` (1 if it has also proven who it is),
-   * `queueBytes` and `queueBytesMax`. A transport may leave this out.
+   * Returns counters like those of `counters()`, but separately for each current peer (`framesSent`, `bytesSent`,
+   * `framesReceived`, `dropped…`). Each peer also has four gauges: `linked` (1 if the peer seems to be reachable,
+   * otherwise 0), `proven` (1 if it has also proven who it is), `queueBytes` and `queueBytesMax`. This method is
+   * optional.
    */
   peerCounters?(): ReadonlyMap<NodeId, Readonly<Record<string, number>>>
-  /** Explains to operators why there is no link to a peer even though it answers. A transport may leave this out. */
+  /**
+   * For each peer that answers but has no link, returns why there is no link. The text is meant for operators. This
+   * method is optional.
+   */
   refusals?(): ReadonlyMap<NodeId, string>
   /**
    * Resolves when all sockets and timers are closed. May be called again. Afterwards, `send`, `connect` and
@@ -73,7 +77,7 @@ export interface Credentials {
   current(): Certificates
 }
 
-/** In PEM format, under the names that `node:tls` uses. */
+/** Certificates and the private key in PEM format. The field names are those that `node:tls` uses. */
 export interface Certificates {
   readonly ca: string
   readonly cert: string
@@ -88,14 +92,14 @@ export interface TransportOptions {
    */
   readonly addresses: ReadonlyMap<NodeId, string>
   /**
-   * The identity of this node's cluster, up to 32 bytes. Absent until the node has joined a cluster. A transport can
-   * compare it when nodes connect, in order to report a wrong address. It does not have to, because the layer above
-   * checks every frame.
+   * The identity of this node's cluster, up to 32 bytes. Absent until the node has joined a cluster. When two nodes
+   * connect, a transport can compare their cluster identities to report a wrong address. The comparison is optional,
+   * because the layer above checks every frame.
    */
   readonly cluster?: Bytes
   /**
-   * Only given to a factory that `usesCredentials`. Without credentials, every peer is believed to be who it says it
-   * is.
+   * Passed only to a factory that sets `usesCredentials`. Without credentials, every peer is trusted to be who it
+   * claims to be.
    */
   readonly credentials?: Credentials
   /** The config file's `transport.options`. The factory validates them and throws a TransportError. */

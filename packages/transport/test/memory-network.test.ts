@@ -5,7 +5,10 @@ import { StepScheduler } from './step-scheduler.ts'
 
 const members = ['n1', 'n2', 'n3']
 
-/** Three nodes on one network in virtual time. `heard` contains the frames of each node, with their times. */
+/**
+ * Three nodes on one network in virtual time. `heard` lists the frames that the nodes have received, with their arrival
+ * times.
+ */
 function cluster(options: { seed?: number; faults?: Faults; queueBytesMax?: number } = {}) {
   const scheduler = new StepScheduler()
   const network = memoryNetwork({ ...options, scheduler })

@@ -7,7 +7,7 @@ import { multiPaxos } from './synod-protocols.ts'
 
 const thisBuild = 'this build'
 
-/** Measures appends on both builds, and leaves nothing behind. @throws BenchError, or the signal's reason */
+/** Measures appends on both builds, and cleans up afterwards. @throws BenchError, or the signal's reason */
 export async function benchAgainst(commit: string, options: CompareClustersOptions): Promise<ComparedFigures[]> {
   const { report, signal } = options
   report(`checking out ${commit}`)
@@ -29,7 +29,7 @@ export async function benchAgainst(commit: string, options: CompareClustersOptio
   }
 }
 
-/** Ends with a warning for each load at which this build is clearly slower. */
+/** Formats the comparison. The report ends with a warning for each load at which this build is clearly slower. */
 export function againstReport(commit: string, figures: readonly ComparedFigures[]): string {
   const warnings = figures.flatMap((measured) => {
     const ratio = ratioOf(measured, 'appendsPerSecond')

@@ -16,12 +16,12 @@ export interface AppendFigures {
   readonly rounds: readonly Round[]
 }
 
-/** Before each load, every target is warmed up again for this share of the warm-up time. */
+/** Before each load, every target is warmed up again for this fraction of the warm-up time. */
 const warmUpAgainShare = 0.1
 
 /**
- * Measures one load after another; within a load, the targets take turns. Before that, every target is warmed up with
- * the largest load.
+ * Warms up every target with the largest load, and then measures one load after another. Within each load, the targets
+ * take turns.
  */
 export async function appendWork(targets: readonly Target[], options: WorkOptions): Promise<AppendFigures[]> {
   const { plan, report, signal } = options

@@ -1,35 +1,38 @@
-/** The kinds of work that the benchmark does by default. */
+/** The workloads that the benchmark runs by default. */
 export const usualWorks = ['append', 'conditional', 'replay', 'live', 'memory'] as const
 export const works = [...usualWorks, 'protocols'] as const
 export type Work = (typeof works)[number]
 
 export interface BenchPlan {
   /**
-   * The number of rounds for each target in each kind of work, except `memory`, which has one. Each figure is the
-   * median of its rounds.
+   * The number of rounds per target and workload. The `memory` workload always has a single round. Each reported figure
+   * is the median over the rounds.
    */
   readonly rounds: number
   /** The length of a round of appends. */
   readonly roundMilliseconds: number
   /**
-   * The length of the warm-up of each target before the first round, with the largest load. It gives time to compile
-   * code and fill caches, and is not measured.
+   * How long each target is warmed up before the first round. The warm-up runs at the largest load and is not measured.
+   * It gives the target time to compile code and fill its caches.
    */
   readonly warmUpMilliseconds: number
-  /** The numbers of appends in flight, one for each load. */
+  /** The load levels to measure. Each is a number of appends in flight. */
   readonly loads: readonly number[]
   /** The number of events that a replay reads. */
   readonly replayEventsCount: number
   readonly liveMilliseconds: number
   readonly liveEventsPerSecond: number
   readonly memoryMilliseconds: number
-  /** How long appends are observed after a kill. */
+  /**
+   * How long the clients keep appending after a process is killed. The pause that the kill causes is measured during
+   * this time.
+   */
   readonly pauseMilliseconds: number
 }
 
 export interface WorkOptions {
   readonly plan: BenchPlan
-  /** Reports progress to people. */
+  /** Reports progress to the user. */
   readonly report: (message: string) => void
   readonly signal: AbortSignal
 }

@@ -2,7 +2,10 @@ import Table from 'cli-table3'
 import { benchTables, type BenchTable } from './bench-tables.ts'
 import type { BenchResult } from './bench.ts'
 
-/** The benchmark cannot start KurrentDB, which no package registry offers. docs/bench.md says where the figures come from. */
+/**
+ * Published figures for KurrentDB. The benchmark cannot run KurrentDB, because no package registry offers it.
+ * docs/bench.md says where the figures come from.
+ */
 const kurrentFigures = 'KurrentDB, NOT measured here: its makers have advertised 15,000 writes/s and 50,000 reads/s, on other machines'
 
 /** Formats the result for people: the machine and the stores, followed by one table for each kind of work. */

@@ -14,7 +14,7 @@ export interface BenchTable {
 
 const left = (head: string) => ({ head, align: 'left' }) as const
 const right = (head: string) => ({ head, align: 'right' }) as const
-/** The names of the measures, which are shown before a goal. A rate needs no name. */
+/** The label that is shown in front of a goal, for each measure. Rates need no label. */
 const measureNames: Readonly<Record<Measure, string>> = {
   appendsPerSecond: '',
   eventsPerSecond: '',
@@ -22,7 +22,10 @@ const measureNames: Readonly<Record<Measure, string>> = {
   p99Milliseconds: 'p99 ',
 }
 
-/** Returns one table for each kind of work that was measured. The ratios and goals follow the figures. */
+/**
+ * Returns one table for each kind of work that was measured. In a table, the measured figures come first, and then the
+ * ratios and goals.
+ */
 export function benchTables(result: BenchResult): BenchTable[] {
   return [
     appendTable(result),
@@ -140,7 +143,10 @@ function memoryTable({ memory }: BenchResult): BenchTable {
   return { title, columns, rows }
 }
 
-/** A pause does not depend on the load, so it is repeated in each row of the protocol. */
+/**
+ * Builds the table that compares the protocols. The pause after a kill does not depend on the load, so the same value
+ * appears in every row of a protocol.
+ */
 function protocolsTable({ protocols }: BenchResult): BenchTable {
   const rows = protocols.map(({ protocol, inFlight, median, pauses, durable }) => {
     const base = protocols.find((one) => one.inFlight === inFlight && one.store === 'synod')?.median.appendsPerSecond

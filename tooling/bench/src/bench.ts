@@ -25,8 +25,8 @@ export interface BenchResult {
   readonly plan: BenchPlan
   readonly eventBytes: number
   /**
-   * The processor time of all stores while none is under load, in cores: what the idle stores take away from the one
-   * being measured.
+   * The processor time that all stores together use while none is under load, in cores. This is what the idle stores
+   * take away from the store being measured.
    */
   readonly idleCores?: number
   /** Ordered by load. Within a load, Synod comes first. */

@@ -8,7 +8,10 @@ export interface Rate {
   readonly signal: AbortSignal
 }
 
-/** Runs an open loop: it calls at a fixed rate, whatever has become of the earlier calls. `index` counts from 0. */
+/**
+ * Runs an open loop: invokes `call` at a fixed rate, without waiting for earlier calls to complete. `index` counts from
+ * 0.
+ */
 export async function callAtRate({ perSecond, count, signal }: Rate, call: (index: number) => void): Promise<void> {
   const startedAt = performance.now()
   for (let index = 0; index < count && !signal.aborted; await sleep(1)) {

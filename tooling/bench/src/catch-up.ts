@@ -20,7 +20,9 @@ export interface CatchUpOptions extends Pick<WorkOptions, 'report' | 'signal'> {
 }
 
 export interface CatchUpFigures extends Pick<CatchUpOptions, 'missedEvents' | 'appendsPerSecond'> {
-  /** The events that the node applied until it had caught up, including those that were appended in the meantime. */
+  /**
+   * The number of events that the node applied while catching up, including those that were appended in the meantime.
+   */
   readonly appliedEvents: number
   /** The time from the first answer of the new process until it had caught up. */
   readonly seconds: number
@@ -62,7 +64,7 @@ async function measure(target: Target, { missedEvents, appendsPerSecond, report,
       () => appends.acknowledged++,
       () => appends.failed++,
     )
-  // The client has to find the leader while every node still answers.
+  // Append once, so that the client finds the leader while all nodes are still responding.
   await target.append(0)
   signalNode(follower, target.pids, 'SIGSTOP')
   await callAtRate({ perSecond: appendsPerSecond, count: missedEvents, signal }, (turn) => {
@@ -83,7 +85,10 @@ async function measure(target: Target, { missedEvents, appendsPerSecond, report,
   }
 }
 
-/** A node has caught up when it has all the events that had been acknowledged a moment earlier. */
+/**
+ * Waits until the node has caught up, which means that it has all the events that had been acknowledged a moment
+ * earlier.
+ */
 async function watch(
   node: NodeProcess,
   acknowledged: () => number,
@@ -100,7 +105,7 @@ async function watch(
   }
 }
 
-/** Returns undefined if the node does not answer. */
+/** Returns the node's last position, or undefined if the node does not answer. */
 async function positionOf({ url }: NodeProcess): Promise<number | undefined> {
   try {
     return ((await (await request(new URL('/node', url))).body.json()) as { readonly position?: number }).position

@@ -1,6 +1,7 @@
 /**
- * Compares appends on two clusters. Both run at the same time, and their rounds alternate, because the speed of a shared
- * machine varies more than most differences do. Each ratio compares two rounds that ran one after the other.
+ * Compares appends on two clusters. Both clusters are up at the same time, and take turns running a round. This is
+ * necessary because the speed of a shared machine fluctuates by more than most of the differences being measured. Each
+ * ratio compares two rounds that ran one after the other.
  */
 import { readFileSync } from 'node:fs'
 import Table from 'cli-table3'
@@ -21,7 +22,7 @@ export interface ComparedCluster {
 }
 
 export interface CompareClustersOptions {
-  /** The number of rounds of each cluster, for each load. */
+  /** How many rounds each cluster runs at each load. */
   readonly rounds: number
   readonly roundMilliseconds: number
   readonly warmUpMilliseconds: number
@@ -31,7 +32,10 @@ export interface CompareClustersOptions {
 }
 
 export interface MeasuredRound extends Round {
-  /** The processor time for one append, in microseconds: that of the nodes, and that of their databases. */
+  /**
+   * The processor time that the nodes use per append, in microseconds. `postgresMicroseconds` is the same for their
+   * databases.
+   */
   readonly nodeMicroseconds: number
   readonly postgresMicroseconds: number
 }
@@ -97,17 +101,22 @@ const measures = [
   { name: 'CPU µs per append, Postgres', of: (round: MeasuredRound) => round.postgresMicroseconds, digits: 0 },
 ] as const
 
-/** Processor time is counted in ticks of 10 ms. In a short round it may be 0, so there is no ratio. */
+/**
+ * Formats a ratio. Processor time is counted in ticks of 10 ms, so it may be 0 in a short round. In that case, there is
+ * no ratio.
+ */
 function ratioText(ratio: number): string {
   return Number.isFinite(ratio) ? ratio.toFixed(2) : '–'
 }
 
-/** Returns the ratio of each pair of neighbouring rounds, in ascending order. */
+/**
+ * Pairs each round on `other` with the matching round on `base`. Returns the ratios `other / base`, in ascending order.
+ */
 function ratiosOf({ base, other }: ComparedFigures, of: (round: MeasuredRound) => number): readonly number[] {
   return other.map((round, at) => of(round) / of(base[at]!)).toSorted((one, another) => one - another)
 }
 
-/** Returns the median of the ratios of neighbouring rounds. */
+/** Returns the median of the ratios `other / base`. Each ratio compares two rounds that ran one after the other. */
 export function ratioOf(figures: ComparedFigures, measure: ClusterGoal['measure']): number {
   return medianOf(ratiosOf(figures, (round) => round[measure]))
 }

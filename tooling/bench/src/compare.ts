@@ -25,7 +25,10 @@ interface Measured {
 
 const measures: readonly Measure[] = ['appendsPerSecond', 'eventsPerSecond', 'p50Milliseconds', 'p99Milliseconds']
 
-/** Compares every pair of stores that has a goal. Also compares Synod's first target with every other store. */
+/**
+ * Compares each pair of stores for which a goal is defined. Also compares the first Synod target with every store that
+ * is not Synod.
+ */
 export function compare(figures: {
   readonly append: readonly AppendFigures[]
   readonly replay: readonly ReplayFigures[]
@@ -35,7 +38,7 @@ export function compare(figures: {
   return [
     ...[...loads].flatMap(([inFlight, ofLoad]) => compareWork('append', ofLoad, inFlight)),
     ...compareWork('replay', figures.replay),
-    // Leave out the rate, because the benchmark itself sets it.
+    // Leave out the event rate, because it is set by the benchmark rather than achieved by the store.
     ...compareWork(
       'live',
       figures.live.map(({ store, median: { p50Milliseconds, p99Milliseconds }, rounds }) => ({

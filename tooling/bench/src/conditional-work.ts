@@ -11,7 +11,7 @@ export interface ConditionalFigures {
   readonly inFlight: number
   readonly plain: AppendFigures['median']
   readonly conditional: AppendFigures['median']
-  /** The puts of etcd with the same load. Absent if etcd is not measured. */
+  /** The results for etcd's puts under the same load. Absent if etcd is not measured. */
   readonly etcd?: AppendFigures['median']
   readonly rounds: readonly ConditionalRound[]
 }

@@ -4,9 +4,9 @@ import { eventBody } from './event-body.ts'
 import { streamsCount, type RunningStore } from './target.ts'
 
 /**
- * Starts Emmett with its defaults, on one Postgres with the same settings as a Synod node's. The one difference is that
- * the WAL is filled with zeros in advance. That is Postgres' default, and is better when every append needs a sync. The
- * pool has ten connections; more did not make it faster.
+ * Starts Emmett with its defaults, on a single Postgres server. The server has the same settings as a Synod node's
+ * server, except that new WAL files are filled with zeros in advance. That is Postgres' default, and is better when
+ * every append needs a sync. The pool has ten connections; more did not make it faster.
  */
 export async function startEmmett(): Promise<RunningStore> {
   const server = await temporaryPostgres({ settings: { wal_init_zero: 'on' } })

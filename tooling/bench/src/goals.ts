@@ -1,10 +1,13 @@
 import type { Bound } from './ratios.ts'
 import type { StoreKey } from './target.ts'
 
-/** A goal of the project: a figure of Synod divided by the same figure of another store in the same run. */
+/**
+ * A performance goal of the project. It sets a bound on a ratio: one of Synod's figures divided by the same figure for
+ * another store in the same run.
+ */
 export interface Goal extends Bound {
   readonly work: 'append' | 'replay' | 'live'
-  /** The load of an append goal. */
+  /** The number of appends in flight at which the goal applies. Only for append goals. */
   readonly inFlight?: number
   readonly store: StoreKey
   readonly peer: StoreKey
@@ -22,13 +25,13 @@ export const goals: readonly Goal[] = [
   { work: 'live', store: 'synod', peer: 'jetstream', measure: 'p99Milliseconds', atMost: 2 },
 ]
 
-/** A goal for the ratio of the same figure on two Synod clusters. */
+/** A goal that compares two Synod clusters. It sets a bound on the ratio between their results for one measure. */
 export interface ClusterGoal extends Bound {
   readonly inFlight: number
   readonly measure: 'appendsPerSecond' | 'p50Milliseconds'
 }
 
-/** These goals limit the cost of TLS and tokens. */
+/** These goals limit how much TLS and tokens may slow a cluster down. */
 export const lockGoals: readonly ClusterGoal[] = [
   { inFlight: 256, measure: 'appendsPerSecond', atLeast: 0.85 },
   { inFlight: 1, measure: 'p50Milliseconds', atMost: 1.15 },
@@ -41,11 +44,12 @@ export const growthGoal: ClusterGoal = { inFlight: 256, measure: 'appendsPerSeco
 export const buildShareMin = 0.85
 
 /**
- * Goals for the rate of conditional appends: relative to plain appends, and relative to etcd's puts with the same load.
+ * Two goals for the rate of conditional appends. `plain` is relative to the rate of plain appends, and `etcd` is
+ * relative to etcd's rate of puts under the same load.
  */
 export const conditionalGoals = { plain: { atLeast: 0.6 }, etcd: { atLeast: 2 } } as const satisfies Record<string, Bound>
 
-/** A node that was down must apply at least this many events per second. */
+/** A node that is catching up after downtime must apply at least this many events per second. */
 export const catchUpEventsPerSecondGoal = 25_000
 
 /** A node's own process must not take more memory than this under full load. */

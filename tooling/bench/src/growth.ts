@@ -1,6 +1,6 @@
 /**
- * Measures what growth costs: appends to random streams of a large store, compared with the usual appends on a store that
- * began empty.
+ * Measures how much slower appends get as a store grows. It compares appends to random streams of a large store with
+ * the usual append workload on a store that started empty.
  */
 import { compareClusters, comparedReport, type CompareClustersOptions, type ComparedFigures } from './compare-clusters.ts'
 import { growthGoal } from './goals.ts'
@@ -12,7 +12,7 @@ export interface GrowthOptions extends Omit<CompareClustersOptions, 'loads'> {
   readonly streams: number
 }
 
-/** The goal is for a store with this many streams. */
+/** The growth goal applies to a store with this many streams. */
 export const grownStreams = 1_000_000
 /** The large store begins with this many events in each stream. */
 const eventsPerStream = 10
@@ -20,7 +20,7 @@ const names = ['empty', 'large'] as const
 const fillInFlight = 256
 const reportStreams = 100_000
 
-/** @throws BenchError, or the signal's reason */
+/** Measures appends to a large store and to one that started empty. @throws BenchError, or the signal's reason */
 export function benchGrowth(options: GrowthOptions): Promise<ComparedFigures[]> {
   const store = { transport: 'tcp', protocol: multiPaxos } as const
   return compareClusters(
@@ -40,7 +40,7 @@ export function growthReport(streams: number, figures: readonly ComparedFigures[
   ].join('\n')
 }
 
-/** Creates the streams, and returns a target that appends to random ones. */
+/** Creates the streams, and returns a target that sends each append to a randomly chosen stream. */
 async function fill(target: Target, { streams, report, signal }: GrowthOptions): Promise<Target> {
   const appendTo = (stream: number, count: number): Promise<void> => target.appendTo!(`grown-${stream}`, count)
   let next = 0

@@ -7,8 +7,8 @@ import { eventBody, type EventBody } from './event-body.ts'
 import { streamsCount, type LiveDoor, type ReplayDoor, type RunningStore } from './target.ts'
 
 /**
- * Each kind of work has its own stream, so that it does not read what another one has written. The subjects of a stream
- * are `<name>.<n>`.
+ * The names of the JetStream streams. Each workload has its own stream, so that it never reads messages from another
+ * workload. The subjects of a stream are `<name>.<n>`.
  */
 const streams = { append: 'append', replay: 'replay', live: 'live' } as const
 const leaderMillisecondsMax = 20_000
@@ -17,8 +17,8 @@ const fillInFlight = 512
 const pullMessagesMax = 10_000
 
 /**
- * Starts three nats-servers, with file-based streams of three replicas and JetStream's defaults: an acknowledgement
- * waits until a quorum has written to the page cache, and the servers sync every two minutes.
+ * Starts three nats-servers. Each stream is file-based, has three replicas, and uses JetStream's defaults: an
+ * acknowledgement waits until a quorum has written to the page cache, and the servers sync every two minutes.
  * @throws ServerError `nats_not_found` if nats-server is neither installed nor available for download
  */
 export async function startJetstream(signal: AbortSignal): Promise<RunningStore> {

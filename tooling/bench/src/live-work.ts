@@ -6,7 +6,7 @@ import { medianOf } from './median-of.ts'
 import type { LiveDoor, StoreKey, Target } from './target.ts'
 
 export interface LiveRound {
-  /** The time from the call that appends an event until the subscriber has parsed it. */
+  /** The median time from the call that appends an event until the subscriber has parsed that event. */
   readonly p50Milliseconds: number
   readonly p99Milliseconds: number
   /** The rate that was actually reached. */
@@ -26,7 +26,7 @@ export interface LiveFigures {
 /** How long to wait for events after the last one was appended. */
 const arrivalMillisecondsMax = 5_000
 
-/** Runs an open loop: events are appended at a fixed rate, whether or not earlier ones have arrived. */
+/** Runs an open loop: events are appended at a fixed rate, whether or not earlier ones have reached the subscriber. */
 export async function liveWork(targets: readonly Target[], { plan, report, signal }: WorkOptions): Promise<LiveFigures[]> {
   const measured = targets.flatMap((target) =>
     target.live === undefined ? [] : [{ target, door: target.live, rounds: [] as LiveRound[], nextNumber: 1 }],
@@ -52,8 +52,8 @@ export async function liveWork(targets: readonly Target[], { plan, report, signa
 
 interface LiveRate extends Rate {
   /**
-   * The number of the first event. Each number is used only once, so that a late event of an earlier round is not
-   * counted in this one.
+   * The number that identifies the first event of this round. Numbers are never reused, so that a late event from an
+   * earlier round is not counted in this one.
    */
   readonly firstNumber: number
 }

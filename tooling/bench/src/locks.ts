@@ -1,13 +1,13 @@
 /**
- * Measures what security costs: appends on a cluster that uses TLS everywhere and asks its clients for a token, compared
- * with those on an open one.
+ * Measures the cost of security. Compares appends on two clusters: one that uses TLS everywhere and requires a token
+ * from its clients, and one that does neither.
  */
 import { compareClusters, comparedReport, type CompareClustersOptions, type ComparedFigures } from './compare-clusters.ts'
 import { lockGoals } from './goals.ts'
 import { multiPaxos } from './synod-protocols.ts'
 
 const names = ['open', 'locked'] as const
-/** `synod start` turns on TLS and tokens if other machines can reach the cluster. */
+/** Makes the cluster reachable from other machines, which causes `synod start` to turn on TLS and tokens. */
 const reachable = { ...multiPaxos, arguments: ['--host', '0.0.0.0'] }
 
 /** @throws BenchError, or the signal's reason */

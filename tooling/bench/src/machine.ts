@@ -9,7 +9,9 @@ export interface Machine {
   readonly memoryBytes: number
   readonly system: string
   readonly node: string
-  /** The median time for writing 4 KiB and syncing it with fdatasync, where the stores keep their data. */
+  /**
+   * The median time to write 4 KiB and sync it with fdatasync, measured on the disk where the stores keep their data.
+   */
   readonly syncMilliseconds: number
 }
 

@@ -21,7 +21,7 @@ const full: BenchPlan = {
   memoryMilliseconds: 60_000,
   pauseMilliseconds: 5_000,
 }
-/** Each round starts its own cluster, which takes time, so the rounds are shorter. */
+/** The plan for comparing protocols. Its rounds are shorter, because each one also has to start its own cluster. */
 const protocols: BenchPlan = { ...full, roundMilliseconds: 5_000 }
 const quick: BenchPlan = {
   ...common,
@@ -32,10 +32,10 @@ const quick: BenchPlan = {
   memoryMilliseconds: 2_000,
   pauseMilliseconds: 3_000,
 }
-/** The time limit of a run, without cleaning up and without the time for measuring memory. */
+/** The time limit for a run, not counting the cleanup and the memory measurement. */
 const fullMillisecondsMax = 1_800_000
 const quickMillisecondsMax = 300_000
-/** Additional time for starting a cluster in each round of each protocol. */
+/** Added to the time limit when protocols are compared, because each round of each protocol starts its own cluster. */
 const protocolsMillisecondsMax = 900_000
 
 interface Options {
@@ -139,7 +139,10 @@ try {
 }
 clearTimeout(deadline)
 
-/** Returns an option that replaces the usual comparison, and so cannot be combined with another such option. */
+/**
+ * Creates a command-line option that runs another benchmark instead of the usual comparison. Two such options cannot be
+ * combined.
+ */
 function alone(flags: string, description: string): Option {
   const option = new Option(flags, description)
   const others = ['against', 'locks', 'growth', 'catchUp', 'only', 'work', 'minutes', 'markdown']

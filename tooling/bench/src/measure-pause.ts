@@ -6,8 +6,8 @@ const inFlight = 16
 const beforeKillMilliseconds = 500
 
 /**
- * Measures the longest time without an acknowledgement after a kill, while clients append. They continue for
- * `milliseconds` after the kill.
+ * Kills a process while clients are appending, and measures the longest time without an acknowledgement after the kill.
+ * The parameter `milliseconds` says how long the clients keep appending after the kill.
  */
 export async function measurePause(
   target: Target,

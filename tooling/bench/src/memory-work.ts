@@ -13,7 +13,7 @@ export interface MemoryFigures {
   readonly nodes: readonly NodeMemory[]
 }
 
-/** The resident memory of a node's own process, in bytes. */
+/** The resident memory of the node process itself, in bytes. */
 export interface NodeMemory {
   readonly id: string
   readonly isLeader: boolean
@@ -73,7 +73,10 @@ function residentBytes(pid: number): number {
   return kibibytes(`/proc/${pid}/status`, 'VmRSS') ?? 0
 }
 
-/** Adds up the memory of those processes that still exist and may be inspected. Returns undefined if there are none. */
+/**
+ * Adds up the memory of the processes, counting shared pages once. Skips processes that have ended or cannot be
+ * inspected, and returns undefined if that leaves none.
+ */
 function sharedOnceBytes(pids: readonly number[]): number | undefined {
   const sizes = pids.flatMap((pid) => kibibytes(`/proc/${pid}/smaps_rollup`, 'Pss') ?? [])
   return sizes.length === 0 ? undefined : sizes.reduce((sum, size) => sum + size, 0)

@@ -20,7 +20,7 @@ export function processTree(roots: readonly number[]): number[] {
 
 interface Process {
   readonly parent: number
-  /** The processor time of the process and of its children that have ended, in ticks of the kernel. */
+  /** The processor time used by the process and by its terminated children, in kernel clock ticks. */
   readonly ticks: number
 }
 
@@ -31,8 +31,8 @@ function processTable(): Map<number, Process> | undefined {
     if (!/^\d+$/.test(name)) continue
     try {
       const stat = readFileSync(`/proc/${name}/stat`, 'latin1')
-      // The command may itself contain spaces and parentheses. The fields after it are state, parent, … The 12th to
-      // 15th are utime, stime, cutime and cstime.
+      // The command name may itself contain spaces and parentheses. The fields after it are state, parent, and so on.
+      // The 12th to 15th of these fields are utime, stime, cutime and cstime.
       const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
       const ticks = fields.slice(11, 15).reduce((sum, field) => sum + Number(field), 0)
       table.set(Number(name), { parent: Number(fields[1]), ticks })

@@ -14,23 +14,26 @@ import type { ProtocolDoor, Target } from './target.ts'
 /** The cost of appends with one protocol and one load. */
 export interface ProtocolFigures extends AppendFigures {
   readonly protocol: string
-  /** The pauses after kills. They do not depend on the load, so all loads of a protocol have the same ones. */
+  /**
+   * The pauses in service after a process was killed. They do not depend on the load, so the same pauses are reported
+   * for every load of a protocol.
+   */
   readonly pauses: readonly Pause[]
 }
 
 /** The result of killing a process while clients append. */
 export interface Pause {
   readonly killed: string
-  /** The longest time without an acknowledgement in each round. */
+  /** For each round, the longest time without an acknowledgement. */
   readonly milliseconds: readonly number[]
 }
 
 interface Measured {
   readonly target: Target
   readonly protocol: string
-  /** By the number of appends in flight. */
+  /** The measured rounds, keyed by the number of appends in flight. */
   readonly loads: Map<number, Round[]>
-  /** By the kind of process that was killed. */
+  /** The lengths of the pauses, keyed by the kind of process that was killed. */
   readonly pauses: Map<string, number[]>
 }
 

@@ -1,4 +1,4 @@
-/** The smallest and the largest ratio of two neighbouring rounds. */
+/** The smallest and the largest ratio between two figures that were measured in the same round. */
 export interface Spread {
   readonly min: number
   readonly max: number

@@ -15,11 +15,11 @@ export interface Round {
    */
   readonly loadCores: number
   /**
-   * The processor time of all processes of the store for 1,000 appends, in seconds. Absent if the system does not
-   * report it.
+   * The processor time that the store used per 1,000 appends, in seconds, summed over all its processes. Absent if the
+   * system does not report it.
    */
   readonly storeSecondsPer1000?: number
-  /** The messages and commits of the nodes per append. Absent if the store does not report them. */
+  /** The number of messages and commits per append, on the store's nodes. Absent if the store does not report them. */
   readonly perAppend?: ClusterCounts
   /** The error of one failed append. */
   readonly failure?: string

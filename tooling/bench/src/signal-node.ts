@@ -2,7 +2,10 @@ import { BenchError } from './bench-error.ts'
 import { processTree } from './processor-time.ts'
 import type { NodeProcess } from './target.ts'
 
-/** Sends a signal to a node. `roots` are the processes that this run has started. @throws BenchError */
+/**
+ * Sends a signal to a node. `roots` are the processes that this run has started. On Linux, the node must be one of them
+ * or a descendant. @throws BenchError
+ */
 export function signalNode({ id, pid }: Pick<NodeProcess, 'id' | 'pid'>, roots: readonly number[], signal: NodeJS.Signals): void {
   if (process.platform === 'linux' && !processTree(roots).includes(pid))
     throw new BenchError(`${id} reports the process id ${pid}, which does not belong to this run, so it was not sent ${signal}`)

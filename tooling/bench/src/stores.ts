@@ -8,7 +8,7 @@ import { startSequencedStore } from './synod-sequenced-store.ts'
 import { startSynodStore } from './synod-store.ts'
 import type { RunningStore, StoreKey } from './target.ts'
 
-/** A store that can be measured: how to start it, and the keys of its targets. */
+/** A store that can be benchmarked: how to start it, and the keys that identify its benchmark targets. */
 export interface StoreStart {
   readonly name: string
   readonly keys: readonly StoreKey[]

@@ -25,8 +25,8 @@ export function synodClientTarget(
 ): Target & { close(): Promise<void> } {
   const { urls, token, pid } = cluster
   const client = connect<Measured>({ nodes: urls, token })
-  // A client that only subscribes stays at the first node that it reaches, so it is given only the leader's URL.
-  // JetStream's subscriber uses the leader, too.
+  // A client that only subscribes stays connected to the first node it reaches. To make that node the leader, the
+  // subscriber is given only the leader's URL. JetStream's subscriber also reads from the leader.
   const subscriber = connect<Measured>({ nodes: leaderUrl === undefined ? urls : [leaderUrl], token })
   const event = measured()
   const postgresVersion = readFileSync(join(cluster.data, 'n1', 'postgres', 'PG_VERSION'), 'utf8').trim()
@@ -68,7 +68,10 @@ function measured(number = 0): Measured {
   return { type: 'Measured', data: eventBody(number) }
 }
 
-/** Models a name that must be unique: the condition holds because no event has the tag of the new event yet. */
+/**
+ * Simulates reserving a unique name. Each conditional append requires that no event has its tag yet. Every tag is new,
+ * so the condition always holds.
+ */
 function conditionalDoor(client: Client<Measured>): ConditionalDoor {
   const run = randomUUID()
   let turn = 0

@@ -22,7 +22,7 @@ export async function synodCluster({ urls, token }: Pick<SynodProcess, 'urls' | 
   const deadline = performance.now() + leaderMillisecondsMax
   for (; performance.now() < deadline; await sleep(100)) {
     signal.throwIfAborted()
-    // The node may have been killed a moment ago.
+    // If the request fails, try again: the node may have been killed a moment ago.
     const answer = await request(new URL('/cluster', urls[0]), { headers }).catch(() => undefined)
     if (answer?.statusCode !== 200) continue
     const { role, leader, nodes } = (await answer.body.json()) as ClusterBody

@@ -37,7 +37,7 @@ const messageCharactersMax = 4_000
 
 /**
  * Runs `start` as a new user would, on free ports and with data in a temporary folder.
- * @throws BenchError with its output, if it ends or is not ready within two minutes
+ * @throws BenchError with the output of `start`, if the command exits or is not ready within two minutes
  */
 export async function startSynod(
   { root, transport, arguments: more, environment }: SynodStart,
@@ -72,8 +72,8 @@ export async function startSynod(
 }
 
 /**
- * If `start` has secured the cluster with TLS and tokens, returns the token that it created, and lets this process
- * trust the certificates of the nodes.
+ * If `start` has secured the cluster with TLS and tokens, makes this process trust the nodes' certificates, and returns
+ * the token that `start` created.
  */
 function enterLocked(data: string): string | undefined {
   const tokenFile = join(data, 'admin-token')

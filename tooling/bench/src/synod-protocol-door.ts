@@ -8,7 +8,10 @@ import type { ClusterCounts, ProtocolDoor } from './target.ts'
 
 const nodesMillisecondsMax = 60_000
 
-/** `client` is the client that appends. If there is no leader, the node that it uses is killed. */
+/**
+ * Lets the benchmark read the cluster's counters and kill the leader. `client` is the client that sends the appends. If
+ * there is no leader, the node that this client uses is killed instead.
+ */
 export function synodProtocolDoor(name: string, cluster: SynodProcess, client: Pick<Client, 'status'>): ProtocolDoor {
   return {
     name,
@@ -37,8 +40,8 @@ function sumOf(pages: readonly string[], metric: string): number {
 }
 
 /**
- * Waits until all nodes serve, so that a majority remains, and then kills the leader. If there is none, kills the node
- * that the client uses.
+ * Kills the leader or, if there is no leader, the node that the client uses. First waits until all nodes are serving,
+ * so that a majority survives the kill.
  */
 async function killServingNode(cluster: SynodProcess, client: Pick<Client, 'status'>): Promise<string> {
   const { nodes } = await synodCluster(cluster, AbortSignal.timeout(nodesMillisecondsMax))

@@ -1,10 +1,13 @@
 import type { Target } from './target.ts'
 
-/** A consensus protocol with the arguments that select it, and what an acknowledgement guarantees with it. */
+/**
+ * A consensus protocol, the command-line arguments that select it, and the durability that its acknowledgements
+ * guarantee.
+ */
 export interface SynodProtocol {
   readonly target: Pick<Target, 'key' | 'name' | 'durable'>
   readonly protocol: string
-  /** Whether the protocol has a leader, which clients then use. */
+  /** Whether the protocol has a leader. If it does, clients send their requests to the leader. */
   readonly leads: boolean
   readonly arguments: readonly string[]
 }
@@ -32,7 +35,7 @@ export const otherCores: readonly SynodProtocol[] = [
     arguments: ['--consensus', '@synod/consensus-raft'],
   },
   {
-    target: { key: 'synod-fast-paxos', name: 'Synod on Fast Paxos', durable: 'fsync at 3 of 3; at 2 when one is away' },
+    target: { key: 'synod-fast-paxos', name: 'Synod on Fast Paxos', durable: 'fsync at 3 of 3 (2 if a node is down)' },
     protocol: 'Fast Paxos',
     leads: false,
     arguments: ['--consensus', '@synod/consensus-fast-paxos'],

@@ -47,7 +47,7 @@ function withNats(door: ProtocolDoor, nats: NatsCluster): ProtocolDoor {
   }
 }
 
-/** Counts the messages between the servers and their clients, in both directions, and between the servers. */
+/** Counts the NATS messages: those between servers and clients, in both directions, and those between servers. */
 async function natsMessages({ servers }: NatsCluster): Promise<number> {
   const counts = await Promise.all(
     servers.map(async ({ host, monitorPort }) => {

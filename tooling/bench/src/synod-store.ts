@@ -12,7 +12,10 @@ import type { RunningStore } from './target.ts'
 export interface SynodStoreOptions {
   readonly transport: SynodTransport
   readonly protocol: SynodProtocol
-  /** The repository clone whose build is measured, using that build's own client. Default: this clone. */
+  /**
+   * The repository clone to measure. The benchmark uses both the nodes and the client library of that clone's build.
+   * Default: this clone.
+   */
   readonly root?: string
   /** Environment variables for `start`, in addition to those of this process. */
   readonly environment?: NodeJS.ProcessEnv
@@ -45,8 +48,8 @@ export async function startSynodStore(options: SynodStoreOptions, signal: AbortS
 }
 
 /**
- * Returns `connect` from the client of the build that is measured, because builds may differ in how clients talk to
- * them.
+ * Returns the `connect` function from the client library of the build being measured. Each build needs its own client,
+ * because the client protocol may differ between builds.
  */
 async function connectOf(root: string): Promise<typeof connect> {
   const client = root === ownRoot ? '@synod/client' : pathToFileURL(join(root, 'packages', 'client', 'src', 'index.ts')).href

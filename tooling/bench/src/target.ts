@@ -1,4 +1,4 @@
-/** A store under load, used in one particular way. */
+/** Something that the benchmark measures: a store, together with one particular way of using it. */
 export interface Target {
   readonly key: StoreKey
   readonly name: string
@@ -6,9 +6,12 @@ export interface Target {
   readonly durable: string
   /** How the load generator accesses the store. */
   readonly client: string
-  /** The processes of the store, without the load generator. Their descendants are counted too. */
+  /** The ids of the store's processes, not including the load generator. Measurements also cover their descendants. */
   readonly pids: readonly number[]
-  /** Prepares the target for this many concurrent appends. Later calls of `append` use what it opened. */
+  /**
+   * Prepares the target for this many concurrent appends. Later calls of `append` use the resources that this call
+   * opened.
+   */
   prepare(inFlight: number): Promise<void>
   /**
    * Appends one event. Resolves when the store has acknowledged it, and rejects otherwise. `turn` increases with each
@@ -35,8 +38,8 @@ export interface NodeProcess {
 }
 
 /**
- * The consensus protocol of a Synod cluster: counters for what it sends and writes, and the processes that can be
- * killed.
+ * Access to the consensus protocol of a Synod cluster: counters of its messages and writes, and functions that kill its
+ * processes.
  */
 export interface ProtocolDoor {
   readonly name: string
@@ -52,16 +55,16 @@ export interface ProtocolDoor {
 export interface ClusterCounts {
   /** All messages between processes, except for client traffic. */
   readonly messages: number
-  /** Transactions of the nodes' logs. Each one needs an fsync. */
+  /** The number of transactions committed to the nodes' logs. Each one needs an fsync. */
   readonly commits: number
 }
 
-/** Appends with a condition on existing events, which the store checks. */
+/** Makes conditional appends: the store checks a condition on the existing events before it appends. */
 export interface ConditionalDoor {
   readonly condition: string
   /**
-   * Appends one event. Resolves when the store has acknowledged it, and rejects otherwise. The condition of a
-   * `conditional` append holds.
+   * Appends one event. Resolves when the store has acknowledged it, and rejects otherwise. A `conditional` append uses
+   * a condition that always holds.
    */
   append(kind: 'plain' | 'conditional'): Promise<void>
 }
@@ -70,7 +73,7 @@ export interface ConditionalDoor {
 export interface ReplayDoor {
   /** Describes how the events are read. */
   readonly reader: string
-  /** Appends this many events for `read`. Called once. */
+  /** Appends this many events, which `read` then reads back. Called once. */
   fill(count: number): Promise<void>
   /** Reads from the first event. Resolves when the last of `count` events has been parsed. */
   read(count: number, signal: AbortSignal): Promise<void>
@@ -79,7 +82,10 @@ export interface ReplayDoor {
 /** Delivers new events to a waiting subscriber. */
 export interface LiveDoor {
   readonly subscriber: string
-  /** Resolves when the subscription is active. `onEvent` gets the number of each event published after that. */
+  /**
+   * Resolves when the subscription is active. `onEvent` is then called for each new event, with the number that was
+   * passed to `publish`.
+   */
   subscribe(onEvent: (number: number) => void, signal: AbortSignal): Promise<{ close(): Promise<void> }>
   /** Appends an event that carries this number. Resolves when the store has acknowledged it. */
   publish(number: number): Promise<void>

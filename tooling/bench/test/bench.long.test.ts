@@ -82,7 +82,8 @@ it(
     ])
     for (const { rounds, median, pauses } of result.protocols) {
       expect(rounds).toMatchObject([{ failures: 0 }])
-      // Several entries may share a commit. Each entry has to be sent to the stream, and from there to the nodes.
+      // Several entries may share a commit. Each entry takes at least one message to the JetStream stream, and further
+      // messages from there to the nodes.
       expect(median.perAppend?.commits).toBeGreaterThan(0.5)
       expect(median.perAppend?.messages).toBeGreaterThan(2)
       expect(pauses.map(({ killed, milliseconds }) => [killed, milliseconds.length])).toEqual([
@@ -117,7 +118,7 @@ it('compares a large store with an empty one', { timeout: 240_000 }, async ({ si
   const figures = await benchGrowth({ streams: 500, rounds: 1, roundMilliseconds: 300, warmUpMilliseconds: 100, report, signal })
   expect(figures).toMatchObject([{ inFlight: 256, base: [{ failures: 0 }], other: [{ failures: 0 }] }])
   expect(growthReport(500, figures)).toMatch(/^large +began with 5,000 events in 500 streams/m)
-  // The goal is only for the full size.
+  // The report only shows the goal for a full-size run.
   expect(growthReport(500, figures)).not.toMatch(/^goal/m)
   expect(growthReport(1_000_000, figures)).toMatch(/^goal .*appends\/s with 256 in flight, large ÷ empty: × \d+\.\d\d \(≥ 0\.90/m)
 })

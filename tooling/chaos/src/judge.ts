@@ -1,6 +1,6 @@
 /**
- * Judges a run: compares the events of all nodes, and runs the simulator's checkers on what the clients saw. The load
- * has ended, and every append has an answer.
+ * Checks the results of a run: compares the events of all nodes, and runs the simulator's checkers on what the clients
+ * saw. By this point, the load must have ended and every append must have been answered.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { checkGroup, checkHistory, type SeenEvent, type WitnessEvent } from '@synod/simulator/checkers'
@@ -50,7 +50,7 @@ export async function judge(cluster: Cluster, load: Load): Promise<readonly Viol
   const head = Math.max(...logs.map(({ witness }) => witness.length))
   violations.push(...(await waitForReaders(load, head)))
   const isAlike = violations.every(({ kind }) => kind !== 'agreement')
-  // If the nodes differ, the clients may have seen either log.
+  // If the nodes' logs differ, the clients may have seen any of them, so check the history against each one.
   for (const { witness } of isAlike ? logs.slice(0, 1) : logs) {
     const { appends, claims, reads, followed } = history
     const subscriptions = [{ subscriber: 'follower', from: 1, messages: followed }]
@@ -80,9 +80,9 @@ function firstDifference(one: readonly SeenEvent[], other: readonly SeenEvent[])
 }
 
 /**
- * Returns the log of a node, including its hidden events, which no read returns. The hidden events are known from the
- * answers to their appends. Any other event that is missing has been lost. The lost events are added to the log as
- * well, so that each of them is reported only once.
+ * Returns the complete log of a node. Reads do not return hidden events, so those are reconstructed from the answers to
+ * their appends. Any other missing event counts as lost. Lost events are filled in too, so that each one is reported
+ * only once.
  */
 function logOf(node: string, visible: readonly SeenEvent[], { appends }: History): { witness: WitnessEvent[]; lost: Violation[] } {
   const witness: WitnessEvent[] = []

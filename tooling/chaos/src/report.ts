@@ -20,7 +20,7 @@ export function chaosMarkdown(result: ChaosResult): string {
   return `${lines.map((cells) => `| ${cells.join(' | ')} |`).join('\n')}\n\n${figures(result)}`
 }
 
-/** Returns a row for each fault and, if there are several, one for all of them. */
+/** Returns one row for each kind of fault. If there are several kinds, adds a summary row. */
 function rowsOf({ struck }: ChaosResult): string[][] {
   const byFault = [...Map.groupBy(struck, ({ fault }) => fault)]
   return [...byFault, ...(byFault.length > 1 ? [['all', struck] as const] : [])].map(([fault, some]) => rowOf(fault, some))

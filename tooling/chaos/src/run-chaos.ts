@@ -1,4 +1,4 @@
-/** Runs a cluster under load, injects one fault after another, and judges what the clients saw. */
+/** Runs a cluster under load, injects one fault after another, and checks what the clients saw. */
 import { appendFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -14,7 +14,7 @@ export interface ChaosOptions extends ClusterOptions {
   readonly milliseconds: number
   readonly seed: string
   readonly report: (text: string) => void
-  /** Ends the run early. The run is still judged. */
+  /** Ends the run early. Its results are still checked. */
   readonly signal: AbortSignal
 }
 

@@ -1,4 +1,4 @@
-/** Runs `pnpm chaos` as a person would: for a minute, and with damage that it has to notice. */
+/** Runs `pnpm chaos` as a user would: for a minute, and with damage that the command has to detect. */
 import { execFile } from 'node:child_process'
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,6 +1,6 @@
 /**
  * Publishes all packages to a registry on this machine, and uses them like somebody who has never seen this repository:
- * `npx synod start` in an empty folder, `npm install @synod/client`, and the first code of the README.
+ * `npx synod start` in an empty folder, `npm install @synod/client`, and the first code example in the README.
  */
 import { existsSync, globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { stripTypeScriptTypes } from 'node:module'
@@ -21,7 +21,7 @@ const readyMillisecondsMax = 30_000
 const published = publishedPackages().map(({ manifest }) => manifest.name)
 /** The packages with code to import. The console only has a page. */
 const libraries = published.filter((name) => name !== '@synod/console')
-/** The first TypeScript code of the README. */
+/** The first TypeScript code block in the README. */
 const [, firstCode = ''] = /^```ts\n(.*?)^```$/ms.exec(readFileSync(join(clone, 'README.md'), 'utf8')) ?? []
 
 const root = mkdtempSync(join(tmpdir(), 'synod-install-'))
@@ -73,7 +73,7 @@ test('the types of the installed client are complete', { timeout: 60_000 }, asyn
   const compiler = join(clone, 'node_modules', 'typescript', 'bin', 'tsc')
   for (const modules of [['nodenext'], ['esnext', '--moduleResolution', 'bundler']]) {
     const strict = ['--strict', '--noEmit', '--target', 'esnext', '--module', ...modules]
-    // The compiler of the clone needs a newer Node than the user's.
+    // Use the Node that runs this test, because the repository's compiler needs a newer version than the user has.
     const { stdout } = await user.run(process.execPath, compiler, ...strict, 'first.mts').catch((error: { stdout: string }) => error)
     expect(stdout).toBe('')
   }

@@ -13,8 +13,8 @@ import { signalGroup } from './signal-group.ts'
 
 const run = promisify(execFile)
 /**
- * The program of the registry. It is downloaded when the test runs, because as a dependency it would double the number
- * of packages that everybody installs.
+ * The registry server. It is downloaded when the test runs, because as a dependency it would double the number of
+ * packages that everyone has to install.
  */
 const program = 'verdaccio@6.10.4'
 const startMillisecondsMax = 90_000
@@ -82,8 +82,8 @@ export class LocalRegistry implements AsyncDisposable {
 }
 
 /**
- * Deletes output whose source was renamed or deleted, because it would also be published. The rest stays, so that
- * nothing has to be built twice.
+ * Deletes build output whose source file was renamed or deleted, because that output would be published too. All other
+ * output stays, to avoid building it twice.
  */
 function removeOrphans(folder: string): void {
   for (const file of globSync('dist/**/*.{js,ts,map}', { cwd: folder })) {

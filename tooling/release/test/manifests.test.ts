@@ -1,4 +1,7 @@
-/** Checks what every published package says about itself, and that it can be installed without the private ones. */
+/**
+ * Checks the `package.json` and README of every published package, and that it can be installed without the private
+ * packages.
+ */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'

@@ -1,7 +1,7 @@
 /**
- * Three machines on which an operator follows docs/operating.md. The test runs the commands of the page, with the files
- * of the installed package, and starts the nodes with the command of the systemd unit. Only the folders and ports
- * differ, because all of them are on this machine. They share one installation.
+ * Simulates three machines on which an operator follows docs/operating.md. The test runs the commands from that page,
+ * using the files of the installed package, and starts the nodes with the command from the systemd unit. Only the
+ * folders and ports differ from the page, because all three nodes run on this machine. They share one installation.
  */
 import { spawn, type ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
@@ -18,7 +18,7 @@ const readyMillisecondsMax = 120_000
 const restartMilliseconds = 1_000
 const codeWithoutRestart = 78
 
-/** The commands in the steps of the page, by the name of the step. */
+/** The commands of each step in docs/operating.md, by the name of the step. */
 const steps = new Map(
   [
     ...readFileSync(join(clone, 'docs/operating.md'), 'utf8').matchAll(
@@ -45,7 +45,7 @@ export class ProductionMachines implements AsyncDisposable {
     return this.#urls.get(id) ?? ''
   }
 
-  /** Installs Synod, copies its files to each machine, and edits them. */
+  /** Installs Synod, copies its service and config files to each machine, and edits those files. */
   async install(): Promise<void> {
     mkdirSync(join(this.#root, 'bin'), { recursive: true })
     await this.step('n1', 'Install Synod')
@@ -72,7 +72,10 @@ export class ProductionMachines implements AsyncDisposable {
       )
   }
 
-  /** Creates certificates and a token, and copies what the other machines need. From then on, this process trusts the nodes. */
+  /**
+   * Creates certificates and a token, and copies the files that the other machines need. Also makes this process trust
+   * the nodes' certificates.
+   */
   async createLocks(): Promise<void> {
     const printed = await this.step('n1', 'Create certificates and a token')
     this.#token = /^[\w-]{43}$/m.exec(printed)?.[0] ?? ''
@@ -83,7 +86,7 @@ export class ProductionMachines implements AsyncDisposable {
     setDefaultCACertificates([...getCACertificates('default'), readFileSync(join(from, 'certificates/authority.pem'), 'utf8')])
   }
 
-  /** Runs the commands of a step of the page. `change` adapts them as the text of the step says. */
+  /** Runs the commands of a step in docs/operating.md. `change` makes the adjustments that the step's text asks for. */
   async step(id: string, name: string, change = (commands: string): string => commands): Promise<string> {
     const commands = steps.get(name)
     if (commands === undefined) throw new Error(`docs/operating.md has no step "${name}", only ${[...steps.keys()].join(', ')}`)
@@ -168,7 +171,9 @@ export class ProductionMachines implements AsyncDisposable {
     )
   }
 
-  /** Replaces the folders in a text with the folders of a machine. */
+  /**
+   * Replaces the system paths in `text`, such as `/etc`, with the test folders that stand in for them on machine `id`.
+   */
   #place(id: string, text: string): string {
     const folders = { '/opt': 'opt', '/usr/local/bin': 'bin', '/etc': `${id}/etc`, '/var/lib/synod': `${id}/state` }
     return Object.entries(folders).reduce((placed, [from, to]) => placed.replaceAll(`${from}`, join(this.#root, to)), text)

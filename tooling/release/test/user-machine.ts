@@ -1,6 +1,6 @@
 /**
- * A machine on which nobody has used Synod yet, as far as its programs can tell: an empty home, an empty folder, and the
- * oldest Node that the packages support.
+ * Simulates a machine on which Synod has never been used. Programs see an empty home directory, an empty working
+ * folder, and the oldest Node that the packages support.
  */
 import { execFile, spawn } from 'node:child_process'
 import { chmodSync, mkdirSync } from 'node:fs'
@@ -12,7 +12,10 @@ import { signalGroup } from './signal-group.ts'
 
 const run = promisify(execFile)
 const runMillisecondsMax = 120_000
-/** Ends an attempt that hangs. Tests that expect a shorter time measure it themselves. */
+/**
+ * The time limit for a cluster to become ready. It only guards against a hang. Tests that expect a faster start measure
+ * the time themselves.
+ */
 const readyMillisecondsMax = 150_000
 const stopMillisecondsMax = 60_000
 
@@ -26,7 +29,7 @@ export const runtimes = {
 export interface RunningCluster {
   readonly port: number
   readonly readyMilliseconds: number
-  /** Everything that the command has printed for people, until now. */
+  /** Everything that the command has printed to stderr so far. This is its human-readable output. */
   printed(): string
   /** Presses Ctrl-C, and waits until all processes of the command have ended. */
   interrupt(): Promise<void>
@@ -45,7 +48,7 @@ export class UserMachine {
   static async create(root: string, registry: string): Promise<UserMachine> {
     const [home, folder, tools] = ['home', 'service', 'tools'].map((name) => join(root, name)) as [string, string, string]
     for (const each of [home, folder, tools]) mkdirSync(each, { recursive: true })
-    // As root, Postgres runs as another user, who has to be able to reach the data.
+    // If the test runs as root, Postgres runs as another user, who needs access to the data.
     for (const each of [root, folder]) chmodSync(each, 0o755)
     const wanted = Object.values(runtimes).map((runtime) => `${runtime.package}@${runtime.version}`)
     const own = { npm_config_registry: `${registry}/`, HOME: home }
@@ -55,7 +58,8 @@ export class UserMachine {
       const installed = join(tools, 'node_modules', runtime.package)
       return [join(installed, 'bin'), installed]
     })
-    // Nothing may come from the clone, whose programs are on the PATH of a test.
+    // The user must not get any programs from this repository, so remove the `node_modules` folders that are on a
+    // test's PATH.
     const path = (process.env.PATH ?? '').split(delimiter).filter((entry) => !entry.includes('node_modules'))
     return new UserMachine(folder, { ...own, PATH: [...programs, ...path].join(delimiter), TMPDIR: process.env.TMPDIR })
   }

@@ -1,4 +1,4 @@
-/** Paxos and Fast Paxos share this code for ballots, for the store rows that contain ballots, and for messages. */
+/** Code that Paxos and Fast Paxos share. It handles ballots, the store rows that contain ballots, and messages. */
 import { ByteReader, type Bytes, type NodeId } from '@synod/codec'
 import { anyBallot, decodeSlotHeader, type Ballot } from '@synod/consensus/core-parts'
 import type { StoredSlot } from '@synod/log'
@@ -6,7 +6,7 @@ import type { FastPaxosMessage } from '@synod/consensus-fast-paxos'
 import { wordOf } from '../entries.ts'
 import type { Saying, Vote } from './shown-protocol.ts'
 
-/** Returns the round and the node. The boot is only added if the node has been restarted. */
+/** Formats a ballot as `round.node`. The boot is appended only if the node has been restarted. */
 export function ballotName({ round, node, boot }: Ballot): string {
   return boot > 1 ? `${round}.${node}.${boot}` : `${round}.${node}`
 }
@@ -18,14 +18,14 @@ export function ballotsIn(slot: StoredSlot, members: readonly NodeId[]): Vote {
   return { promised: nameIfAny(promised), accepted: nameIfAny(accepted) }
 }
 
-/** Returns the promise that holds for all slots. */
+/** Returns the text for the node's promise that covers all slots, or undefined if there is no such promise. */
 export function promiseForAll(meta: ReadonlyMap<string, Bytes>, members: readonly NodeId[]): string | undefined {
   const stored = meta.get('promised')
   const promised = stored && nameIfAny(anyBallot(members).read(new ByteReader(stored)))
   return promised && `promised ${promised}`
 }
 
-/** Both protocols have these messages, in the same form. */
+/** The messages that have the same form in Paxos and Fast Paxos. */
 type SharedMessage = Extract<FastPaxosMessage, { kind: 'chosen' | 'decision' | 'ahead' | 'status' | 'statusAck' }>
 
 export function sayShared(message: SharedMessage): Saying {

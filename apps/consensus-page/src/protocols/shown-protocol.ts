@@ -9,9 +9,9 @@ export interface ShownProtocol<M> {
   hasLeader: boolean
   /** Puts a message into words. */
   say(message: M): Saying
-  /** Returns the vote that a stored slot contains. Undefined if the node has accepted nothing there. */
+  /** Returns the vote in a stored slot. `accepted` is undefined if the node has not accepted an entry for that slot. */
   voteIn(slot: StoredSlot, members: readonly NodeId[]): Vote
-  /** Returns the promise or the term that holds for all slots, from the durable state of a node. */
+  /** Returns the promise or term that applies to all slots, as recorded in a node's durable state. */
   standing(meta: ReadonlyMap<string, Bytes>, members: readonly NodeId[]): string | undefined
 }
 
@@ -26,7 +26,7 @@ export interface Saying {
 }
 
 export interface Vote {
-  /** The ballots or terms of the promise and of the accepted entry. */
+  /** The ballot or term that the node has promised. `accepted` is the ballot or term of the accepted entry. */
   readonly promised?: string | undefined
   readonly accepted?: string | undefined
 }

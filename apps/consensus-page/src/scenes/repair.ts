@@ -1,6 +1,9 @@
 import { know, propose, withDecided, type Scene } from './scene.ts'
 
-/** The problem that Synod grew out of. `packages/consensus-paxos/test/article.test.ts` tests it packet by packet. */
+/**
+ * This scene shows the problem that originally motivated Synod. `packages/consensus-paxos/test/article.test.ts` tests
+ * the same problem packet by packet.
+ */
 export const repair: Scene = {
   id: 'repair',
   title: 'The lost decision',

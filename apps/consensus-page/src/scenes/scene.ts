@@ -11,24 +11,25 @@ export interface Scene {
   readonly title: string
   readonly protocol: ProtocolKey
   readonly nodes: number
-  /** Brings the new cluster to the beginning of the scene. */
+  /** Puts the new cluster into the state in which the scene begins. */
   readonly prepare: (world: AnyWorld) => AnyWorld
   readonly parts: readonly Part[]
 }
 
 export interface Part {
   readonly text: string
-  /** Changes the world at the beginning of this part. */
+  /** Changes the simulated cluster when this part of the scene begins. */
   readonly begin?: (world: AnyWorld) => AnyWorld
   /**
-   * The part ends when this becomes true. If it is absent, nothing moves in this part until the visitor lets time run.
+   * The part ends when this function returns true. In a part without `until`, the simulation stays paused until the
+   * visitor resumes it.
    */
   readonly until?: (world: AnyWorld) => boolean
 }
 
 const conditions: Conditions = { ...calm, messageMs: [9.6, 14.4], writeMs: [3.2, 4.8], keepsOrder: true }
 
-/** Starts the cluster of a scene. If the protocol has a leader, n1 is the first one. */
+/** Starts the cluster of a scene. If the protocol has a leader, n1 is the first leader. */
 export function startScene({ protocol, nodes, prepare }: Pick<Scene, 'protocol' | 'nodes' | 'prepare'>): AnyWorld {
   const members = Array.from({ length: nodes }, (_, at) => `n${at + 1}`)
   const { definition }: ShownProtocol<unknown> = protocols[protocol]
@@ -50,7 +51,7 @@ export function holds(world: AnyWorld, word: string, id: NodeId): boolean {
   return [...world.node(id).slots.values()].some(({ entry }) => wordOf(entry) === word)
 }
 
-/** True if all these nodes know that an entry with this word is decided. Defaults to all running nodes. */
+/** True if all these nodes know that an entry with this word is decided. `nodes` defaults to all running nodes. */
 export function know(world: AnyWorld, word: string, nodes = running(world)): boolean {
   return nodes.every((id) => {
     const node = world.node(id)
@@ -58,11 +59,11 @@ export function know(world: AnyWorld, word: string, nodes = running(world)): boo
   })
 }
 
-/** After this time, every node has heard from all others. */
+/** By this time after the start, every node has heard from all the other nodes. */
 const startedMs = 200
 const decidedMsMax = 10_000
 
-/** Starts the cluster, and gets these words decided at n1, one after another. */
+/** Starts the cluster, and proposes these words at n1 one after another, waiting for each to be decided. */
 export function withDecided(...decided: readonly string[]): Scene['prepare'] {
   return (world) => {
     world.run(startedMs)

@@ -19,9 +19,8 @@ export function rightOf(from: Point, to: Point): Point {
 }
 
 /**
- * Returns the point at this fraction (0 to 1) of the path between two points. The path begins and ends at a distance of
- * `gap` from the two points. It runs `aside` to the right of the line between them, so that messages in both directions
- * do not meet.
+ * Returns the point that lies the fraction `way` (0 to 1) along a path from `from` to `to`. The path leaves a distance
+ * of `gap` at each end. It is shifted to the right by `aside`, so that messages in opposite directions do not collide.
  */
 export function between(from: Point, to: Point, way: number, gap = 0, aside = 0): Point {
   const right = rightOf(from, to)

@@ -11,7 +11,7 @@ import { useFrames } from './use-frames.ts'
 import { useKeys } from './use-keys.ts'
 import { Wire } from './wire.tsx'
 
-/** Every component gets the player, and calls `refresh` after it has changed something. */
+/** The props that every component gets. A component calls `refresh` after it has changed something. */
 export interface Played {
   readonly player: Player
   readonly refresh: () => void

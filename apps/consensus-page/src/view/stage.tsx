@@ -45,12 +45,15 @@ export function Stage({ player, refresh }: Played): JSX.Element {
   )
 }
 
-/** A triangle extends further above its centre than below it, so a circle of three nodes is placed a little lower. */
+/**
+ * Returns the centre of the circle of nodes. Three nodes form a triangle, which extends further above its centre than
+ * below it, so their circle is placed a little lower.
+ */
 function centreOf(nodes: number): Point {
   return { x: width / 2, y: height / 2 + (nodes === 3 ? 40 : 15) }
 }
 
-/** Makes a part of the drawing a button, for the mouse and the keyboard. */
+/** Returns attributes that turn a part of the drawing into a button that works with both mouse and keyboard. */
 function button(label: string, onClick: () => void): SVGAttributes<SVGGElement> {
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key !== 'Enter' && event.key !== ' ') return
@@ -140,8 +143,8 @@ function Message({ player: { time, protocol }, flight, from, to }: MessageProps)
 }
 
 /**
- * Places the label with a message's kind to the right of the message, as seen in the direction of travel. So the labels
- * of messages in opposite directions do not overlap.
+ * Positions the label that shows a message's kind. The label goes to the right of the message, as seen in the direction
+ * of travel, so the labels of messages that travel in opposite directions do not overlap.
  */
 function besides(right: Point, halfWidth: number): SVGAttributes<SVGTextElement> {
   if (Math.abs(right.x) < 0.5) return { y: right.y > 0 ? 28 : -17 }
@@ -149,7 +152,7 @@ function besides(right: Point, halfWidth: number): SVGAttributes<SVGTextElement>
   return { x: (halfWidth + 6) * (isRight ? 1 : -1), y: 5 + right.y * 8, style: { textAnchor: isRight ? 'start' : 'end' } }
 }
 
-/** The width of the label with this word. */
+/** Returns the width of a label that shows this word. */
 function wide(word: string): number {
   return 18 + word.length * 7.5
 }

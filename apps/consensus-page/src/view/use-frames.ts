@@ -1,14 +1,17 @@
 import { useEffect } from 'preact/hooks'
 import type { Played } from './page.tsx'
 
-/** How long each change stays on the screen for visitors who prefer less motion. */
+/** How long each change stays on the screen for visitors who prefer reduced motion. */
 const stillMs = 900
-/** The longest time that one frame counts for. So if the browser pauses the page, time continues where it left off. */
+/**
+ * The maximum elapsed time that is counted for a single frame. With this cap, the scene continues where it left off
+ * after the browser has suspended the page.
+ */
 const frameMsMax = 100
 
 /**
- * Lets time run while the page plays. For visitors who prefer less motion, time jumps from one change to the next
- * instead.
+ * Advances the scene's time on each animation frame while it is playing. For visitors who prefer reduced motion, time
+ * jumps from one change to the next instead.
  */
 export function useFrames({ player, refresh }: Played): void {
   useEffect(() => {

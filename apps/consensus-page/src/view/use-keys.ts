@@ -17,7 +17,8 @@ export function useKeys({ player, refresh }: Played): void {
       action(player)
       refresh()
     }
-    // A button keeps the focus after a click, and would react to the next press of the space bar.
+    // Remove the focus from a button after a click. Otherwise, the next press of the space bar would trigger the
+    // button.
     const onClick = ({ detail }: MouseEvent): void => {
       const focused = document.activeElement as HTMLElement | SVGElement | null
       if (detail > 0 && focused?.matches('button, [role=button]')) focused.blur()

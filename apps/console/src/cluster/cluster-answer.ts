@@ -14,7 +14,7 @@ export interface ClusterAnswer {
   readonly nodes: readonly ClusterNode[]
 }
 
-/** The user of the page, and the name prefixes that the user's rights cover. */
+/** The user of the console. Each right (`read`, `append`, `groups`) lists the name prefixes that it applies to. */
 export interface Caller {
   readonly name: string
   readonly read: readonly string[]

@@ -13,9 +13,9 @@ import { ReadTimer } from './read-timer.ts'
 export interface Sample {
   /** Seconds since 1970. */
   readonly time: number
-  /** Appends per second that each node has acknowledged. Absent if they are not known. */
+  /** The appends per second that each node has acknowledged, by node id. A node is left out if its rate is unknown. */
   readonly appends: ReadonlyMap<string, number>
-  /** New events per second. An append may contain many. Undefined if it is not known. */
+  /** New events per second, or undefined if the rate is unknown. One append may contain many events. */
   readonly events: number | undefined
   /** How long a linearizable read from this page took, in milliseconds. */
   readonly readMilliseconds: number | undefined
@@ -36,9 +36,9 @@ class ClusterWatch {
   readonly #listeners = new Set<() => void>()
   readonly #reads = new ReadTimer()
   answer: ClusterAnswer | undefined
-  /** Whether the node requires a token, and the page's token is missing or invalid. */
+  /** Whether the user must sign in: the node requires a token, and the page's token is missing or invalid. */
   isSignInNeeded = false
-  /** Why the node that served the page does not answer. */
+  /** Set while the node that served the page is not answering. Says what went wrong. */
   problem: string | undefined
   samples: readonly Sample[] = []
   changes: readonly Change[] = []
@@ -107,7 +107,7 @@ function ratesBetween(before: ClusterAnswer | undefined, now: ClusterAnswer, sec
   const rates = new Map<string, number>()
   for (const { id, pid, appended } of now.nodes) {
     const earlier = before?.nodes.find((node) => node.id === id)
-    // A process that was restarted counts from 0 again.
+    // Skip a node unless both samples have a count from the same process. After a restart, the count begins at 0 again.
     if (appended === null || earlier?.appended === undefined || earlier.appended === null || earlier.pid !== pid) continue
     rates.set(id, Math.max(0, appended - earlier.appended) / seconds)
   }

@@ -56,7 +56,7 @@ function tasksFor({ nodes, protocol, mode }: ClusterAnswer): readonly Task[] {
   ]
 }
 
-/** Returns the address of the leader or, if there is none, of another node that serves. */
+/** Returns the address of the leader or, if there is none, of another node that is serving. */
 function nodeFor({ nodes, leader }: ClusterAnswer): string {
   return (nodes.find(({ id }) => id === leader) ?? nodes.find(({ state }) => state === 'serving') ?? nodes[0])?.url ?? ''
 }

@@ -2,7 +2,10 @@ import { pause } from '../parts/pause.ts'
 import { client } from '../store.ts'
 import type { Caller } from './cluster-answer.ts'
 
-/** Reading the metadata of a stream that does not exist takes a round trip to a quorum, and transfers no data. */
+/**
+ * The name of the stream that is read to measure latency. Reading the metadata of a stream that does not exist takes a
+ * round trip to a quorum, but transfers no data.
+ */
 const probedName = '$console'
 
 /** Measures how long linearizable reads take, one at a time. */
@@ -12,9 +15,9 @@ export class ReadTimer {
   #milliseconds: number | undefined
 
   /**
-   * Returns the time of a read in milliseconds. If a read has no answer after `patience`, returns how long it has
-   * waited so far, and the next call keeps waiting for the same read. Undefined means that the read failed. `caller`
-   * says which streams the user may read.
+   * Returns the duration of a read in milliseconds. If the read is still unanswered after `patience` milliseconds,
+   * returns the time that has passed so far, and the next call keeps waiting for the same read. Undefined means that
+   * the read failed. `caller` says which streams the user may read.
    */
   async measure(caller: Pick<Caller, 'read'> | undefined, patience: number): Promise<number | undefined> {
     const [prefix] = caller?.read ?? ['']

@@ -1,6 +1,7 @@
 /**
  * Provides the events of a list. Reads the newest events backward, and then adds new events as they arrive. If the user
- * has paused the list or scrolled down, the list does not move, and new events are only counted until it resumes.
+ * has paused the list or scrolled down, the list does not move, and new events are only counted until the user resumes
+ * it.
  */
 import { StreamNotFoundError } from '@synod/client'
 import { pause } from '../parts/pause.ts'
@@ -11,10 +12,12 @@ import { charactersMax, EventWindow, sizeOf } from './event-window.ts'
 const pageEvents = 200
 /** A text search reads this many events, and then waits for the user to ask for more. */
 const searchedEvents = 20_000
-/** If the page falls further behind than this, it continues at the end instead of showing every event. */
+/**
+ * If the page falls more than this many events behind, it skips ahead to the newest ones instead of showing them all.
+ */
 const lagMax = 20_000n
 const redrawMilliseconds = 100
-/** After this long, the browser gets a chance to draw and to react to the user. */
+/** After working for this long, the feed yields, so that the browser can draw and respond to the user. */
 const turnMilliseconds = 10
 const retryMilliseconds = 1000
 
@@ -29,7 +32,7 @@ export class EventFeed {
   #isReading = false
   #received = 0
   #rate = { at: performance.now(), received: 0, perSecond: 0 }
-  /** The number of events that have arrived since the list stopped moving. */
+  /** The number of events that have arrived since the list was paused. */
   missed = 0
   /** The number of events that are not in the list because they arrived faster than the page could read them. */
   skipped = 0n
@@ -77,7 +80,7 @@ export class EventFeed {
     this.#stopping.abort()
   }
 
-  /** Keeps the list as it is. */
+  /** Pauses the list, so that new events do not change it. */
   hold(): void {
     if (this.#still !== undefined) return
     this.#still = this.#live.copy()
@@ -168,7 +171,7 @@ export class EventFeed {
 
   /**
    * Returns the last revision if the list shows one stream, and otherwise the last position. If there are no events,
-   * returns -1 as the revision or 0 as the position.
+   * the last revision is -1 and the last position is 0.
    */
   async #findEnd(): Promise<bigint> {
     const { stream } = this.#query

@@ -1,6 +1,6 @@
 /**
- * A list of events that shows new events as they arrive. The selected event is shown below the list. The list does not
- * move while the user is reading: after scrolling down, selecting an event, or pausing.
+ * A list of events that shows new events as they arrive. The selected event is shown below the list. To stay readable,
+ * the list stops moving when the user scrolls down, selects an event, or pauses the list.
  */
 import type { ComponentChildren, JSX } from 'preact'
 import { useEffect, useMemo, useRef } from 'preact/hooks'
@@ -17,12 +17,12 @@ import { EventRow } from './event-row.tsx'
 import { useEventAt } from './use-event-at.ts'
 
 const rowHeight = 26
-/** On a narrow screen, the data of an event is on a second line. */
+/** The row height on a narrow screen, where an event's data goes on a second line. */
 const narrowRowHeight = 44
 
 export interface EventListProps {
   readonly query: EventQuery
-  /** Filters and other controls, which are shown before the state of the list. */
+  /** Filters and other controls, which are shown before the list's status indicator. */
   readonly children: ComponentChildren
 }
 
@@ -34,7 +34,7 @@ export function EventList({ query, children }: EventListProps): JSX.Element {
   const event = useEventAt(chosen, events.at(selected))
   const isInStream = query.stream !== undefined
   const isNarrow = useIsNarrow()
-  /** Whether the user has paused the list, and not just scrolled. */
+  /** Whether the user has paused the list explicitly, as opposed to just scrolling it. */
   const isPaused = useRef(false)
 
   const select = (index: number): void => {
@@ -146,7 +146,7 @@ function FeedState({ feed, query, onToggle }: FeedStateProps): JSX.Element {
   )
 }
 
-/** Offers a way to continue if there may be more events beyond the end of the list. */
+/** The end of the list. If there may be more events, it offers the user a way to continue. */
 function ListEnd({ query, feed }: { readonly query: EventQuery; readonly feed: EventFeed }): JSX.Element | null {
   const { events } = feed
   if (events.isFull) {

@@ -3,15 +3,15 @@ import type { EventFilter } from '@synod/client'
 import { linkTo, type Parameters, type Place } from '../place.ts'
 
 export interface EventQuery {
-  /** Shows only the events of this stream. If it is set, only `text` and `before` can be set as well. */
+  /** Shows only the events of this stream. It can be combined only with `text` and `before`. */
   readonly stream?: string
   readonly types: readonly string[]
   readonly tags: readonly string[]
   readonly prefixes: readonly string[]
   readonly categories: readonly string[]
   /**
-   * Only events whose data or metadata contains this text. The page does the search itself, because nodes have no text
-   * index.
+   * Shows only events whose data or metadata contains this text. The page does the search itself, because nodes have no
+   * text index.
    */
   readonly text: string
   /**

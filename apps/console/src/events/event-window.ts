@@ -1,9 +1,12 @@
-/** The events that a list holds, within limits on their number and size. The newest one has the index 0. */
+/** The events of a list, limited in number and in total size. The newest event has index 0. */
 import type { StoredEvent } from '../store.ts'
 
 const eventsMax = 10_000
 export const charactersMax = 32 * 1024 * 1024
-/** How many characters are counted for an event in addition to its data and metadata. */
+/**
+ * When an event is counted towards the size limit, this many characters are added to the length of its data and
+ * metadata.
+ */
 const overhead = 256
 
 export class EventWindow {
@@ -15,20 +18,20 @@ export class EventWindow {
   #first = 0
   #characters = 0
   /**
-   * The lowest revision or position that has been searched. Undefined if the search ended at the oldest event in the
-   * list.
+   * The lowest revision or position that the backward search has reached. If undefined, the search continues from the
+   * oldest event in the list.
    */
   searchedDownTo: bigint | undefined
-  /** Whether there are no older events. */
+  /** Whether the list has reached the beginning, so that there are no older events to load. */
   isComplete = false
-  /** Whether there is no room for older events. */
+  /** Whether the list has reached its limits, so that it has no room for older events. */
   isFull = false
 
   get length(): number {
     return this.#events.length - this.#first
   }
 
-  /** The event with this number, counted from the newest, which is 0. */
+  /** Returns the event at this index. The newest event has index 0. */
   at(index: number): StoredEvent | undefined {
     return index < 0 || index >= this.length ? undefined : this.#events[this.#events.length - 1 - index]
   }

@@ -14,7 +14,10 @@ export function CopyButton({ text, label }: { readonly text: string; readonly la
   )
 }
 
-/** Browsers let a page use the clipboard only if it is served over https or from this machine. */
+/**
+ * Copies text to the clipboard, and returns a message for the user. Browsers allow clipboard access only if the page is
+ * served over https or from this machine.
+ */
 async function copyText(text: string): Promise<string> {
   const { clipboard } = navigator as { readonly clipboard?: Clipboard }
   if (clipboard === undefined) return 'select the text and copy it'

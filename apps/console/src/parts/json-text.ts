@@ -1,4 +1,4 @@
-/** Formats JSON text for people without parsing its values, so that every digit and every escape stays as it was. */
+/** Pretty-prints JSON text without parsing its values, so that every digit and every escape sequence is preserved. */
 
 export interface Token {
   readonly kind: 'key' | 'string' | 'number' | 'word' | 'mark'
@@ -7,7 +7,7 @@ export interface Token {
 
 const tokens = /"(?:[^"\\]|\\.)*"|[{}[\],:]|[^\s{}[\],:"]+/g
 
-/** Returns the tokens with line breaks and indentation. `text` must be valid JSON. */
+/** Splits the text into tokens, and adds line breaks and indentation. `text` must be valid JSON. */
 export function formatJson(text: string): readonly Token[] {
   const formatted: Token[] = []
   const found = text.match(tokens) ?? []

@@ -3,9 +3,9 @@ import type { JSX } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
 import { formatJson } from './json-text.ts'
 
-/** Formatting and colouring a larger text would take too long. */
+/** The longest text that is formatted and coloured. A longer text would take too much time. */
 const formattedCharactersMax = 32 * 1024
-/** If a text is longer, only this much of it is shown until the user asks for more. */
+/** A long text is cut off after this many characters, until the user asks for more. */
 const shownCharacters = 64 * 1024
 const shownBytes = 512
 
@@ -54,7 +54,7 @@ function Bytes({ bytes, contentType }: { readonly bytes: Uint8Array; readonly co
   )
 }
 
-/** The text for one line of a list. */
+/** Returns a one-line preview of a payload, for a row of a list. */
 export function previewOf(payload: unknown, contentType: string | undefined): string {
   if (payload instanceof Uint8Array) return `${contentType}, ${payload.length.toLocaleString('en')} bytes`
   return typeof payload === 'string' ? payload.slice(0, 300) : ''

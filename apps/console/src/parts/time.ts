@@ -1,4 +1,4 @@
-/** Times in the reader's own time zone. */
+/** Formats times in the user's own time zone. */
 
 /** The date and the time with milliseconds. */
 export function formatTime(time: Date): string {

@@ -5,11 +5,14 @@ export interface Answered<T> {
   /** The newest answer. It is kept if a later request fails. */
   readonly answer: T | undefined
   readonly problem: string | undefined
-  /** Asks again at once. */
+  /** Repeats the request immediately. */
   readonly refresh: () => Promise<void>
 }
 
-/** Asks a node, and asks again after each pause. `about` lists what the request depends on. */
+/**
+ * Polls a node: calls `ask` repeatedly, with a pause between calls. `about` lists the values that the request depends
+ * on.
+ */
 export function useAnswer<T>(ask: () => Promise<T>, about: readonly unknown[], pauseMilliseconds: number): Answered<T> {
   const [answered, setAnswered] = useState<{ readonly about: string; readonly answer?: T; readonly problem?: string }>()
   const key = JSON.stringify(about)

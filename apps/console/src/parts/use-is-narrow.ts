@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks'
 
-/** The same width as in style.css. */
+/** Matches narrow screens. The breakpoint is the same as in style.css. */
 const narrow = matchMedia('(max-width: 720px)')
 
 export function useIsNarrow(): boolean {

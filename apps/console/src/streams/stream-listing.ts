@@ -5,7 +5,10 @@ import { client, explain } from '../store.ts'
 export type StreamOrder = NonNullable<ListStreamsOptions['order']>
 
 const pageStreams = 256
-/** Nobody scrolls through more streams than this. The remaining streams can be found by prefix. */
+/**
+ * The maximum number of streams in the list. No user would scroll that far, and the remaining streams can be found by
+ * prefix.
+ */
 const streamsMax = 100_000
 
 export class StreamListing {
@@ -26,7 +29,7 @@ export class StreamListing {
     this.#onChange = onChange
   }
 
-  /** Reads the next page. If that page is empty although the list has not ended, reads the one after it too. */
+  /** Reads the next page. If that page is empty but is not the last one, keeps reading. */
   async readMore(): Promise<void> {
     if (this.#isExtending) return
     this.#isExtending = true
@@ -49,8 +52,8 @@ export class StreamListing {
   }
 
   /**
-   * Reads the first page again. Does nothing if the user has gone beyond that page, because the list must not move
-   * then.
+   * Reads the first page again. Does nothing if the user has scrolled past that page, because the list must not shift
+   * while the user reads it.
    */
   refresh(): void {
     if (this.#pages > 1 || this.#isExtending || this.isReading || document.hidden) return

@@ -17,8 +17,8 @@ const refreshMilliseconds = 2_000
 export function StreamsPage({ place: { parameters } }: { readonly place: Place }): JSX.Element {
   const prefix = parameters.get('prefix') ?? ''
   const chosen = parameters.get('order') ?? undefined
-  // With a prefix, the list is sorted by name by default, as the index is. To list the few matching streams in the
-  // order of their last change, a node might have to read the whole log.
+  // With a prefix, sort by name by default, because that is the order of the index. Sorting by last change might force
+  // a node to read the whole log just to find a few matching streams.
   const order = toOrder(chosen ?? (prefix === '' ? 'lastChange' : 'name'))
   const listing = useListing(prefix, order)
   const input = useRef<HTMLInputElement>(null)

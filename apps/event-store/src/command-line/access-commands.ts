@@ -3,7 +3,7 @@ import type { AccessOptions, GrantOptions, RevokeOptions } from './access.ts'
 import { examples } from './command-parts.ts'
 import { collected } from './option-values.ts'
 
-/** Loads the code of these commands only when one of them is used, so that the others start faster. */
+/** Loads the code of these commands only when one of them is used, so that all other commands start faster. */
 const load = () => import('./access.ts')
 
 export function addAccess(program: Command): void {

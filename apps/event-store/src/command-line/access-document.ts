@@ -6,14 +6,14 @@ import { readClusterConfig } from '../config/read-node-config.ts'
 import { checkAccessFile } from '../node/access/access-file.ts'
 import type { rightsShape } from '../node/access/rights.ts'
 
-/** The entry of a name in the file. Keys that the commands do not know are kept. */
+/** The access file's entry for one name. Keys that the commands do not know are preserved. */
 export type Entry = { tokens?: readonly string[] } & {
   -readonly [right in keyof z.input<typeof rightsShape>]: z.input<typeof rightsShape>[right]
 }
 
 const usualName = 'access.json'
 
-/** The file that says who may do what, as the commands edit it. */
+/** The access file, which says who may do what, in the form in which the commands edit it. */
 export class AccessDocument {
   readonly path: string
   readonly usualName = usualName
@@ -49,13 +49,13 @@ export class AccessDocument {
   }
 
   /**
-   * Replaces the whole file at once, because nodes may be reading it. The file keeps its owner, its group and the
-   * group's read permission, so that the nodes can still read it.
+   * Replaces the file atomically, because nodes may be reading it. The file keeps its owner, its group and the group's
+   * read permission, so that the nodes can still read it.
    * @throws ConfigError if a node could not use the new content. The file is then left unchanged.
    */
   save(): void {
     const next = `${this.path}.new`
-    // A file that was left behind under this name could have permissions that are too wide.
+    // Remove any leftover file with this name, because its permissions could be too broad.
     rmSync(next, { force: true })
     try {
       writeFileSync(next, `${JSON.stringify({ ...this.#content, names: this.names }, undefined, 2)}\n`, { mode: 0o600, flag: 'wx' })
@@ -83,7 +83,7 @@ function read(path: string): Readonly<Record<string, unknown>> | undefined {
     if (code === 'ENOENT') return undefined
     throw new ConfigError('config_unreadable', `${path} cannot be read (${code}): run this command as the owner of the file`, { cause })
   }
-  // An invalid file is reported as a node would report it.
+  // Report an invalid file with the same error that a node would give.
   checkAccessFile(path)
   return JSON.parse(text) as Readonly<Record<string, unknown>>
 }

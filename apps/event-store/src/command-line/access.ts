@@ -1,4 +1,4 @@
-/** The commands that create and change the file that says who may do what. They need no running node. */
+/** The commands that create and change the access file, which says who may do what. They need no running node. */
 import { resolve } from 'node:path'
 import { exitCodes } from '../exit-codes.ts'
 import { everything } from '../node/access/rights.ts'
@@ -66,7 +66,7 @@ export function list(options: AccessOptions): Promise<number> {
   })
 }
 
-/** Changes the file. Prints the token that `change` returns, if any, alone on standard output. */
+/** Changes the access file. If `change` returns a token, prints the token, and nothing else, on standard output. */
 function changing({ config }: AccessOptions, change: (document: AccessDocument) => string | undefined): Promise<number> {
   return reporting(() => {
     const document = AccessDocument.of(config)

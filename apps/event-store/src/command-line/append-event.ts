@@ -15,9 +15,9 @@ export interface AppendEventOptions extends ClusterOptions {
 }
 
 /**
- * The command `append` when a stream and a type are given: appends one event. `data` is JSON text or, if a content type
- * is given, any text. `-` reads it from standard input. Without `data`, the event's data is null or, if a content type
- * is given, empty.
+ * Appends one event. This is what the `append` command does when it is given a stream and a type. `data` is JSON text
+ * or, if a content type is given, any text. If `data` is `-`, the data is read from standard input. If `data` is
+ * omitted, the event's data is null (or empty, if a content type is given).
  */
 export function appendEvent(stream: string, type: string, data: string | undefined, options: AppendEventOptions): Promise<number> {
   return runCommand(options, async ({ client, output, signal }) => {
@@ -35,7 +35,7 @@ export function appendEvent(stream: string, type: string, data: string | undefin
   })
 }
 
-/** The largest event, in bytes, that a cluster can be set to accept (docs/limits.md). */
+/** The highest event size limit, in bytes, that a cluster can be configured with (docs/limits.md). */
 const inputBytesMax = 8 * 1024 * 1024
 
 async function jsonData(data = 'null'): Promise<unknown> {

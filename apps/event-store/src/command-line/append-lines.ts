@@ -1,8 +1,8 @@
 /**
  * The command `append` when no stream is given: appends JSON lines from a file or from standard input. It stops at the
  * first bad line, unless --keep-going is given. At the end, it reports which lines were appended. The id of each event
- * is derived from the source, the line number and the text, so the same input can be given again without appending
- * anything twice.
+ * is derived from the source, the line number and the text, so running the command again with the same input appends
+ * nothing twice.
  */
 import { randomUUID } from 'node:crypto'
 import { open } from 'node:fs/promises'
@@ -20,7 +20,7 @@ import { LineAppender } from './line-appender.ts'
 import { runCommand, type ClusterOptions, type CommandRun } from './run-command.ts'
 
 export interface AppendLinesOptions extends ClusterOptions {
-  /** A path. Standard input if this is `-` or absent. */
+  /** The path of the input file. If it is `-` or absent, the command reads standard input. */
   readonly fromFile?: string
   readonly source?: string
   readonly skip: number
@@ -38,7 +38,7 @@ export function appendLines(options: AppendLinesOptions): Promise<number> {
 interface Input {
   readonly chunks: AsyncIterable<Uint8Array>
   readonly bytes: number | undefined
-  /** The path of the file. Undefined for standard input. */
+  /** The path of the file. Undefined for standard input, and for anything else that is not a regular file. */
   readonly path: string | undefined
 }
 
@@ -78,7 +78,8 @@ class LinesRun {
       this.#appender.stop()
       setTimeout(() => this.#cut.abort(signal.reason), endMilliseconds).unref()
     }
-    // Continue appending if the only problem is that the reader of the --json output is gone.
+    // Stop appending when the signal aborts. The exception is when the process that reads the --json output has gone
+    // away: in that case, keep appending.
     signal.addEventListener('abort', () => (exitCodeOf(signal.reason) === 0 ? undefined : onEnd()))
     const pulse = setInterval(() => this.#showProgress(), 100)
     try {
@@ -123,7 +124,7 @@ class LinesRun {
     }
   }
 
-  /** Returns false if no more lines should be taken. */
+  /** Handles one line of input. Returns false if the command should stop reading lines. */
   async #take(line: InputLine, source: string): Promise<boolean> {
     if (line.number <= this.#options.skip) return true
     try {
@@ -139,7 +140,10 @@ class LinesRun {
     }
   }
 
-  /** Lines that were read before the failure are still appended and reported. */
+  /**
+   * Reports that the input cannot be read any further. Lines that were read before the failure are still appended and
+   * reported.
+   */
   #onInputBroken(error: Error): 'stopped' {
     this.#reportFailure([], new InputError(`the input cannot be read any further: ${error.message}`), false)
     return 'stopped'

@@ -1,17 +1,19 @@
 /**
- * Collects which lines of an input were appended, which were not and why, and how to continue. Formats the result as
- * text and as JSON.
+ * Tracks which lines of the input were appended, which were not and why, and how the user can resume. Formats the
+ * result as text and as JSON.
  */
 import { exitCodes } from '../exit-codes.ts'
 import { describeError, exitCodeOf } from './describe-error.ts'
 import { printable } from './printable.ts'
 
 export interface AppendReportOptions {
-  /** The name that the ids of the lines are derived from. */
+  /** The name of the input. The event id of each line is derived in part from this name. */
   readonly source: string
-  /** Whether running the same command again would use the same source. */
+  /**
+   * Whether running the same command again would use the same `source`. True if `--source` or a regular file was given.
+   */
   readonly isSourceGiven: boolean
-  /** The number of lines at the beginning that were skipped. */
+  /** How many lines were skipped at the start of the input. */
   readonly skip: number
   /**
    * The last position in the store when the command began. If an append returns this position or a lower one, an
@@ -20,7 +22,7 @@ export interface AppendReportOptions {
   readonly head: bigint
 }
 
-/** With --keep-going, the command still ends after this many bad lines. */
+/** Even with --keep-going, the command stops after this many bad lines. */
 const failuresMax = 1000
 const failuresShownMax = 20
 const rangesShownMax = 20
@@ -54,7 +56,7 @@ export class AppendReport {
     this.#done.add(line)
   }
 
-  /** Returns whether an earlier run had already appended the lines. */
+  /** Records that these lines are in the store. Returns true if an earlier run had already appended them. */
   onAppended(lines: readonly number[], position: bigint): boolean {
     for (const line of lines) this.#done.add(line)
     if (position > this.#lastPosition) this.#lastPosition = position
@@ -76,7 +78,7 @@ export class AppendReport {
     const what = lines.length === 0 ? 'the input' : `${lines.length === 1 ? 'line' : 'lines'} ${ranges.text(rangesShownMax)}`
     if (this.#failures.length < failuresShownMax) this.#failures.push(`${what}: ${printable(String(described.message))}`)
     const exitCode = exitCodeOf(error)
-    // The input is wrong, not the command, so this is not a usage error.
+    // Report a usage error as a plain failure, because the mistake is in the input, not in the command line.
     if (this.#exitCode === exitCodes.ok) this.#exitCode = exitCode === exitCodes.usage ? exitCodes.failure : exitCode
     return { inDoubt: isInDoubt, ...described }
   }
@@ -92,7 +94,7 @@ export class AppendReport {
     return `appended ${events} in ${seconds.toFixed(1)} s${upTo}${before}`
   }
 
-  /** Returns an empty string if there were no problems. */
+  /** Describes the problems that occurred. Returns an empty string if there were none. */
   problems(interrupted: unknown): string {
     if (this.exitCode(interrupted) === exitCodes.ok) return ''
     const lines = [...this.#failures]

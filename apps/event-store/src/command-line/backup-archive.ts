@@ -1,4 +1,4 @@
-/** A backup as one stream: a tar archive of the files that a backup folder would have. */
+/** A backup as a single byte stream: a tar archive of the files that a backup folder would contain. */
 import { mkdtemp, rm, stat } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -9,7 +9,7 @@ import { backupOf, BackupFolder, pagePath, type Backup, type BackupTarget, type 
 import { extract, Pack, WriteEntry } from 'tar'
 import { InputError } from './command-errors.ts'
 
-/** As a path, this stands for standard input or output. */
+/** The path argument that means standard input or standard output. */
 export const standardStream = '-'
 
 /** Writes a backup into an archive. The output remains open. */
@@ -33,7 +33,7 @@ export class BackupArchive implements BackupTarget {
     this.#pages.add(pagePath(digest))
   }
 
-  /** The manifest comes last. So an archive that was cut off contains no backup. */
+  /** Writes the manifest. It is the last file in the archive, so a truncated archive is not mistaken for a backup. */
   async add(manifest: Bytes, node: string, takenAt: Date): Promise<Backup> {
     const backup = backupOf(manifest, node, takenAt)
     await this.#add(backup.file, manifest)

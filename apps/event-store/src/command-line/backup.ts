@@ -13,7 +13,7 @@ import { ProgressBar } from './progress-bar.ts'
 import { runCommand, type ClusterOptions, type CommandRun } from './run-command.ts'
 
 export interface BackupOptions extends ClusterOptions {
-  /** In MiB per second. */
+  /** The maximum rate at which the backup is fetched, in MiB per second. */
   readonly limit: number
   /** How many backups to keep. By default, none is deleted. */
   readonly keep?: number
@@ -63,8 +63,8 @@ async function backUpToOutput(options: Omit<Parameters<typeof takeMeasured>[0], 
 }
 
 /**
- * Prefers the node that the last backup came from, because that node's pages are already in the folder. The second
- * choice is a node that is not the leader.
+ * Chooses the node to back up from. Prefers the node that the last backup came from, because that node's pages are
+ * already in the folder. The second choice is a node that is not the leader.
  * @throws CommandError `operated_elsewhere`
  */
 async function nodeToAsk({ nodes: urls, timeout }: ClusterOptions, last: string | undefined, run: CommandRun): Promise<OperableNode> {
@@ -87,7 +87,8 @@ async function askForPart(operating: string, request: Bytes, { ask, signal }: Co
 }
 
 function described(error: unknown): unknown {
-  // Other commands succeed if the reader of their output goes away, but an incomplete backup is useless.
+  // Other commands succeed if the process that reads their output goes away. This one fails, because an incomplete
+  // backup is useless.
   if (error instanceof OutputClosedError)
     return new CommandError(error.code, exitCodes.failure, 'the reader of the output ended before the backup was complete')
   if (!(error instanceof SnapshotError || error instanceof ServerError)) return error

@@ -21,7 +21,7 @@ export function createAuthority({ config: configFile, days }: CertificateOptions
   })
 }
 
-/** Without `nodes`, all members in the config get a certificate. */
+/** Issues a certificate to each of the given nodes. If `nodes` is empty, every member in the config gets one. */
 export function issueToNodes(nodes: readonly string[], { config: configFile, days }: CertificateOptions): Promise<number> {
   return printing(async function* () {
     const config = readClusterConfig(configFile, { environment: process.env })
@@ -33,7 +33,7 @@ export function issueToNodes(nodes: readonly string[], { config: configFile, day
   })
 }
 
-/** Each client gets a file of its own, with its certificate and its key. */
+/** Issues a certificate to each client. Each client gets its own file, which contains its certificate and its key. */
 export function issueToClients(clients: readonly string[], { config: configFile, days }: CertificateOptions): Promise<number> {
   return printing(async function* () {
     const config = readClusterConfig(configFile, { environment: process.env })

@@ -5,7 +5,7 @@ import type { ChangeOptions } from './operating-request.ts'
 import { seconds, wordOption } from './option-values.ts'
 import type { ClusterOptions } from './run-command.ts'
 
-/** Loads the code of these commands only when one of them is used, so that the others start faster. */
+/** Loads the code of these commands only when one of them is used, so that all other commands start faster. */
 const load = () => import('./cluster-changes.ts')
 
 /** The commands that change the protocol or the members while the cluster runs. */
@@ -91,7 +91,7 @@ function changeOptions(command: Command): Command {
   )
 }
 
-/** Options that belong to `--consensus`. */
+/** Adds the options that go with `--consensus`. */
 function protocolOptions(command: Command): Command {
   return command
     .option('--options <json>', "options of the package, as in the config file (default: the current ones, or the package's defaults)")

@@ -16,8 +16,8 @@ const content = z.strictObject({
   /** The filter from the options. A checkpoint is only valid for the filter it was made with. */
   filter: z.record(z.string(), z.unknown()).optional(),
   /**
-   * The checkpoint of the last message that was printed. It includes the identity of the log, so a node with another
-   * log refuses it.
+   * The checkpoint of the last message that was printed. It includes the identity of the log, so a node that has a
+   * different log rejects the checkpoint.
    */
   checkpoint: z.string(),
 })
@@ -59,7 +59,7 @@ export class CheckpointFile {
     return this.#checkpoint
   }
 
-  /** Resolves when the file is durable. */
+  /** Writes the checkpoint to the file. Resolves when the file is durable. */
   async save(checkpoint: string): Promise<void> {
     if (checkpoint === this.#checkpoint) return
     const temporary = `${this.#file}.${process.pid}.tmp`
@@ -109,8 +109,8 @@ async function syncFolder(folder: string): Promise<void> {
 const saveMilliseconds = 1000
 
 /**
- * Saves the latest checkpoint to a file within a second, and when the command ends. Only one save runs at a time, so on
- * a slow disk the next save waits. If a save fails, the next call throws that error.
+ * Saves the latest checkpoint to a file within a second, and again when the command ends. Only one save runs at a time,
+ * so on a slow disk the next save waits. If a save fails, the next call to `reached` or `end` throws that error.
  */
 export class CheckpointKeeper {
   readonly #file: Pick<CheckpointFile, 'save'>
@@ -153,7 +153,8 @@ export class CheckpointKeeper {
     this.#isSaving = true
     try {
       await this.#output.flush()
-      // If the reader of the output is gone, it may have missed the last events, so the next run must print them again.
+      // Save only if the output is still open. If the program reading the output has gone away, it may have missed the
+      // last events, so the next run must print them again.
       if (!this.#output.isClosed) await this.#file.save(checkpoint)
     } finally {
       this.#isSaving = false

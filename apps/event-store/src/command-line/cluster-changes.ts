@@ -10,7 +10,7 @@ import { runCommand, type ClusterOptions } from './run-command.ts'
 
 export interface ProtocolCommandOptions extends ChangeOptions {
   readonly consensus?: string
-  /** JSON text. */
+  /** The protocol's options, as JSON text. */
   readonly options?: string
   readonly acceptDurability?: 'external'
 }
@@ -87,7 +87,7 @@ function optionsOf(text: string): object {
     const value: unknown = JSON.parse(text)
     if (typeof value === 'object' && value !== null && !Array.isArray(value)) return value
   } catch {
-    // Handled below, like any other value that is not an object.
+    // Invalid JSON is handled below, like any other value that is not an object.
   }
   throw new UsageError(`--options must be a JSON object, such as '{"mode": "basic"}'`)
 }

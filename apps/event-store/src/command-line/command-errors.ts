@@ -1,9 +1,9 @@
 /** The ways in which a command can fail, in addition to the errors of @synod/client. */
 import { exitCodes } from '../exit-codes.ts'
 
-/** These errors explain themselves, so the command prints only their message, without the stack. */
+/** An error whose message is self-explanatory, so the command prints only the message, without a stack trace. */
 export class CommandError extends Error {
-  /** Identifies the error for programs. */
+  /** A machine-readable identifier of the error. */
   readonly code: string
   readonly exitCode: number
   constructor(code: string, exitCode: number, message: string, options?: ErrorOptions) {
@@ -41,7 +41,7 @@ export class InterruptedError extends CommandError {
   }
 }
 
-/** The reader of the output is gone (`synod read | head`). That is not a failure, and there is nobody to tell. */
+/** The reader of the output is gone (`synod read | head`). That is not a failure, and no message is printed. */
 export class OutputClosedError extends CommandError {
   constructor() {
     super('output_closed', exitCodes.ok, 'the reader of the output is gone')

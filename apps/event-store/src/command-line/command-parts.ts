@@ -8,14 +8,17 @@ const defaultNodes = ['http://127.0.0.1:2113', 'http://127.0.0.1:2114', 'http://
 /** The largest value for options that take a count. */
 export const countMax = 999_999_999
 
-/** The token itself is never an argument, because other users of the machine can see arguments. */
+/**
+ * The `--token-file` option. There is no option for the token itself, because other users of the machine can see
+ * command-line arguments.
+ */
 export const tokenFile = [
   '--token-file <file>',
   'file with your token, if the nodes ask for one (default: the token in SYNOD_TOKEN)',
 ] as const
 
 export interface ClusterOptionDefaults {
-  /** The default of `--timeout`, in seconds. With 0, the command asks once. */
+  /** The default of `--timeout`, in seconds. 0 means that the command sends its request only once. */
   readonly timeout?: number
 }
 
@@ -61,7 +64,7 @@ export function exit(code: number): never {
   process.exit(code)
 }
 
-/** Reports usage errors that commander cannot detect. */
+/** Wraps a command's action, and reports the usage errors that commander cannot detect. */
 export function usageGuarded<A extends readonly unknown[]>(action: (...given: A) => Promise<number>): (...given: A) => Promise<void> {
   return async (...given) => {
     try {
@@ -76,7 +79,7 @@ export function usageGuarded<A extends readonly unknown[]>(action: (...given: A)
   }
 }
 
-/** Reports a usage error. Throws any other error again. */
+/** Reports a usage error. Rethrows any other error. */
 async function reportUsage(error: unknown, isJson: boolean): Promise<void> {
   if (!(error instanceof UsageError)) throw error
   const { reportError } = await import('./run-command.ts')

@@ -35,7 +35,9 @@ export function completionScript(shell: Shell, program: Command): string {
   return shell === 'bash' ? bash(name, all) : shell === 'zsh' ? zsh(name, all) : fish(name, all)
 }
 
-/** Returns each command, followed by its subcommands. */
+/**
+ * Returns the completion words for all commands under `parent`, depth first: each command comes before its subcommands.
+ */
 function wordsOf(parent: Command, before: readonly string[]): CommandWords[] {
   const help = parent.createHelp()
   return help.visibleCommands(parent).flatMap((command): CommandWords[] => {

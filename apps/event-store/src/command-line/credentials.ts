@@ -20,7 +20,10 @@ export type Ask = (url: string, options?: Omit<RequestInit, 'headers'>) => Promi
 const refusal = z.object({ code: z.string(), message: z.string() })
 
 export class Credentials {
-  /** Undefined if there is no token. The file is read each time, so that a long command notices a renewed token. */
+  /**
+   * A function that returns the token, or undefined if no token was given. A token file is read on every call, so that
+   * a long-running command picks up a renewed token.
+   */
   readonly token: (() => Promise<string>) | undefined
 
   constructor({ tokenFile }: CredentialOptions, environment: NodeJS.ProcessEnv = process.env) {
@@ -29,7 +32,7 @@ export class Credentials {
     else if (given !== '') this.token = async () => checkToken(given, 'SYNOD_TOKEN')
   }
 
-  /** Like `fetch`. @throws CommandError `unauthenticated` or `forbidden` if the node refuses this person */
+  /** Like `fetch`. @throws CommandError `unauthenticated` or `forbidden` if the node refuses the user */
   readonly ask: Ask = async (url, options) => {
     const response = await askWith(await this.token?.())(url, options)
     if (response.status !== 401 && response.status !== 403) return response
@@ -39,7 +42,9 @@ export class Credentials {
     return response
   }
 
-  /** Explains the client's error to a person at the command line. Returns other errors as they are. */
+  /**
+   * Turns the client's `UnauthenticatedError` into advice for the command-line user. Returns other errors unchanged.
+   */
   explain(error: unknown): unknown {
     return error instanceof UnauthenticatedError ? this.#unauthenticated(error.message) : error
   }

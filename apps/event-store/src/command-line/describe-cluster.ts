@@ -3,19 +3,19 @@ import { CommandError, NoNodeError } from './command-errors.ts'
 import type { Ask } from './credentials.ts'
 
 /**
- * The timeout for one request to one node. On a busy machine, the first request of a process takes two seconds, and a
- * node waits 1.5 seconds for peers that hang.
+ * The timeout for one request to one node. It has to allow for two delays: on a busy machine, a process's first request
+ * takes two seconds, and the node may wait 1.5 seconds for peers that hang.
  */
 const answerMilliseconds = 5000
 
-/** Sends requests with this token, if there is one. */
+/** Returns an `Ask` function that sends this token, if there is one, with each request. */
 export function askWith(token: string | undefined): Ask {
   return (url, options) => fetch(url, { ...options, headers: token === undefined ? {} : { authorization: `Bearer ${token}` } })
 }
 
 /**
  * Sends `GET /cluster` to every node, and returns the first answer.
- * @throws NoNodeError, and what `ask` throws if a node refuses
+ * @throws NoNodeError, or the error from `ask` if a node refuses the request
  */
 export async function describeCluster(urls: readonly string[], signal: AbortSignal, ask: Ask = fetch): Promise<ClusterAnswer> {
   return (await findNode(urls, signal, ask)).answer

@@ -1,4 +1,4 @@
-/** A failed command reports an exit code to its caller. With `--json`, it also reports the fields of the error. */
+/** Converts the error of a failed command to an exit code and, for `--json`, to an object with the error's fields. */
 import { ClientError, ConditionFailedError, UnavailableError, WrongExpectedRevisionError } from '@synod/client'
 import { exitCodes } from '../exit-codes.ts'
 import { CommandError } from './command-errors.ts'

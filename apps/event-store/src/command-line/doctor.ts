@@ -15,7 +15,7 @@ interface Looked {
 }
 
 const looksMax = 5
-/** Longer than a node waits before it tries to connect to a peer again. */
+/** The pause between two checks. It is longer than the delay after which a node tries to reconnect to a peer. */
 const pauseMilliseconds = 1500
 
 /** The command `doctor`. Says what is wrong with a cluster, what that means, and which commands fix it. */

@@ -1,4 +1,4 @@
-/** One line of the input of `append`: a JSON object without unknown keys, so that a misspelt key is noticed. */
+/** One line of the input of `append`: a JSON object. Unknown keys are rejected, so that a misspelt key is noticed. */
 import { createHash } from 'node:crypto'
 import type { Expected, NewEvent } from '@synod/client'
 import { parseJsonExactly } from '@synod/codec'
@@ -25,7 +25,7 @@ export class LineError extends Error {
 }
 
 const name = z.string('must be a non-empty string').min(1, 'must be a non-empty string')
-/** Events that were read from a store have these keys. They are ignored, because the store assigns new values. */
+/** Events that were read from a store have these keys. The keys are ignored, because the store assigns new values. */
 const ignored = z.unknown().optional()
 const lineShape = proposedEventShape.safeExtend({
   stream: name,
@@ -66,7 +66,7 @@ function problemWith(issue: z.core.$ZodIssue | undefined): string {
   return `${issue?.path.join('.') || 'it'} ${issue?.message}`
 }
 
-/** `refuse` creates the error for a field that is wrong. */
+/** Converts a proposed event into the client's `NewEvent`. `refuse` creates the error for an invalid field. */
 export function toNewEvent(event: ProposedEvent, refuse: (field: string, what: string) => Error): NewEvent {
   const { id, type, tags, subject } = event
   const [data, metadata] = [bytesOf(event, 'data', refuse), bytesOf(event, 'metadata', refuse)]

@@ -6,7 +6,7 @@ import type { CreateGroupOptions, ParkedCommandOptions } from './groups.ts'
 import { integer, place, placeOrEnd, places, seconds } from './option-values.ts'
 import type { ClusterOptions } from './run-command.ts'
 
-/** Loads the code of most of these commands only when one of them is used, so that the others start faster. */
+/** Loads the code of most group commands on demand, so that all other commands start faster. */
 const load = () => import('./groups.ts')
 
 /** The commands for consumer groups. */

@@ -1,4 +1,6 @@
-/** The commands of `groups`, except `consume`: they list, show, create, change, delete and repair consumer groups. */
+/**
+ * The subcommands of `groups`, except `consume`: they list, show, create, change, delete and repair consumer groups.
+ */
 import type { GroupDefinition, GroupStatus, GroupSummary, PartitionStatus } from '@synod/client'
 import { EventColumns, eventJson, type TextEvent } from './event-lines.ts'
 import { toFilter, type FilterOptions } from './filter-options.ts'
@@ -90,8 +92,8 @@ async function printStatus({ output }: CommandRun, status: GroupStatus, isJson: 
   for (const { consumer, node, partitions } of status.consumers) {
     await output.line(`  consumer ${printable(consumer)} at ${printable(node)}: ${partitions} partition${partitions === 1 ? '' : 's'}`)
   }
-  // Show only partitions with something to report, because all of them would fill the screen.
-  // If the group has no consumer, every partition has the same reason as the summary, so do not repeat it.
+  // Show only partitions with something to report, because listing all partitions would fill the screen. If the group
+  // has no consumer, every partition has the same `why` as the summary line, so that alone is not worth reporting.
   const known = status.consumers.length === 0 ? status.why : undefined
   for (const partition of status.partitions.filter(
     ({ inFlight, parked, oldest, why }) => inFlight + parked > 0 || oldest !== undefined || (why !== undefined && why !== known),

@@ -11,7 +11,7 @@ export interface InitOptions {
   readonly new?: boolean
 }
 
-/** Founds the store of one node. `configFile` is for messages. */
+/** Founds the store of one node. `configFile` is the file name to show in messages. */
 export type Found = (config: NodeConfig, configFile: string) => Promise<void>
 
 /**
@@ -23,8 +23,8 @@ export function init(options: InitOptions): Promise<number> {
 }
 
 /**
- * Founds the store of one node with `write`, and prints what to do next. `command` returns the command to run on the
- * other nodes. `command` is called after the store has been founded.
+ * Founds the store of one node with `write`, and prints what to do next. The `command` callback is called after the
+ * store has been founded, and returns the command to run on the other nodes.
  */
 export async function found({ config: configFile, new: isNew = false }: InitOptions, command: () => string, write: Found): Promise<number> {
   try {
@@ -49,8 +49,8 @@ async function foundFrom(file: string, configFile: string, write: Found): Promis
 }
 
 /**
- * Founds the store with new ids, and then writes them into the config file. If the node is already a member, neither
- * the store nor the file changes.
+ * Generates new ids, founds the store with them, and then writes them into the config file. If the node is already a
+ * member, neither the store nor the file changes.
  */
 async function foundNewCluster(configFile: string, write: Found): Promise<NodeConfig> {
   const aside = `${configFile}.new`

@@ -1,7 +1,9 @@
 import { readFile, stat } from 'node:fs/promises'
 import { InputError } from './command-errors.ts'
 
-/** A request is at most 8 MiB long, but white space and escapes may make its text longer. */
+/**
+ * The default size limit for input. A request is at most 8 MiB, but white space and escapes may make its text longer.
+ */
 const inputBytesMax = 64 * 1024 * 1024
 
 /** Reads a whole file, or standard input for `-`. @throws InputError */
@@ -60,7 +62,7 @@ export interface InputLine {
   readonly problem?: string
 }
 
-/** Large enough for an event of 1 MiB in which every character is escaped. */
+/** The maximum length of a line. It is enough for an event of 1 MiB in which every character is escaped. */
 const lineBytesMax = 8 * 1024 * 1024
 const lineFeed = 0x0a
 const utf8 = new TextDecoder('utf-8', { fatal: true })
@@ -90,7 +92,8 @@ export async function* inputLines(chunks: AsyncIterable<Uint8Array>): AsyncGener
   function add(part: Uint8Array): void {
     bytes += part.length
     bytesUpTo += part.length
-    // If the line is too long, count the rest but do not keep it.
+    // Keep the part only while the line is within the limit. If the line is too long, its bytes are counted but
+    // discarded.
     if (bytes <= lineBytesMax) parts.push(part)
     else parts = []
   }

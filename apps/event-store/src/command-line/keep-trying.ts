@@ -4,7 +4,7 @@ import type { CommandRun } from './run-command.ts'
 
 const pauseMilliseconds = 200
 
-/** Retries `ask` until a node answers or `--timeout` expires. @throws NoNodeError, and what `ask` throws */
+/** Retries `ask` until a node answers or `--timeout` expires. @throws NoNodeError, or any error from `ask` */
 export async function keepTrying<T>(
   timeout: number,
   { signal, note }: Pick<CommandRun, 'signal' | 'note'>,

@@ -1,4 +1,4 @@
-/** The commands of `limits`, which show and set the limits on events, requests and names (docs/limits.md). */
+/** The subcommands of `limits`, which show and set the limits on events, requests and names (docs/limits.md). */
 import { eventLimits, type ClusterLimits } from '@synod/events'
 import { hintOf } from '../config/nearest-name.ts'
 import { limitsShape, limitsToSetShape } from '../node/http/limits-json.ts'

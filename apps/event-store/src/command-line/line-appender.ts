@@ -1,11 +1,12 @@
 /**
- * Appends lines with many appends in flight, but only one at a time per stream, so that the lines of a stream stay in
- * order. While a stream's append is in flight, its next lines wait, and are then appended together. A line with an
- * expected revision is appended alone.
+ * Appends input lines as events. Many appends can be in flight, but only one per stream, so that the lines of a stream
+ * stay in order. While a stream's append is in flight, its next lines wait, and are then appended together. A line with
+ * an expected revision is appended alone.
  *
  * An append of several lines is all or nothing. If it is refused, its lines are appended again one by one, so that each
- * gets its own answer. This also handles input that was partly appended before: the store refuses an append if it
- * already has some of the ids, but a line that was appended before gets its original answer when it is sent alone.
+ * gets its own answer. This also handles input that an earlier run has partly appended. The store refuses an append if
+ * it already has some of the event ids. But when a line that is already stored is sent alone, the store returns the
+ * original answer.
  */
 import { BusyError, UnavailableError, type Appended, type Client } from '@synod/client'
 import type { EventLine } from './event-line.ts'
@@ -116,7 +117,10 @@ export class LineAppender {
     this.#wake()
   }
 
-  /** Returns false if several lines were refused together and have to be appended one by one. */
+  /**
+   * Appends the lines in a single append. Returns false if an append of several lines was refused, in which case the
+   * caller must retry them one by one.
+   */
   async #append(lines: readonly EventLine[]): Promise<boolean> {
     const [first] = lines
     if (first === undefined) return true
@@ -147,7 +151,7 @@ export class LineAppender {
   }
 }
 
-/** Removes the lane's next lines that can go into one append. */
+/** Takes as many lines from the front of the lane as can go into one append. */
 function takeTogether(lane: Lane): readonly EventLine[] {
   let [count, bytes] = [0, 0]
   for (const line of lane.waiting) {

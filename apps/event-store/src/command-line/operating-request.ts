@@ -1,7 +1,7 @@
 /**
  * Sends a request to the operating address of a node, and repeats it until the change is done. A node answers within
- * seconds: with the result, or with the progress of the change, which continues on its own. The request can be repeated
- * at any node, so a command can be interrupted and run again at any time.
+ * seconds, either with the result or with the progress so far. The change itself continues in the background. The
+ * request can be repeated at any node, so a command can be interrupted and run again at any time.
  */
 import { z } from 'zod'
 import { exitCodes } from '../exit-codes.ts'
@@ -20,31 +20,34 @@ export interface OperatingRequest {
   readonly method?: 'GET' | 'POST' | 'PUT'
   readonly path: '/cluster/switch' | '/cluster/members' | '/cluster/limits'
   readonly body?: object
-  /** The node that is added, replaced or removed. The request goes to another node if there is one. */
+  /** The node that is added, replaced or removed. The request is sent to a different node, if there is one. */
   readonly node?: string
   /** The node that must get the request, whether or not it is serving. */
   readonly at?: string
 }
 
-/** A node reports its progress within eight seconds. */
+/** The timeout for one request. A node reports its progress within eight seconds. */
 const answerMilliseconds = 10_000
 const pauseMilliseconds = 200
 /**
- * If some nodes are serving but none has answered at its operating address for this long, assume that this machine
- * cannot reach the operating addresses.
+ * If some nodes are serving but no operating address has responded for this long, assume that this machine cannot reach
+ * the operating addresses.
  */
 const operatingMilliseconds = 5_000
 
 export interface ChangeOptions extends ClusterOptions {
-  /** How many seconds to wait for a change, which may continue afterwards. By default there is no limit. */
+  /**
+   * How many seconds to wait for a change to finish. The change may continue after the command stops waiting. By
+   * default there is no limit.
+   */
   readonly wait?: number
 }
 
 /**
  * Returns the answer as parsed JSON.
- * @throws CommandError `not_done` if the change takes longer than `--wait`, `operated_elsewhere`, or the code with
- * which a node refused the request
- * @throws NoNodeError if no node has answered for as long as `--timeout`
+ * @throws CommandError `not_done` if the change takes longer than `--wait`, `operated_elsewhere` if no operating
+ * address can be reached from this machine, or the code with which a node refused the request
+ * @throws NoNodeError if no node answers within `--timeout`
  */
 export async function requestOperation(
   wanted: OperatingRequest,
@@ -110,8 +113,8 @@ export interface OperableNode {
 }
 
 /**
- * Returns the nodes whose operating address can be reached from this machine. The address of a node on another machine
- * may be on loopback, in which case it leads to a different node on this machine, or to no node at all.
+ * Returns the nodes whose operating address can be reached from this machine. A node on another machine may report a
+ * loopback address. From here, that address leads to a different node, or to no node at all.
  */
 export async function operableFromHere(
   nodes: readonly ClusterNode[],

@@ -1,7 +1,7 @@
 /**
- * The standard output of a command. Text is collected for one turn of the event loop, or up to a limit, and written as
- * fast as the reader takes it: `write` resolves when more text may follow. If the reader goes away, this class reports
- * it once and drops further text.
+ * The standard output of a command. Text is buffered for one turn of the event loop, or up to a size limit, and is then
+ * written as fast as the reader consumes it. `write` resolves when the caller may write more. If the reader goes away,
+ * this class reports that once and discards any further text.
  */
 import type { Writable } from 'node:stream'
 
@@ -13,7 +13,7 @@ export class Output {
   #text = ''
   #isScheduled = false
   #isClosed = false
-  /** Resolves when the operating system has taken everything that was written so far. */
+  /** Resolves when the operating system has accepted everything that was written so far. */
   #written: Promise<void> = Promise.resolve()
 
   constructor(stream: Writable, onClosed: (error: NodeJS.ErrnoException) => void) {
@@ -44,14 +44,14 @@ export class Output {
     return this.write(`${text}\n`)
   }
 
-  /** Resolves when the operating system has taken all text so far. Never rejects. */
+  /** Resolves when the operating system has accepted all the text written so far. Never rejects. */
   flush(): Promise<void> {
     const text = this.#text
     this.#text = ''
     if (text === '' || this.#isClosed) return this.#written
     this.#written = new Promise((resolve) => {
-      // The stream calls this after a failure too. The `error` event, which the constructor handles, reports the
-      // failure.
+      // The stream calls this callback even if the write fails. The failure is reported through the `error` event,
+      // which the constructor handles.
       this.#stream.write(text, () => resolve())
     })
     return this.#written

@@ -1,8 +1,8 @@
 import { isAbsolute, resolve } from 'node:path'
 
 /**
- * Resolves a path relative to the directory in which the command was typed, because the processes that use the path run
- * in other directories. The name of a package stays as it is.
+ * If `name` is a path, resolves it against the directory in which the command was typed, because the processes that use
+ * the path run in other directories. A package name is returned unchanged.
  */
 export function packageName(name: string): string {
   if (!name.startsWith('.') && !isAbsolute(name)) return name

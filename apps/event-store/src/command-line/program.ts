@@ -310,7 +310,7 @@ function addNode(program: Command): void {
     .action(async (options: NodeCommandOptions) => {
       const { runNode } = await import('../node/run-node.ts')
       const { config, ...rest } = options
-      // Timers and sockets of a node that failed must not keep its process alive.
+      // Exit explicitly. Otherwise, the timers and sockets of a failed node could keep the process alive.
       process.exit(await runNode({ configFile: config, ...rest }))
     })
 }

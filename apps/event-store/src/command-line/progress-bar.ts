@@ -6,7 +6,10 @@ type Payload = Readonly<Record<string, string | number>>
 export class ProgressBar {
   readonly #bar: cliProgress.SingleBar | undefined
 
-  /** `format` may contain `{bar}`, `{percentage}` and the names in `payload`, which has the initial values. */
+  /**
+   * `format` may contain `{bar}`, `{percentage}`, and a placeholder for each key of `payload`. `payload` holds the
+   * initial values of those placeholders.
+   */
   constructor(format: string, payload: Payload = {}) {
     if (!process.stderr.isTTY) return
     this.#bar = new cliProgress.SingleBar(

@@ -17,8 +17,8 @@ export interface RestoreOptions extends InitOptions {
 }
 
 /**
- * The command `restore`. It founds the store of one node like `init`, with the events of a backup. If it is
- * interrupted, run it again to continue.
+ * The command `restore`. Like `init`, it founds the store of one node, but it also fills the store with the events of a
+ * backup. If the command is interrupted, run it again to continue.
  */
 export async function restore(path: string, options: RestoreOptions): Promise<number> {
   try {
@@ -53,7 +53,8 @@ async function restoreFrom(
     last = await restoreStore(config, configFile, { folder, backup, until, onProgress })
     process.stderr.write(`restored the events up to position ${last}\n`)
   }
-  // The other nodes must restore the same events, even if there is a newer backup by then.
+  // The command to run on the other nodes names this backup explicitly. They must restore the same events, even if a
+  // newer backup exists by then.
   const command = (): string => `restore ${path} --backup ${backup.file}${until === undefined ? '' : ` --to-position ${last}`}`
   return found(options, command, write).finally(() => bar.stop())
 }

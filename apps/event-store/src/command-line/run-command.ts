@@ -1,6 +1,6 @@
 /**
- * The common parts of commands that talk to a cluster: the client, the output, ending on a signal, and reporting an
- * error once, as text or as JSON, with the right exit code.
+ * The common parts of commands that talk to a cluster: the client, the output, signal handling and error reporting. An
+ * error is reported once, as text or as JSON, with the right exit code.
  */
 import { constants } from 'node:os'
 import { styleText } from 'node:util'
@@ -15,7 +15,7 @@ import { Output } from './output.ts'
 
 export interface ClusterOptions extends CredentialOptions {
   readonly nodes: readonly string[]
-  /** How long to keep trying if no node answers, in seconds. With 0, nodes are asked once. */
+  /** How long to keep trying if no node answers, in seconds. 0 means that the nodes are asked only once. */
   readonly timeout: number
   readonly json?: boolean
 }
@@ -23,13 +23,14 @@ export interface ClusterOptions extends CredentialOptions {
 export interface CommandRun {
   /** This client returns the data of events as unparsed text. Events that it appends may have any data. */
   readonly client: Client<EventType, TextEventType>
-  /** Gets the token of the person who runs the command. Undefined if there is none. */
+  /** Returns the token of the user who runs the command. Undefined if the user has no token. */
   readonly token: Credentials['token']
   /** Sends a request to a specific node. The client cannot do that, because it chooses the node itself. */
   readonly ask: Ask
   readonly output: Output
   /**
-   * Aborts with an InterruptedError on a signal, and with an OutputClosedError when the reader of the output is gone.
+   * Aborts with an InterruptedError when the process receives a signal, and with an OutputClosedError when the program
+   * that reads the output has gone away.
    */
   readonly signal: AbortSignal
   /** Prints a line for people on standard error. Does nothing with --json. */
@@ -44,13 +45,13 @@ export async function runCommand(options: ClusterOptions, work: (run: CommandRun
   const ending = new AbortController()
   const onSignal = (name: NodeJS.Signals): void => {
     const interrupted = new InterruptedError(name, constants.signals[name])
-    // A second signal ends the process at once.
+    // A second signal ends the process immediately.
     if (ending.signal.aborted) process.exit(interrupted.exitCode)
     ending.abort(interrupted)
   }
   for (const name of signals) process.on(name, onSignal)
   const output = new Output(process.stdout, (error) => ending.abort(toOutputError(error)))
-  // If nobody reads standard error, messages are lost, but the exit code still reports the failure.
+  // If standard error has no reader, messages are lost, but the exit code still reports the failure.
   process.stderr.on('error', () => undefined)
   const isJson = options.json === true
   const note = (text: string): void => {
@@ -90,7 +91,7 @@ export async function runCommand(options: ClusterOptions, work: (run: CommandRun
 
 /** Reports an error on standard error. */
 export function reportError(error: unknown, isJson: boolean): void {
-  // The reader is gone, or somebody interrupted the command. The exit code is enough.
+  // Print nothing if the output was closed or the command was interrupted. The exit code is enough.
   if (error instanceof OutputClosedError || error instanceof InterruptedError) return
   if (isJson) {
     process.stderr.write(`${toJsonText({ kind: 'error', ...describeError(error), exitCode: exitCodeOf(error) })}\n`)
@@ -101,7 +102,10 @@ export function reportError(error: unknown, isJson: boolean): void {
   }
 }
 
-/** The client keeps trying for a long time, so tell a person at a terminal what it is waiting for. */
+/**
+ * Tells the user if no node has answered after a short while. The client keeps trying for a long time, so the user
+ * should know what the command is waiting for.
+ */
 function reportSilence(client: Pick<Client, 'status'>, nodes: readonly string[], note: CommandRun['note']): NodeJS.Timeout {
   return setTimeout(() => {
     const { connections, lastProblem } = client.status()

@@ -10,7 +10,7 @@ import { runCommand, type ClusterOptions, type CommandRun } from './run-command.
 
 export interface StatusCommandOptions extends ClusterOptions {
   readonly once?: boolean
-  /** In seconds. */
+  /** The time between updates, in seconds. */
   readonly interval?: number
 }
 
@@ -18,8 +18,8 @@ export interface StatusCommandOptions extends ClusterOptions {
 const rateMilliseconds = 1000
 
 /**
- * The command `status`. At a terminal it shows a table that is updated; otherwise it prints once. With an interval it
- * prints repeatedly.
+ * The command `status`. On a terminal, it shows a table and keeps it up to date. Elsewhere, it prints the status once,
+ * or repeatedly if `--interval` is given.
  */
 export function status(options: StatusCommandOptions): Promise<number> {
   return runCommand(options, async (run) => {
@@ -72,11 +72,14 @@ function textOf(seen: ClusterStatusJson, isJson: boolean): string {
 interface NodeStatusJson extends Pick<ClusterNode, 'id' | 'url' | 'state' | 'pid' | 'decidedSlot' | 'appliedSlot' | 'position'> {
   /** `replica` if the protocol has no leader. Null if the node cannot be reached. */
   readonly role: 'leader' | 'follower' | 'replica' | null
-  /** Why the node does not serve, or what needs attention. */
+  /** Why the node is not serving, or what needs attention. */
   readonly why: string | null
   /** Null if the node cannot be reached. */
   readonly version: string | null
-  /** How many more slots this node has to apply to reach the last slot that any node knows to be decided. */
+  /**
+   * How far this node is behind, in slots: the highest decided slot that any node knows, minus the last slot that this
+   * node has applied.
+   */
   readonly lag: number | null
   /** How many appends per second this node has acknowledged since the previous status request. */
   readonly appendsPerSecond: number | null
@@ -97,7 +100,7 @@ interface Count {
 class ClusterStatus {
   readonly #urls: readonly string[]
   readonly #run: Pick<CommandRun, 'ask' | 'signal'>
-  /** The previous counts, by the URL and process of each node. */
+  /** The counts from the previous request, keyed by each node's URL and process id. */
   #before = new Map<string, Count>()
 
   constructor(urls: readonly string[], run: Pick<CommandRun, 'ask' | 'signal'>) {
@@ -133,7 +136,10 @@ function roleOf({ id, pid }: Pick<ClusterNode, 'id' | 'pid'>, leader: string | n
   return id === leader ? 'leader' : 'follower'
 }
 
-/** Returns null if there is no earlier count, or if the node was restarted or cannot be reached. */
+/**
+ * Returns the appends per second between two counts. Returns null if there is no earlier count, or if the node was
+ * restarted or cannot be reached.
+ */
 function rate(before: Count | undefined, now: Count): number | null {
   if (before === undefined || before.appended === null || now.appended === null) return null
   return Math.round(((now.appended - before.appended) * 10_000) / (now.at - before.at)) / 10
@@ -143,7 +149,8 @@ const titles = ['node', 'role', 'state', 'version', 'pid', 'decided', 'applied',
 const numbers: readonly string[] = ['pid', 'decided', 'applied', 'lag', 'position', 'appends/s']
 
 /**
- * Formats the status of a cluster as lines for people. Colours are used if `stream` is a terminal that supports them.
+ * Formats the status of a cluster as human-readable lines. Colours are used if `stream` is a terminal that supports
+ * them.
  */
 function statusTable(status: ClusterStatusJson, stream: NodeJS.WriteStream): string[] {
   const rows = [titles.map(String), ...status.nodes.map(cellsOf)]
@@ -164,7 +171,7 @@ function statusTable(status: ClusterStatusJson, stream: NodeJS.WriteStream): str
   return [styleText('dim', printable(head), { stream }), ...lines, ...reasons]
 }
 
-/** Cuts a line to the terminal's width, because wrapped lines would break the updating of the table. */
+/** Cuts a line to the terminal's width, because wrapped lines would break the redrawing of the table. */
 function cutTo(line: string, columns: number): string {
   const plain = stripVTControlCharacters(line)
   return plain.length < columns ? line : plain.slice(0, Math.max(0, columns - 1))

@@ -5,7 +5,7 @@ import type { ListCommandOptions } from './list-streams.ts'
 import { expected, integer, place, wordOption } from './option-values.ts'
 import type { DeleteStreamOptions, StreamInfoOptions, StreamMetadataOptions } from './streams.ts'
 
-/** The commands for the list of streams, and for a stream as a whole. */
+/** The commands that list streams, or that act on a stream as a whole. */
 export function addStreams(program: Command): void {
   const streams = program
     .command('streams')

@@ -38,7 +38,7 @@ export interface StreamMetadataOptions extends ClusterOptions {
   readonly local?: boolean
 }
 
-/** Shows the metadata of a stream. If options are given, replaces all of it. */
+/** Shows the metadata of a stream. If options are given, replaces all of the metadata with them. */
 export function streamMetadata(stream: string, options: StreamMetadataOptions): Promise<number> {
   return runCommand(options, async ({ client, output, signal }) => {
     const wanted = toMetadata(options)

@@ -51,7 +51,10 @@ export function subscribe(stream: string | undefined, options: SubscribeCommandO
   })
 }
 
-/** An existing checkpoint file takes precedence over the options, which are only for the first run. */
+/**
+ * Returns where the subscription starts. An existing checkpoint file takes precedence over the options, which apply
+ * only to the first run.
+ */
 function startOf(options: SubscribeCommandOptions, checkpoint: CheckpointFile | undefined): { after?: string | bigint; from?: bigint } {
   const after = checkpoint?.checkpoint ?? options.after
   if (after !== undefined) return { after }

@@ -1,6 +1,6 @@
 /**
- * Loads the packages that a config file names. The name is first resolved from the folder of the config file, and then
- * from this app, which comes with some packages. So a package that is installed beside the config file takes
+ * Loads the packages that a config file names. A package name is resolved first from the folder of the config file, and
+ * then from this app, which ships with some packages. So a package that is installed beside the config file takes
  * precedence.
  */
 import { existsSync, readFileSync } from 'node:fs'
@@ -18,7 +18,10 @@ export interface LoadedExport {
   readonly value: unknown
 }
 
-/** Loads a package, and returns the first of the `exported` names that it has. @throws ConfigError `package_…` */
+/**
+ * Loads a package, and returns the first export that it finds among the names in `exported`. @throws ConfigError
+ * `package_…`
+ */
 export async function loadPackage(name: string, exported: readonly string[], fromFile: string): Promise<LoadedExport> {
   const path = resolvePackage(name, fromFile)
   let loaded: Record<string, unknown>
@@ -75,8 +78,8 @@ function resolveFrom(name: string, base: string): string {
 }
 
 /**
- * Resolves a path to a file or to a package's folder. For a folder, Node only considers `main` and `index.js`, which
- * most packages do not have, so read `exports` first.
+ * Resolves a path that points to a file or to a package's folder. For a folder, this function reads `exports` first,
+ * because Node considers only `main` and `index.js`, which most packages do not have.
  */
 function resolvePath(path: string, base: string): string {
   const manifest = join(path, 'package.json')

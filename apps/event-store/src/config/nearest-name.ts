@@ -14,8 +14,8 @@ export function nearestName(wrong: string, names: readonly string[]): string | u
 }
 
 /**
- * The Levenshtein distance, computed row by row. Only the first 64 characters count, so that a hostile input costs
- * little.
+ * The Levenshtein distance, computed row by row. Only the first 64 characters count, so that malicious input cannot
+ * make it slow.
  */
 function editDistance(left: string, right: string): number {
   const [a, b] = [left.slice(0, 64), right.slice(0, 64)]

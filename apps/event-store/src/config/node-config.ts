@@ -7,7 +7,7 @@ import { z } from 'zod'
 export const packageName = z.string().min(1).max(214)
 const missingId = 'is missing: run "synod init --new" on one node to create it, and copy it to the others'
 const pluggable = z.strictObject({
-  /** The name of a package, or a path relative to the config file that begins with `.` or `/`. */
+  /** The name of a package, or a path that begins with `.` or `/`. A relative path is relative to the config file. */
   package: packageName,
   /** The package's own options. The package validates them. */
   options: z.record(z.string(), z.unknown()).default({}),
@@ -40,9 +40,12 @@ const limits = z.strictObject({
   bodyBytesMax: z.int().min(1024).max(67_108_864).default(8_388_608),
   /** The maximum number of bytes received for all request bodies in progress. Beyond that, requests get 503 `busy`. */
   bodyBytesInFlightMax: z.int().min(1024).default(268_435_456),
-  /** If no data arrives for this long, the request gets 408 and its connection is closed. */
+  /**
+   * If no data arrives for this long while a request body is being read, the request gets 408 and its connection is
+   * closed.
+   */
   bodyStallMillisecondsMax: z.int().min(10).default(10_000),
-  /** A request that is not complete after this time gets 408, and its connection is closed. */
+  /** A request that has not been fully received after this time gets 408, and its connection is closed. */
   requestMillisecondsMax: z.int().min(1_000).default(30_000),
   /** The deepest nesting of JSON in a body. A request with deeper JSON gets 400. */
   jsonDepthMax: z.int().min(4).max(10_000).default(256),
@@ -64,13 +67,13 @@ const limits = z.strictObject({
    */
   connectionSendBytesMax: z.int().min(1024).default(1_048_576),
   /**
-   * The maximum number of bytes waiting to be sent on all client connections. Beyond that, the connection that has read
-   * no data for the longest time is closed.
+   * The maximum number of bytes waiting to be sent on all client connections. Beyond that, the node closes the
+   * connection whose client has gone longest without reading.
    */
   sendBytesMax: z.int().min(1024).default(268_435_456),
   /** A client connection is closed if nothing, not even an answer to a ping, arrives for this long. */
   connectionSilenceMillisecondsMax: z.int().min(100).default(15_000),
-  /** The maximum number of open TCP connections. Further connections are closed at once. */
+  /** The maximum number of open TCP connections. Further connections are closed immediately. */
   connectionsMax: z.int().min(1).default(12_000),
 })
 
@@ -80,7 +83,10 @@ const tls = z.strictObject({
    * certificate. `permit` is for the transition between the two: nodes without a certificate are accepted too.
    */
   mode: z.enum(['off', 'permit', 'require']).default('off'),
-  /** The paths of PEM files, relative to the config file. By default, those that `synod certificates` creates. */
+  /**
+   * `authority`, `certificate` and `key` are paths of PEM files, relative to the config file. They default to the files
+   * that `synod certificates` creates.
+   */
   authority: z.string().min(1).optional(),
   certificate: z.string().min(1).optional(),
   key: z.string().min(1).optional(),
@@ -101,8 +107,8 @@ export const nodeConfigSchema = z.strictObject({
      */
     tls: z.boolean().optional(),
     /**
-     * Whether clients may present a certificate instead of a token. The node then spends processor time on checking
-     * certificates from unknown clients.
+     * Whether clients may present a certificate instead of a token. If enabled, the node spends CPU time checking the
+     * certificates of unknown clients.
      */
     clientCertificates: z.boolean().optional(),
     /**
@@ -125,8 +131,8 @@ export const nodeConfigSchema = z.strictObject({
    */
   access: z.string().min(1).optional(),
   /**
-   * Whether the node may start even if other machines can reach it without proving who they are. If so, something else
-   * has to protect the node.
+   * Whether the node may start even if other machines can reach it without proving who they are. If this is enabled,
+   * the node has to be protected in some other way.
    */
   insecure: z.boolean().default(false),
   store: pluggable,
@@ -149,7 +155,7 @@ export const nodeConfigSchema = z.strictObject({
       mebibytesPerSecondMax: z.int().min(1).default(32),
     })
     .optional(),
-  /** Traces an append if its client also traces it. */
+  /** Turns on tracing. The node traces an append if the client also traces that append. */
   tracing: z
     .strictObject({
       /** A collector that takes OTLP over HTTP. */

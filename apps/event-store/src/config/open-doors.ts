@@ -6,7 +6,7 @@ import { isLoopback } from './is-loopback.ts'
 import type { NodeConfig } from './node-config.ts'
 import { unprovenHosts } from './unproven-hosts.ts'
 
-/** A setting that protects a door, as it is written in the config file. */
+/** A setting that protects an address from unauthenticated access, as it is written in the config file. */
 type Lock = '"tls": { "mode": "require" }' | '"tls": true in "http"' | '"access"'
 
 export interface OpenDoor {
@@ -34,7 +34,7 @@ export function openDoors(config: Config): readonly OpenDoor[] {
   ].filter(({ host, missing }) => missing.length > 0 && !isLoopback(host))
 }
 
-/** Explains how to protect the node. There must be at least one open door. */
+/** Explains how to protect the node. `doors` must not be empty. */
 export function explainOpenDoors(doors: readonly OpenDoor[], configFile: string): string {
   const where = doors.map(({ what, host }) => `${what} at ${host}`).join(', ')
   const missing = [...new Set(doors.flatMap((door) => door.missing))].toSorted().join(', ')

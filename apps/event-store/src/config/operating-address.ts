@@ -3,7 +3,7 @@ import type { NodeConfig } from './node-config.ts'
 
 /**
  * The distance between a node's client port and its operating port. Nodes on one machine use up to 15 consecutive
- * ports, so their operating ports do not collide with their client ports.
+ * client ports, so this distance keeps their operating ports clear of their client ports.
  */
 const portsApart = 100
 const portMax = 65_535

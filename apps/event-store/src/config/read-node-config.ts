@@ -29,7 +29,7 @@ export const configVariables: Readonly<Record<string, readonly string[]>> = {
 
 export interface ReadNodeConfigOptions {
   readonly environment?: NodeJS.ProcessEnv
-  /** From the command line. */
+  /** The HTTP host and port that were given on the command line. */
   readonly httpHost?: string | undefined
   readonly httpPort?: number | undefined
 }
@@ -102,7 +102,8 @@ function fromVariable(variable: string, key: readonly string[], value: string): 
 }
 
 /**
- * Sets a key. Objects are merged, so that a password can come from the environment and everything else from the file.
+ * Sets the value at the path `key`. If the old and the new value are both objects, they are merged. This lets a
+ * password come from the environment and everything else from the file.
  */
 function overlay(tree: Tree, key: readonly string[], value: unknown): void {
   const [first = '', ...rest] = key

@@ -17,7 +17,10 @@ export interface AppendOptions {
   readonly onProgress: (eventsAcknowledged: number, at: number) => void
 }
 
-/** The number of events in each append, used in turn. Most appends have a single event, and some have several. */
+/**
+ * The number of events per append. The writers cycle through this list, so most appends have a single event, and some
+ * have several.
+ */
 const eventsPerAppend = [1, 1, 1, 1, 1, 1, 1, 3]
 
 /**

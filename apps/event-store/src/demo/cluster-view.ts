@@ -1,6 +1,6 @@
 /**
  * Asks individual nodes over HTTP for their state and their events. A client cannot do that, because it chooses the
- * node on its own.
+ * node automatically.
  */
 import { NoNodeError } from '../command-line/command-errors.ts'
 import { describeCluster } from '../command-line/describe-cluster.ts'
@@ -42,7 +42,7 @@ export class ClusterView {
     return (await describeNode(url, answerMillisecondsMax))?.state === 'serving'
   }
 
-  /** Reads all events from the node's own store, page by page until one is empty. */
+  /** Reads all events from the node's own store, page by page, until it gets an empty page. */
   async readAll(url: string): Promise<EventJson[]> {
     const all: EventJson[] = []
     for (;;) {

@@ -17,8 +17,8 @@ export interface History {
 export type Input = ReadonlyMap<string, readonly FlightEvent[]>
 
 /**
- * Checks that the history has every event of the input exactly once, unaltered and in the order of its stream, that
- * positions have no gaps, and that there is nothing else.
+ * Checks that the history has every event of the input exactly once, unaltered and in the order of its stream. Also
+ * checks that the positions have no gaps, and that the history has no other events.
  */
 export function compareWithInput(input: Input, { name, events }: History): string[] {
   const differences: string[] = []

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 
 /**
- * Thrown if the demo cannot continue. The message says what to look at. Differences between the events are not an
- * error, but the result of the demo.
+ * Thrown if the demo cannot continue. The message says what to look at. A mismatch between the events sent and the
+ * events found is not an error: the demo reports it as its result.
  */
 export class DemoError extends Error {
   readonly code = 'demo_failed'
@@ -13,7 +13,7 @@ const pollMilliseconds = 25
 
 /**
  * Polls until `look` returns a value.
- * @throws DemoError with the message from `late` if that takes too long, or the reason of the signal
+ * @throws DemoError with the message from `late` if that takes too long, or the signal's reason if it aborts
  */
 export async function until<T>(
   look: () => Promise<T | undefined>,

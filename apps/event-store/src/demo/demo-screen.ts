@@ -2,7 +2,10 @@ import cliProgress from 'cli-progress'
 
 const plainLineMilliseconds = 2_000
 
-/** The output of the demo while it runs: two progress bars at a terminal, otherwise a plain line from time to time. */
+/**
+ * The output of the demo while it runs. In a terminal, it shows two progress bars. Elsewhere, it prints a plain line
+ * from time to time.
+ */
 export class DemoScreen {
   readonly #output: NodeJS.WriteStream
   readonly #startedAt = performance.now()

@@ -56,7 +56,7 @@ async function runWithCleanUp(flights: number): Promise<number> {
     cluster = await TemporaryCluster.create({ report: (message) => screen.say(message) })
     verdict = await Promise.race([runDemo({ cluster, flights, screen, signal: ending.signal }), rejectedBy(ending.signal)])
   } catch (error) {
-    // These errors explain themselves, so print only their message. Print the stack of any other error.
+    // A DemoError is self-explanatory, so print only its message. Print the stack of any other error.
     verdict = [error instanceof DemoError ? error.message : ((error as Error).stack ?? String(error))]
   }
   clearTimeout(deadline)

@@ -2,8 +2,8 @@ import { connect } from '@synod/client'
 import type { EventJson } from '../node/http/event-shapes.ts'
 
 /**
- * A subscriber to all events. It keeps them in the order of arrival, so that the comparison can check that each
- * position came exactly once.
+ * A subscriber to all events. It keeps them in the order of arrival, so that the demo can check that each position
+ * arrived exactly once.
  */
 export class EventFollower {
   readonly #client: ReturnType<typeof connect>
@@ -11,7 +11,7 @@ export class EventFollower {
   readonly #problems: string[] = []
   #running: Promise<void> | undefined
 
-  /** @param url the node to start with; the client moves to others on its own */
+  /** @param url the node to start with; the client switches to other nodes automatically */
   constructor(url: string) {
     this.#client = connect({ nodes: [url] })
   }
@@ -21,7 +21,7 @@ export class EventFollower {
     return this.#events
   }
 
-  /** Why the subscription ended, if it was not stopped. */
+  /** Why the subscription ended. Empty if it is still running, or was stopped on purpose. */
   get problems(): readonly string[] {
     return this.#problems
   }

@@ -29,9 +29,9 @@ export interface FlightEvent {
 }
 
 /**
- * Returns the first `count` of 20,000 real flights, in the order of departure. They come from a file in the package
- * `vega-datasets`, which does not export the file. The package is large, so it is not installed together with a server.
- * @throws DemoError if it is not installed
+ * Returns the first `count` of 20,000 real flights, in the order of departure. They come from a file that the package
+ * `vega-datasets` contains but does not export. The package is large, so it is not installed together with a server.
+ * @throws DemoError if the package is not installed
  */
 export function loadFlights(count: number): Flight[] {
   const file = join(datasetsFolder(), 'data', 'flights-20k.json')

@@ -7,12 +7,12 @@ export interface LeaderKill {
   readonly id: string
   readonly url: string
   readonly pid: number
-  /** The `performance.now()` of the kill. */
+  /** The time of the kill, from `performance.now()`. */
   readonly killedAt: number
   readonly newLeader: Promise<{ readonly id: string; readonly at: number }>
   /**
-   * Resolves when the killed node is ready again and has caught up with the position that the other nodes had reached
-   * by that time.
+   * Resolves when the killed node is ready again and has caught up. It has caught up once it reaches the position that
+   * the other nodes had at the time it became ready.
    */
   readonly back: Promise<{ readonly readyAt: number; readonly caughtUpAt: number }>
 }
@@ -21,8 +21,8 @@ const leaderMillisecondsMax = 60_000
 const backMillisecondsMax = 120_000
 
 /**
- * Returns the leader that any of these nodes reports. A leader whose `pid` is null cannot be reached, and does not
- * count.
+ * Asks these nodes for the leader, and returns the first leader reported. Ignores an unreachable leader (one whose
+ * `pid` is null).
  */
 async function leaderOf(view: ClusterView, urls: readonly string[]): Promise<(ClusterNode & { readonly pid: number }) | undefined> {
   for (const status of await Promise.all(urls.map((url) => view.status(url)))) {

@@ -23,7 +23,8 @@ const appendMilliseconds = 60_000
 const followMillisecondsMax = 60_000
 
 /**
- * Runs the demo and returns the differences that it found, or an empty list if all is well.
+ * Runs the demo. Returns a description of each event that was lost, duplicated, reordered or altered, and of any other
+ * discrepancy. The list is empty if all is well.
  * @throws DemoError if it cannot continue
  */
 export async function runDemo({ cluster, flights, screen, signal }: DemoRun): Promise<string[]> {
@@ -93,8 +94,8 @@ export async function runDemo({ cluster, flights, screen, signal }: DemoRun): Pr
 }
 
 /**
- * Kills the leader once, when enough events have been acknowledged. From then on, it measures the pauses between
- * acknowledgements.
+ * Kills the leader as soon as enough events have been acknowledged, and only once. After the kill, measures the pauses
+ * between acknowledgements.
  */
 class ScheduledKill {
   readonly #kill: () => Promise<LeaderKill>
@@ -107,7 +108,7 @@ class ScheduledKill {
     this.#kill = kill
   }
 
-  /** In milliseconds. */
+  /** The longest time between two successive acknowledgements after the kill, in milliseconds. */
   get longestPause(): number {
     return this.#longestPause
   }
@@ -129,7 +130,7 @@ class ScheduledKill {
   }
 }
 
-/** Reports the consequences of the kill as they happen. */
+/** Reports the kill of the leader, and then each step of the recovery as it happens. */
 function reportKill(killed: LeaderKill, screen: DemoScreen): LeaderKill {
   const after = (at: number): string => `${((at - killed.killedAt) / 1000).toFixed(2)} s after the kill`
   screen.say(`kill -9 of the leader ${killed.id}, process ${killed.pid}`)
@@ -160,17 +161,17 @@ interface DemoReport {
     readonly append: number
     /** The longest time between two successive acknowledgements after the kill. */
     readonly longestPause: number
-    /** Measured from the kill, like `ready` and `caughtUp`. */
+    /** The time from the kill until there is a new leader. `ready` and `caughtUp` are also measured from the kill. */
     readonly newLeader: number
     readonly ready: number
     readonly caughtUp: number
-    /** Measured from the last acknowledgement. */
+    /** The time from the last acknowledgement until all nodes are at the same position. */
     readonly samePosition: number
     readonly verify: number
   }
 }
 
-/** Formats the report as a small table for people. */
+/** Formats the report as a small, human-readable table. */
 function demoReport(report: DemoReport): string {
   const { milliseconds, events, appends, killed } = report
   const perSecond = (count: number): string => Math.round((count / milliseconds.append) * 1000).toLocaleString('en')

@@ -1,7 +1,7 @@
 /**
  * Everything that `synod doctor` can find. An `error` needs attention now: appends fail, or one more failure would stop
  * the cluster or lose data. A `warning` needs attention soon. docs/troubleshooting.md explains each finding, and a test
- * compares the two.
+ * compares that page with this list.
  */
 export const findingSeverities = {
   noQuorum: 'error',

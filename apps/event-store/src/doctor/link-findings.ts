@@ -4,7 +4,7 @@ import type { Finding } from './finding.ts'
 import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'
 import { listed, word, type Site } from './site.ts'
 
-/** A connection that is missing although both nodes run. */
+/** A connection that is missing although both nodes are running. */
 interface Missing {
   readonly node: ObservedNode
   readonly peer: ObservedNode
@@ -38,8 +38,8 @@ export function linkFindings({ cluster, nodes }: ObservedCluster, site: Site): r
 }
 
 /**
- * Whether the missing connection in the other direction is reported instead of this one. A node only accepts
- * connections from nodes that it can reach, so one cause often breaks both directions.
+ * True if the connection in the opposite direction is missing too, and is reported instead of this one. A node only
+ * accepts connections from nodes that it can reach, so one cause often breaks both directions.
  */
 function isExplained({ node, peer, link }: Missing, all: readonly Missing[]): boolean {
   const back = all.find((one) => one.node === peer && one.peer === node)

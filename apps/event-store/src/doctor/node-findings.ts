@@ -1,5 +1,5 @@
 /**
- * Looks for future problems on nodes that still work. Checks their disks, clocks, versions, backups, certificates and
+ * Looks for signs of trouble on nodes that still work. Checks their disks, clocks, versions, backups, certificates and
  * progress.
  */
 import type { Finding, Step } from './finding.ts'
@@ -12,7 +12,7 @@ const slotsBehindMax = 1_000
 const freePartMin = 0.1
 const clockMillisecondsMax = 1_000
 const certificateSecondsMin = 30 * 86_400
-/** The newest backup is too old when it is older than this many intervals between backups. */
+/** The newest backup counts as too old when its age exceeds this many backup intervals. */
 const backupsDueMax = 2
 
 export function nodeFindings(cluster: ObservedCluster, site: Site): readonly Finding[] {

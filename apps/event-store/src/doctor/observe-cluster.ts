@@ -6,13 +6,13 @@ import { checkupShape, type Checkup } from '../node/http/checkup-json.ts'
 import { clusterShape, nodeShape, type ClusterAnswer, type ClusterNode } from '../node/http/cluster-json.ts'
 import { groupsShape } from '../node/http/group-json.ts'
 
-/** A node as the others see it, and what it says about itself. */
+/** A node as the other nodes see it, plus what the node reports about itself. */
 export interface ObservedNode extends ClusterNode {
-  /** Absent if the node does not answer this machine. */
+  /** Absent if the node does not answer requests from this machine. */
   readonly checkup?: Checkup
   /** How far the node's clock is ahead of this machine's clock, and the margin of error. Both are in milliseconds. */
   readonly clock?: { readonly ahead: number; readonly uncertainty: number }
-  /** The process that answers at the node's URL instead of the node. */
+  /** The node that actually answered at this node's URL. Set only if it is not the expected node. */
   readonly stranger?: { readonly id: string; readonly cluster: string }
 }
 
@@ -26,14 +26,18 @@ export interface ObservedCluster extends Omit<ClusterAnswer, 'nodes'> {
 
 const answerMilliseconds = 4_000
 
-/** `first` is the answer of any node to `GET /cluster`. The answer may be outdated. */
+/**
+ * Collects the state of the cluster from all nodes. `first` is one node's answer to `GET /cluster`, and may be
+ * outdated.
+ */
 export async function observeCluster(first: ClusterAnswer, signal: AbortSignal, send: Ask = fetch): Promise<ObservedCluster> {
   const ask: AskFor = (url, shape) => askFor(url, shape, signal, send)
   const views = await Promise.all(first.nodes.map(({ url }) => ask(`${url}/cluster`, clusterShape)))
   const known = [first, ...views.filter((view) => view?.cluster === first.cluster)].filter((view) => view !== undefined)
-  // A node that was removed, or that was cut off during a change, still describes the previous members.
+  // Prefer the answer of a serving node, and then the latest epoch. A node that was removed, or that was cut off during
+  // a change, still reports the previous members.
   const best = known.toSorted((a, b) => Number(isServing(b)) - Number(isServing(a)) || b.epoch - a.epoch)[0] ?? first
-  // A request to a node that is cut off or hangs takes the whole timeout, so do not ask it again.
+  // Do not ask a node again if it did not answer. If it is cut off or hangs, each request takes the whole timeout.
   const silent = new Set(first.nodes.filter((_node, index) => views[index] === undefined).map(({ url }) => url))
   const serving = best.nodes.find(({ state, url }) => state === 'serving' && !silent.has(url))
   const [nodes, groups] = await Promise.all([
@@ -59,7 +63,10 @@ async function observeNode(node: ClusterNode, cluster: string, ask: AskFor): Pro
   return { ...node, ...now, checkup, clock: { ahead: checkup.time - askedAt - uncertainty, uncertainty } }
 }
 
-/** Returns undefined if there is no valid answer in time. @throws CommandError if the caller has no right to ask */
+/**
+ * Fetches a URL and parses the answer. Returns undefined if no valid answer arrives in time. @throws CommandError if
+ * the caller has no right to ask
+ */
 type AskFor = <T>(url: string, shape: z.ZodType<T>) => Promise<T | undefined>
 
 async function askFor<T>(url: string, shape: z.ZodType<T>, signal: AbortSignal, send: Ask): Promise<T | undefined> {

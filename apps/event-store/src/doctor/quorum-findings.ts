@@ -1,4 +1,4 @@
-/** Finds out why no node accepts appends, or which nodes are missing while the rest still accept appends. */
+/** Finds out why no node accepts appends. If the cluster still accepts appends, reports the nodes that are missing. */
 import type { Finding, Step } from './finding.ts'
 import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'
 import { listed, word, type Site } from './site.ts'
@@ -8,12 +8,12 @@ const lostStates = new Set(['wiped', 'foreign', 'diverged'])
 
 export function quorumFindings({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
   const down = nodes.filter(isDown)
-  // Count the running nodes, because a node still reports that it is serving for a few seconds after its peers are
-  // gone.
+  // Count the running nodes instead of trusting their state: a node still reports that it is serving for a few seconds
+  // after its peers are gone.
   const isEnough = nodes.length - down.length >= quorumOf(nodes)
   if (isEnough && nodes.some(({ state }) => state === 'serving' || state === 'catchingUp'))
     return down.map((node) => nodeDown(node, nodes, site))
-  // Wait for nodes that are still starting, because they will soon know more.
+  // Report nothing while nodes are still starting, because their real state will be known soon.
   if (isEnough && nodes.some(({ state }) => state === 'starting')) return []
   return [noQuorum(nodes, down, site)]
 }
@@ -52,7 +52,8 @@ function noQuorum(nodes: readonly ObservedNode[], down: readonly ObservedNode[],
     return {
       ...common,
       meaning: `${needed} Too many of them have lost acknowledged writes at the same time, so nobody can tell them what they have lost.`,
-      // Once there is a quorum again, the remaining nodes learn what they have lost.
+      // Tell just enough nodes to keep their history, so that they complete a quorum. The remaining nodes then recover
+      // their lost writes from that quorum.
       steps: setBack.slice(0, missing).map(({ id }) => site.keepHistory(id)),
     }
   return {
@@ -65,7 +66,10 @@ function noQuorum(nodes: readonly ObservedNode[], down: readonly ObservedNode[],
   }
 }
 
-/** Returns the steps to continue without the members that have lost their stores, and then to add them again. */
+/**
+ * Returns the steps that let the cluster continue without the members that lost their stores, and then add those
+ * members back.
+ */
 function withoutLost(nodes: readonly ObservedNode[], lost: readonly ObservedNode[], site: Site): readonly Step[] {
   const survivor = nodes.find((node) => !lost.includes(node))
   if (survivor === undefined)

@@ -1,13 +1,13 @@
 /**
- * Writes the commands that repair a cluster. The commands depend on how the nodes run: under `synod start` on this
- * machine, or on their own machines as the service described in docs/operating.md.
+ * Builds the shell commands for repairing a cluster. The commands depend on how the nodes run: under `synod start` on
+ * this machine, or on their own machines as the service described in docs/operating.md.
  */
 import { dirname } from 'node:path'
 import type { Step } from './finding.ts'
 import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'
 
 const defaultPorts = ['2113', '2114', '2115']
-/** Runs a command with the environment and the user of the service. */
+/** A shell prefix that runs a command as the service's user and with the service's environment. */
 const serviceRun = 'set -a; . /etc/synod/synod.env; set +a; setpriv --reuid synod --regid synod --init-groups '
 const list = new Intl.ListFormat('en')
 
@@ -55,7 +55,7 @@ export class Site {
   }
 
   /**
-   * The step that changes the cluster with a `synod` command, which has to run on the machine of a node that serves.
+   * The step that changes the cluster with a `synod` command. The command has to run on the machine of a serving node.
    */
   change(what: string, command: string): Step {
     const { nodes, leader } = this.#cluster
@@ -63,9 +63,7 @@ export class Site {
     return this.on(serving?.id ?? '', what, this.synod(command, serving))
   }
 
-  /**
-   * Returns a `synod` command line, with `--nodes` unless the command would find the cluster at the default address.
-   */
+  /** Returns a `synod` command line. It includes `--nodes` unless the cluster is at the default address. */
   synod(command: string, at = this.#cluster.nodes.find(({ state }) => state === 'serving') ?? this.#cluster.nodes[0]): string {
     const { hostname = '', port = '' } = URL.parse(at?.url ?? '') ?? {}
     const isFound = hostname === '127.0.0.1' && defaultPorts.includes(port)

@@ -10,7 +10,7 @@ interface Explained {
   readonly steps: (node: ObservedNode, site: Site, other: ObservedNode | undefined) => readonly Step[]
 }
 
-/** The findings, by the state that the node reports. */
+/** The finding for each state that a node may report. */
 const explained: Readonly<Record<string, Explained>> = {
   wiped: {
     name: 'storeLost',
@@ -67,7 +67,7 @@ const explained: Readonly<Record<string, Explained>> = {
 /** Nothing can be done about these states until the cluster has a quorum. */
 const needsQuorum = new Set(['unavailable', 'wiped', 'diverged', 'learning'])
 
-/** States that end on their own. */
+/** Transient states, which need no action from the operator. */
 const passing: Readonly<Record<string, string>> = {
   starting: 'is starting, and accepts no appends yet.',
   stopping: 'is stopping.',

@@ -1,11 +1,11 @@
 /**
  * Asks nodes for their own state with `GET /node`. A node with access control answers only authenticated requests, so
- * `token` is either a caller's token or a node's pass.
+ * `token` is either a caller's token or a node's pass, the token that nodes present to each other (see node-passes.ts).
  */
 import { nodeShape, type NodeAnswer } from './http/cluster-json.ts'
 import type { Member } from './node-view.ts'
 
-/** On a busy machine, a new connection with TLS takes most of a second. */
+/** How long to wait for a node's answer. On a busy machine, opening a TLS connection takes most of a second. */
 const answerMilliseconds = 1500
 
 interface Asking {

@@ -11,7 +11,7 @@ export interface BackUpOptions extends Omit<Parameters<typeof takeBackup>[0], 'f
 }
 
 export interface MeasuredBackup {
-  /** The name of the file of the backup. */
+  /** The backup's file name. */
   readonly file: string
   /** The backup has all events up to this position. */
   readonly position: number
@@ -26,8 +26,8 @@ export interface BackedUp extends MeasuredBackup {
 }
 
 /**
- * Adds a backup to a folder, and deletes old ones. Rejects with a ServerError `data_in_use` if another process is doing
- * the same. Other errors are the same as for `takeBackup`.
+ * Adds a backup to a folder, and deletes old ones. Rejects with a ServerError `data_in_use` if another process is
+ * backing up to the same folder. Other errors are the same as for `takeBackup`.
  */
 export async function backUp({ path, keep, ...options }: BackUpOptions): Promise<BackedUp> {
   mkdirSync(path, { recursive: true })
@@ -41,7 +41,7 @@ export async function backUp({ path, keep, ...options }: BackUpOptions): Promise
   }
 }
 
-/** Rejects like `takeBackup`. */
+/** Takes a backup and measures how long that takes. Rejects with the same errors as `takeBackup`. */
 export async function takeMeasured(options: Parameters<typeof takeBackup>[0]): Promise<MeasuredBackup> {
   const begun = performance.now()
   const { backup, manifest, bytes } = await takeBackup(options)

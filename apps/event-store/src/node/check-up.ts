@@ -4,7 +4,7 @@ import type { Checkup } from './http/checkup-json.ts'
 
 export interface CheckedNode {
   readonly config: NodeConfig
-  /** Undefined until the node's packages are open. */
+  /** Undefined until the node's components have been opened. */
   readonly node: Pick<ComposedNode, 'log' | 'counters' | 'refusals' | 'formats' | 'journalFolder' | 'certificateExpiresAt'> | undefined
   readonly backup: Checkup['backup'] | undefined
 }

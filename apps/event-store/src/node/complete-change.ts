@@ -22,9 +22,9 @@ async function completeProtocol(wanted: WantedProtocol, present: Configuration |
 }
 
 /**
- * A node's process sends this to the supervisor that `synod start` runs, to ask which options a consensus package
- * should get if the operator named none. The supervisor may start a server for the package before it answers. The
- * messages are JSON on the channel that Node opens between parent and child process.
+ * Asks which options a consensus package should get if the operator specified none. A node's process sends this
+ * question to the supervisor that `synod start` runs. The supervisor may start a server for the package before it
+ * answers. The messages are sent as JSON over the Node.js IPC channel between parent and child process.
  */
 export interface OptionsQuestion {
   readonly optionsOf: string
@@ -37,7 +37,10 @@ export interface OptionsAnswer extends OptionsQuestion {
 
 const answerMillisecondsMax = 6_000
 
-/** Returns undefined if there is no supervisor, or if it names no options. */
+/**
+ * Asks the supervisor for a consensus package's options. Returns undefined if there is no supervisor, or if it provides
+ * no options.
+ */
 async function askSupervisor(name: string): Promise<OptionsAnswer['options']> {
   if (process.send === undefined || !process.connected) return undefined
   const { promise, resolve } = Promise.withResolvers<OptionsAnswer['options']>()

@@ -43,7 +43,7 @@ export interface NodeCallbacks {
   readonly onLink?: TransportOptions['onLink']
   readonly onCommit?: LogStoreOptions['onCommit']
   readonly onBatch?: VirtualLogOptions<unknown>['onBatch']
-  /** Called with the progress of a snapshot that the node installs before it opens. */
+  /** Called to report progress while the node installs a snapshot before it opens. */
   readonly onInstall?: VirtualLogOptions<unknown>['onInstall']
   /** See the option `keepsHistory` of the log. */
   readonly keepsHistory?: boolean
@@ -51,7 +51,8 @@ export interface NodeCallbacks {
   readonly foundsTogether?: boolean
   /**
    * The result of `openCertificates`. If it is given, a node that reopens does not depend on the certificate files,
-   * which may be damaged or half renewed at that moment. By default, the files are opened each time.
+   * which may be damaged or only partly renewed at that moment. By default, the files are opened each time the node
+   * opens.
    */
   readonly certificates?: CertificateFiles | undefined
   /** Aborts the opening of the node, if it has not finished yet. */
@@ -59,8 +60,8 @@ export interface NodeCallbacks {
 }
 
 /**
- * Opens all packages. Rejects with a ConfigError, StoreError, LogError, TransportError or ReadSideError, and then
- * leaves nothing open.
+ * Opens all components of a node. Rejects with a ConfigError, StoreError, LogError, TransportError or ReadSideError, in
+ * which case nothing is left open.
  */
 export async function composeNode(config: NodeConfig, configFile: string, callbacks: NodeCallbacks): Promise<ComposedNode> {
   const { warn, onCommit } = callbacks
@@ -129,7 +130,10 @@ async function composeOn(store: LogStore, config: NodeConfig, configFile: string
   }
 }
 
-/** @throws ConfigError, including if the config requires certificates and the transport does not use them */
+/**
+ * Loads the transport package. Throws a ConfigError if that fails, or if the config requires certificates and the
+ * transport does not use them.
+ */
 async function loadTransport({ transport, tls }: NodeConfig, configFile: string): Promise<TransportFactory> {
   const factory = (await loadPackage(transport.package, ['transport'], configFile)).value as TransportFactory
   if (tls.mode === 'off' || factory.usesCredentials === true) return factory
@@ -175,8 +179,8 @@ async function createReadSide({ readSide }: NodeConfig, configFile: string): Pro
 }
 
 /**
- * The encryption keys for personal data are stored in the journal's folder, because that folder is on a disk that
- * survives the process. Returns undefined if the node has no journal.
+ * Creates the store for the encryption keys of personal data. It uses the journal's folder, because that folder is on a
+ * disk that survives the process. Returns undefined if the node has no journal.
  */
 function createKeyStore(config: NodeConfig, configFile: string): KeyStore | undefined {
   const folder = journalFolder(config, configFile)
@@ -184,8 +188,8 @@ function createKeyStore(config: NodeConfig, configFile: string): KeyStore | unde
 }
 
 /**
- * Returns a key store that refuses to save keys, so that restoring a backup with keys fails. Without its keys, a
- * restored cluster could never read its personal data again.
+ * Returns a key store that refuses to save keys, so that a restore fails if the backup contains keys. Without its keys,
+ * a restored cluster could never read its personal data again.
  */
 function noKeyStore(configFile: string): KeyStore {
   const why = `${configFile}: journal: the backup has keys of personal data, and these are kept in the folder of the journal: turn it on`

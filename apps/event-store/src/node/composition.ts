@@ -1,7 +1,8 @@
 /**
- * Opens a node's packages, and reopens them when the node's log asks for that. The log asks when an empty store has
- * joined the cluster, a snapshot has to be installed, or the node has left an epoch that still needs its vote.
- * Everything is then closed and composed again, while the HTTP server keeps running and reports the state.
+ * Opens a node's packages, and reopens them when the node's log asks for that. For example, the log asks when a node
+ * with an empty store has joined the cluster, when a snapshot has to be installed, or when the node has left an epoch
+ * that still needs its vote. All packages are then closed and opened again. Meanwhile, the HTTP server keeps running
+ * and reports the node's state.
  */
 import { LogError } from '@synod/log'
 import type { OpenNode } from './open-node.ts'
@@ -11,9 +12,9 @@ export interface CompositionOptions {
   /** Opens the node. The signal aborts if the composition is closed before the node is open. */
   readonly compose: (onFailure: (error: Error) => void, signal: AbortSignal) => Promise<OpenNode>
   readonly onOpened: (node: OpenNode) => void
-  /** Called before the node is closed to be opened again. */
+  /** Called before the node is closed and reopened. */
   readonly onReopening: (why: string) => void
-  /** Called when the process should end. */
+  /** Called after a failure that should end the process. */
   readonly onFailure: (error: Error) => void
 }
 
@@ -24,7 +25,7 @@ export interface CompositionOptions {
 const reopeningsMax = 5
 /** The pause before the second reopening in a row. The pause doubles with every reopening after that. */
 const pauseMilliseconds = 250
-/** A node that stayed open for this long counts as stable, and the next reopening starts a new series. */
+/** A node that has stayed open for this long counts as stable, which resets the count of reopenings in a row. */
 const steadyMilliseconds = 60_000
 const closeMillisecondsMax = 10_000
 
@@ -40,10 +41,11 @@ export class Composition {
     this.#options = options
   }
 
-  /** Rejects with the errors of `composeNode`. */
+  /** Opens the node. Rejects with the errors of `composeNode`. */
   open(): Promise<void> {
     const opening = this.#open()
-    // The caller gets the error. `close` only waits until opening has ended.
+    // The caller of `open` gets any error. `#opening` ignores it, because `close` only uses `#opening` to wait for the
+    // attempt to finish.
     this.#opening = opening.catch(() => undefined)
     return opening
   }

@@ -1,6 +1,6 @@
 /**
- * Founds the store of a node, and loads the packages needed to do so. `synod start` does this for all nodes before it
- * runs them, so this file loads nothing else.
+ * Founds (initialises) the store of a node, and loads the packages needed to do so. `synod start` uses this file to
+ * found the stores of all nodes before it runs them, so the file does not load the rest of a node.
  */
 import { hostProtocol, type ProtocolFactory } from '@synod/consensus'
 import type { Genesis, LogletFactory, LogStore, LogStoreFactory, LogStoreOptions } from '@synod/log'
@@ -25,7 +25,7 @@ export async function initStore(config: NodeConfig, configFile: string): Promise
   }
 }
 
-/** Returns the founding record of a node. @throws ConfigError */
+/** Returns the genesis record of a node. @throws ConfigError */
 export async function genesisOf(config: NodeConfig, configFile: string): Promise<Genesis> {
   const protocol = await foundingProtocol(config, configFile)
   const voters = Object.entries(config.peers)
@@ -73,7 +73,8 @@ export async function foundingProtocol({ cluster, consensus }: NodeConfig, confi
 
 /**
  * Checks that the packages load and that the protocol accepts its options. `founding` is the protocol of a new cluster,
- * and absent if the cluster already exists. `allowed` lists consensus packages.
+ * or undefined if the cluster already exists. `allowed` lists the consensus packages that the cluster may be switched
+ * to.
  * @throws ConfigError
  */
 export async function checkPackages(
@@ -96,7 +97,10 @@ export async function createStore(
   return factory.create({ options: config.store.options, ...callbacks })
 }
 
-/** A consensus package exports either a pure core as `protocol`, or its own loglet as `loglet`. */
+/**
+ * A consensus package has one of two exports: `protocol` for a pure protocol core, or `loglet` if the package
+ * implements the log of an epoch itself.
+ */
 const consensusExports = ['loglet', 'protocol']
 
 export async function loadLoglet(name: string, optionsText: string, configFile: string): Promise<LogletFactory> {

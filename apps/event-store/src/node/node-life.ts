@@ -18,14 +18,17 @@ import { completeChange } from './complete-change.ts'
 import type { Member, NodeStatus, NodeView } from './node-view.ts'
 import { readAudit, type AuditPage, type AuditQuery } from './read-audit.ts'
 
-/** The pause before a change that has not finished is requested again. */
+/** The pause before retrying a cluster change that has not finished. */
 const againMilliseconds = 50
 
 const servingMilliseconds = 2_000
-/** States that may last a long time, so a request fails at once instead of waiting for the state to change. */
+/**
+ * States that may last a long time. In these states, a request fails immediately instead of waiting for the state to
+ * change.
+ */
 const unable: ReadonlySet<NodeStatus['state']> = new Set(['learning', 'recovering', 'diverged', 'wiped', 'foreign', 'stopping', 'stopped'])
 
-/** The HTTP layer's view of a node, from the first moment of its process to the last. */
+/** The HTTP layer's view of a node. It exists for the whole lifetime of the node's process. */
 export class NodeLife implements NodeView {
   readonly id: string
   readonly cluster: string
@@ -38,10 +41,11 @@ export class NodeLife implements NodeView {
   /** Returns the status of this node's backups. Undefined if the node takes no backups. */
   backup: () => Checkup['backup'] | undefined = () => undefined
   /**
-   * Issues the passes with which this node proves to other nodes who it is. Undefined if this node has no certificate.
+   * Issues this node's passes: the tokens with which it proves its identity to other nodes. Undefined if this node has
+   * no certificate.
    */
   passes: NodePasses | undefined
-  /** Why the node is not open yet. */
+  /** The reason to report while the node is not open yet. */
   #starting = 'try again in a moment'
 
   constructor(config: NodeConfig) {
@@ -70,13 +74,13 @@ export class NodeLife implements NodeView {
     this.#changed()
   }
 
-  /** Called when the node's packages are closed, to be opened again soon. */
+  /** Called when the node's packages have been closed and will soon be reopened. */
   reopening(): void {
     this.#node = undefined
     this.#changed()
   }
 
-  /** Called with the progress of a snapshot that the node installs before it opens. This may take a long time. */
+  /** Reports progress while the node installs a snapshot before it opens. The installation may take a long time. */
   installing({ pagesInstalled, pages }: Pick<InstallProgress, 'pagesInstalled' | 'pages'>): void {
     this.#starting = `it is installing a snapshot from another node, and has ${pagesInstalled} of ${pages} pages`
   }
@@ -154,12 +158,14 @@ export class NodeLife implements NodeView {
       } catch (error) {
         if (!(error instanceof LogError) || error.code === 'refused' || signal.aborted) throw error
       }
-      // An operator may be able to reach only this node's operating listener, so a node must be able to remove itself.
-      // Its own configuration then shows that the removal is done.
+      // If this node is removing itself, it checks its own configuration to see whether the removal is done. A node
+      // must be able to remove itself, because the operator may be unable to reach the operating listener of any other
+      // node.
       const left = node.log.configuration()
       if (change.kind === 'remove' && change.node === this.id && left?.voters.every((voter) => voter.node !== this.id) === true)
         return this.#described(left)
-      // In these states, the node cannot find out whether the others have made the change.
+      // Give up if this node's state is listed in `unable`. In those states, it cannot find out whether the other nodes
+      // have made the change.
       const { state, why } = this.#state()
       if (unable.has(state)) throw new LogError('unavailable', `${this.id} is ${state}: ${why}. Ask another node`)
       await sleep(againMilliseconds)
@@ -186,8 +192,8 @@ export class NodeLife implements NodeView {
   }
 
   /**
-   * Checks that a new voter really takes part. A node that lost its store may not have noticed yet when it is asked to
-   * join.
+   * Checks that a new voter is really taking part in the cluster. It may have lost its store before it was asked to
+   * join, without having noticed the loss at that point.
    */
   async #requireNewVoterServes(change: Change, { members }: ClusterConfiguration): Promise<void> {
     if (change.kind !== 'add' && change.kind !== 'replace') return
@@ -225,7 +231,8 @@ export class NodeLife implements NodeView {
     if (log === undefined) return { state: 'starting', why: this.#starting }
     const { state, why, role } = log
     const isLearning = role === 'learner' && (state === 'unavailable' || state === 'catchingUp')
-    // Report refusals by peers as well. With "no quorum" alone, people would look for a network problem.
+    // Also report why peers refuse to connect. If the message only said "no quorum", operators would look for a network
+    // problem.
     const whys = state === 'unavailable' || state === 'recovering' ? [why, ...this.refusals().values()] : [why]
     const reasons = whys.filter((reason) => reason !== undefined).join('. ')
     return { state: isLearning ? 'learning' : state, ...(reasons !== '' && { why: reasons }) }
@@ -233,9 +240,9 @@ export class NodeLife implements NodeView {
 }
 
 /**
- * Lists the voters of a configuration with their URLs. The configuration has the URLs of members that were added later.
- * The URLs of founding members are only in the config file. Voters are sorted by their order in that file, then by
- * name.
+ * Lists the voters of a configuration with their URLs. The URLs of founding members are only in the config file. The
+ * URLs of members that were added later are in the log's configuration. Voters are sorted by their order in the config
+ * file, then by name.
  */
 function membersOf({ voters }: Pick<Configuration, 'voters'>, peers: NodeConfig['peers']): Member[] {
   const listed = Object.keys(peers)

@@ -1,6 +1,7 @@
 /**
- * The log that operators read: JSON lines on standard error. Each line has a stable `event` and stable fields beside
- * its message. docs/operating.md lists them, and a test compares the two. Requests are never logged at `info`.
+ * The log that operators read: JSON lines on standard error. In addition to its message, each line has a stable `event`
+ * name and stable fields. docs/operating.md lists them, and a test compares that page with the code. Requests are never
+ * logged at `info`.
  */
 import type { Formats } from '@synod/log'
 import type { Asked } from './access/audit.ts'
@@ -9,7 +10,10 @@ import { destination, pino, stdTimeFunctions, type Logger } from 'pino'
 
 type Level = 'info' | 'warn' | 'error' | 'fatal'
 
-/** Declares an event: its level, and the type of its fields, which exists only for the compiler. */
+/**
+ * Declares an event for the operator's log, with its level and the type of its fields. The `fields` property exists
+ * only at compile time.
+ */
 const event = <Fields extends object = object>(level: Level) => level as Level & { readonly fields?: Fields }
 
 /** The level and the fields of each event. Durations are in milliseconds. */
@@ -71,12 +75,12 @@ export class NodeLog {
     this.#logger = logger
   }
 
-  /** The logger for messages without an event of their own, such as unexpected errors in the HTTP layer. */
+  /** The logger for messages that are not one of the named events, such as unexpected errors in the HTTP layer. */
   get logger(): Logger {
     return this.#logger
   }
 
-  /** Adds the node's name to every further line. */
+  /** Adds the node's name to all subsequent lines. */
   name(node: string): void {
     this.#logger = this.#logger.child({ node })
   }

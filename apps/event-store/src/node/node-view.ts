@@ -18,25 +18,31 @@ export interface NodeView {
   readonly cluster: string
   /** The identity of the log that this node's positions belong to. Empty while it has none. */
   readonly log: string
-  /** The voters, in the order of the config file, and this node, even if it is not a voter. */
+  /** The voters, in the order of the config file. This node is always included, even if it is not a voter. */
   readonly members: readonly Member[]
-  /** The URL of this node's operating listener. By default it is on loopback, so other machines cannot use the URL. */
+  /**
+   * The URL at which this node serves cluster changes and metrics. By default it is on loopback, so other machines
+   * cannot use it.
+   */
   readonly operating: string
   /** The name of the transport package. */
   readonly transport: string
   status(): NodeStatus
-  /** Asks another member for its state. Resolves with undefined if it does not answer as this member. */
+  /**
+   * Asks another member for its state. Resolves with undefined if there is no answer, or if the answer is not from that
+   * member.
+   */
   ask(member: Member): Promise<NodeAnswer | undefined>
   /** Returns what `synod doctor` wants to know about this node. */
   checkUp(): Checkup
   /**
-   * For each peer that is reachable but not connected to this node, gives the reason. For example, it may belong to
-   * another cluster.
+   * The peers that are reachable but not connected to this node, each with the reason. For example, a peer may belong
+   * to another cluster.
    */
   refusals(): ReadonlyMap<string, string>
   /**
-   * Calls the listener after each change that the log announces, and when the node begins to stop, but not after every
-   * change of `status`. Returns a function that removes the listener.
+   * Calls the listener whenever the log announces a change, and when the node begins to stop. `status` can also change
+   * without the listener being called. Returns a function that removes the listener.
    */
   onChange(listener: () => void): () => void
   /**
@@ -79,7 +85,10 @@ export interface NodeStatus {
   readonly state: (typeof nodeStates)[number]
   /** Says in plain words why the state is not `serving`, or what needs attention even though the node is serving. */
   readonly why?: string
-  /** Set if an epoch that was ended by force continues elsewhere. Says what a person has to decide. */
+  /**
+   * Set if the log is split, meaning that an epoch was ended by force but continues elsewhere. The text says what an
+   * operator has to decide.
+   */
   readonly split?: string
   readonly role: 'leader' | 'follower' | 'replica'
   readonly leader: string | null

@@ -19,7 +19,7 @@ export interface OpenNode {
   /** Absent if the store was wiped or belongs to another node: there is nothing to read from. */
   readonly events?: EventStore
   counters(): NodeCounters
-  /** Explains, by peer, why a peer that can be reached is not connected. */
+  /** For each peer that is reachable but not connected, gives the reason. */
   refusals(): ReadonlyMap<NodeId, string>
   onStatus(listener: () => void): void
   stepDown(): Promise<void>
@@ -30,16 +30,19 @@ export interface OpenNode {
 
 type Counters = Readonly<Record<string, number>>
 
-/** Counters of the node's packages, each with the package's own names. */
+/** The counters of the node's packages. Each package chooses the names of its own counters. */
 export interface NodeCounters {
   readonly log: Counters
   readonly store: Counters
   readonly transport: Counters
-  /** Empty if the transport does not report them. */
+  /** The counters for each peer. Empty if the transport does not report them. */
   readonly peers: ReadonlyMap<NodeId, Counters>
-  /** The event-store machine and its read side. */
+  /** The counters of the event store's state machine and its read side. */
   readonly machine: Counters
-  /** Empty if the node takes no part in the cluster. */
+  /**
+   * The counters of the event store, including its ticks and reclaiming. Empty if the node takes no part in the
+   * cluster.
+   */
   readonly events: Counters
 }
 
@@ -49,7 +52,10 @@ export interface OpenNodeOptions extends Omit<VirtualLogOptions<Verdict>, 'machi
   readonly keys?: KeyStore | undefined
 }
 
-/** Rejects with a StoreError, LogError, TransportError or ReadSideError. The caller then closes the store and the transport. */
+/**
+ * Opens a node. Rejects with a StoreError, LogError, TransportError or ReadSideError. If it rejects, the caller has to
+ * close the store and the transport.
+ */
 export async function openNode({ readSide, keys, ...options }: OpenNodeOptions): Promise<OpenNode> {
   const { self, store, transport, warn, onFailure } = options
   const nonce = randomBytes(6).readUIntBE(0, 6)

@@ -4,15 +4,15 @@ import { StoreError, type AppliedEntry, type OrderedLog, type Slot } from '@syno
 export interface AuditQuery {
   /** The search begins just before this slot, and goes backward. Defaults to the end of the log. */
   readonly before?: Slot | undefined
-  /** Limits the result to changes to this stream. Appends are only included if a stream is given. */
+  /** If set, only changes to this stream are returned, including its appends. If not set, appends are left out. */
   readonly stream?: string | undefined
 }
 
 export interface AuditPage {
-  /** The newest comes first. */
+  /** The changes that were found, newest first. */
   readonly changes: readonly RequestedChange[]
   /**
-   * The search has covered the slots from this one to `before`. To continue, pass this slot as `before`. It is 1 if the
+   * The earliest slot that the search has covered. To continue the search, pass this slot as `before`. It is 1 if the
    * search has reached the beginning of the log.
    */
   readonly from: Slot

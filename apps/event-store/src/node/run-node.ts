@@ -43,17 +43,20 @@ export interface RunNodeOptions {
   /** The lock file that the process holds while it runs. A second process with the same file refuses to start. */
   readonly lock?: string | undefined
   /**
-   * Whether to accept the store's history as it is, although the store was set back or has diverged. Only the operator
-   * can decide that.
+   * Whether to accept the store's history as it is, even if the store was set back or has diverged. Only the operator
+   * can make that decision.
    */
   readonly keepHistory?: boolean | undefined
   /** Whether to found a new cluster together with the other members, if all their stores are empty. */
   readonly found?: boolean | undefined
 }
 
-/** A shutdown that takes longer is cut short. That is safe, because everything acknowledged is durable. */
+/** The time limit for a shutdown. Cutting a shutdown short is safe, because everything acknowledged is durable. */
 const stopMillisecondsMax = 9_000
-/** The log itself ends the handover earlier (`stepDownMs` in packages/consensus/src/hosted-loglet.ts). */
+/**
+ * The longest time to wait for the handover of leadership. The log's own timeout is shorter (`stepDownMs` in
+ * packages/consensus/src/hosted-loglet.ts).
+ */
 const stepDownMillisecondsMax = 1_500
 
 /** How often the node checks whether the authority of the cluster was replaced. */
@@ -86,7 +89,7 @@ export async function runNode(options: RunNodeOptions): Promise<number> {
   try {
     const opening = open(config, options, life, stack, log, ending)
     // Opening may take a long time if the store has to be filled first. If the process is told to end in the meantime,
-    // a later failure no longer matters.
+    // ignore any later failure to open.
     opening.catch(() => undefined)
     await Promise.race([opening, ending.requested])
     await ending.requested
@@ -124,7 +127,7 @@ async function open(
   for (const { host, what, missing } of doors)
     log.event('exposed', { host, what }, `${what} at ${host} can be reached from other machines, without ${missing.join(' and ')}`)
   const metrics = new NodeMetrics(life, { process: true })
-  // The node logs its own named events instead of the HTTP server's `info` lines.
+  // Suppress the HTTP server's `info` lines, because the node logs its own named events instead.
   const logger = log.logger.child({}, log.logger.level === 'info' ? { level: 'warn' } : {})
   const certificates = openCertificates(config, configFile, (message) => log.event('transportWarning', {}, message))
   if (http.tls === true && certificates === undefined)
@@ -135,7 +138,7 @@ async function open(
   stack.access = openAccessOf(config, configFile, life.passes, (message) => log.event('accessWarning', {}, message))
   const shared = { access: stack.access, audit: new Audit(log), node: life, limits, logger, metrics }
   stack.http = await openHttpServer({ ...http, ...shared, certificates: ofHttp })
-  // Nobody can intercept the traffic on loopback, so it needs no HTTPS.
+  // An operating listener on loopback needs no HTTPS, because its traffic cannot be intercepted.
   const ofOperating = isLoopback(operating.host) ? undefined : ofHttp
   stack.operating = await openOperatingServer({ ...http, ...operating, ...shared, certificates: ofOperating })
   log.event(
@@ -165,7 +168,7 @@ async function open(
   }
   stack.composition = new Composition({
     compose: (onFailure, signal) => {
-      // The decision to keep the history applies to the first opening only.
+      // The `keepHistory` option applies only the first time the node is opened, not when it reopens.
       const isKept = keepsHistory
       keepsHistory = false
       return composeNode(config, configFile, { ...callbacks, onFailure, signal, keepsHistory: isKept, foundsTogether })
@@ -196,8 +199,8 @@ async function open(
 }
 
 /**
- * Makes the requests of this process trust the cluster's authority, because the nodes ask each other for their state
- * over HTTPS. This is repeated, because the authority may be replaced while the node runs.
+ * Makes this process trust the cluster's certificate authority, because the nodes ask each other for their state over
+ * HTTPS. The trust is refreshed periodically, because the authority may be replaced while the node runs.
  */
 function keepTrusting(certificates: CertificateFiles): void {
   const trust = (): void => trustAuthority(certificates.current().ca)
@@ -223,7 +226,7 @@ function openAccessOf(
 
 /** Records why this process ends. Only the first reason counts. */
 class Ending {
-  /** Resolves with the reason, in a few words for people. */
+  /** Resolves with a short, human-readable reason when the process should end. */
   readonly requested: Promise<string>
   failure: Error | undefined
   readonly #log: NodeLog

@@ -9,9 +9,9 @@ import type { NodeView } from './node-view.ts'
 
 const mebibyte = 1024 * 1024
 const minute = 60_000
-/** How long the node waits after it has started, and after a backup has failed. */
+/** How long the node waits before taking a backup, both after startup and after a failed backup. */
 const pauseMilliseconds = 5 * minute
-/** How often the node checks whether somebody else has put a backup into the folder. */
+/** How often the node checks the folder for backups that it did not take itself. */
 const lookMilliseconds = minute
 
 /** Takes backups of this node at regular intervals. */
@@ -67,7 +67,7 @@ export class ScheduledBackups {
     }
   }
 
-  /** Finds the newest backup, which may be from `synod backup`. */
+  /** Finds the newest backup, which may have been taken by `synod backup` rather than by this node. */
   async #look(): Promise<void> {
     const backups = await new BackupFolder(this.#path).backups().catch(() => []) // taking the next one reports the error
     const lastAt = backups.at(-1)?.takenAt.getTime()

@@ -1,16 +1,16 @@
 /**
- * Logs what happens to a node. It looks at the status after each change that the log announces and also several times a
- * second, because a node falls behind, catches up and loses its quorum without announcing it.
+ * Logs what happens to a node. Checks the status after each change that the log announces. Also polls several times a
+ * second, because there is no announcement when a node falls behind, catches up or loses its quorum.
  */
 import type { NodeLog } from './node-log.ts'
 import type { NodeStatus } from './node-view.ts'
 
 const pollMilliseconds = 250
-/** A missing leader is logged only after this time. An orderly hand-over takes less. */
+/** How long the node must be without a leader before this is logged. An orderly hand-over takes less time. */
 const leaderlessMilliseconds = 500
 /**
- * A node that has just started, or just got its vote, has this long to find its peers before it is reported as
- * unavailable.
+ * How long a node has to find its peers before it is reported as unavailable. Applies when the node has just started,
+ * or has just become a voter.
  */
 const startMilliseconds = 3_000
 
@@ -27,15 +27,15 @@ export class StatusWatch {
   readonly #options: StatusWatchOptions
   readonly #now: () => number
   #state: NodeStatus['state'] = 'starting'
-  /** When the node started, or its current epoch began. */
+  /** When the node started or, after a change of epoch, when the current epoch began. */
   #freshAt = Infinity
-  /** When the node stopped accepting appends, or when it started if it has not accepted any yet. */
+  /** When the node last stopped accepting appends. If it has never accepted any, this is when it started. */
   #since: number
-  /** The applied slot when the node reported that it was catching up. */
+  /** The last applied slot at the time when the node reported that it was catching up. */
   #behindAt = 0
   /** The last known leader. */
   #leader: string | null = null
-  /** The time since which no leader has been known. Undefined while there is one. */
+  /** When the current period without a known leader began. Undefined while a leader is known. */
   #leaderlessSince: number | undefined
   #hasLoggedLoss = false
   /** 0 until the epoch is known. */

@@ -1,7 +1,7 @@
 /**
  * `<data>/cluster.json` describes the cluster in a data folder. A cluster is `founding` until every store has its
- * genesis record, and no node runs before it is `founded`. From then on nothing is founded in this folder again. So a
- * store that was wiped stays wiped, and a node that has forgotten its promises never votes.
+ * genesis record, and no node runs before it is `founded`. After that, no store in this folder is ever founded again.
+ * So a store that was wiped stays wiped, and a node that has forgotten its promises never votes.
  */
 import { closeSync, existsSync, fsyncSync, openSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -27,12 +27,15 @@ const clusterSchema = z.strictObject({
 export type ClusterFile = z.infer<typeof clusterSchema>
 
 export interface WantedCluster {
-  /** If undefined, the existing cluster keeps its size, and a new one gets three nodes. */
+  /** The number of nodes. If undefined, an existing cluster keeps its size, and a new cluster gets three nodes. */
   readonly nodes: number | undefined
   readonly consensus: WantedConsensus
 }
 
-/** If a field is undefined, an existing cluster keeps its value. A new cluster defaults to Multi-Paxos. */
+/**
+ * The requested consensus settings. If a field is undefined, an existing cluster keeps its current value. A new cluster
+ * defaults to Multi-Paxos.
+ */
 export interface WantedConsensus {
   readonly package?: string | undefined
   /** The mode of Paxos. */
@@ -45,7 +48,8 @@ const nodesDefault = 3
 export const paxosPackage = '@synod/consensus-paxos'
 
 /**
- * Returns the existing cluster if it matches what is wanted, or a new one in state `founding` that is not written yet.
+ * Returns the existing cluster file, which must match `wanted`. If there is no file, returns a new one in state
+ * `founding`, without writing it to disk.
  * @throws StartError
  */
 export function openClusterFile(data: string, wanted: WantedCluster): ClusterFile {
@@ -55,8 +59,8 @@ export function openClusterFile(data: string, wanted: WantedCluster): ClusterFil
     refuseOther(data, found, wanted)
     return found
   }
-  // Refuse a database without its cluster.json. Founding a new cluster over it could make the node forget what it has
-  // promised.
+  // Refuse to start if there is a database but no cluster.json. Founding a new cluster on top of that database could
+  // make the node forget what it has promised.
   const orphan = Array.from({ length: 15 }, (_, index) => join(data, `n${index + 1}`, 'postgres')).find((folder) => existsSync(folder))
   if (orphan !== undefined) {
     throw new StartError(`${orphan} exists but ${path} does not: restore that file, or choose another folder with SYNOD_DATA`)
@@ -67,7 +71,7 @@ export function openClusterFile(data: string, wanted: WantedCluster): ClusterFil
   return { version: 1, state: 'founding', cluster: drawId(), protocol, protocolOptions, allowed: [], nodes }
 }
 
-/** Writes the file durably: to a temporary file that is synced and renamed, and then the folder is synced. */
+/** Writes the file durably: writes and syncs a temporary file, renames it, and then syncs the folder. */
 export function writeClusterFile(data: string, file: ClusterFile): void {
   const path = join(data, 'cluster.json')
   const aside = `${path}.new`
@@ -96,14 +100,17 @@ function refuseOther(data: string, found: ClusterFile, wanted: WantedCluster): v
       `${data} holds a cluster of ${nodes.length} nodes (${nodes.map(({ id }) => id).join(', ')}), not of ${wanted.nodes} (--nodes): ${help}`,
     )
   }
-  // The protocol of a founded cluster may have changed since the founding, so only the running nodes know it.
+  // Check the protocol only while the cluster is being founded. After that, it may have been switched, and only the
+  // running nodes know the current protocol.
   const { mode } = protocolOptions
   if (found.state === 'founding') refuseOtherConsensus(data, { protocol, mode: typeof mode === 'string' ? mode : '' }, wanted.consensus)
 }
 
 const help = 'leave the option out, or choose another folder with SYNOD_DATA'
 
-/** `running` is the protocol that the cluster uses now. @throws StartError if something else is asked for */
+/**
+ * Checks the requested protocol against `running`, the one that the cluster uses now. @throws StartError if they differ
+ */
 export function refuseOtherConsensus(
   data: string,
   running: { readonly protocol: string; readonly mode: string },

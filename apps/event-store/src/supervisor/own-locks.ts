@@ -15,16 +15,16 @@ import { createToken, hashOfToken } from '../node/access/token.ts'
 import type { ClusterFile } from './cluster-file.ts'
 
 export interface OwnCertificates {
-  /** The certificate of the authority. */
+  /** The path of the authority's certificate. */
   readonly authority: string
   /** Proves to the nodes that a request comes from the supervisor. */
   readonly passes: NodePasses
-  /** Returns `tls` for the configuration of a node. */
+  /** Returns the `tls` section of a node's configuration. */
   tlsOf(node: string): NodeConfig['tls']
 }
 
 export interface OwnAccess {
-  /** The file that says who may do what. It can be edited while the cluster runs. */
+  /** The path of the access file, which says who may do what. It can be edited while the cluster runs. */
   readonly file: string
   readonly tokenFile: string
 }
@@ -32,8 +32,8 @@ export interface OwnAccess {
 const days = 3650
 
 /**
- * Creates the certificates of the nodes that `start` runs, and renews them at every start. Clients reach the nodes at
- * `hosts`. From then on, this process trusts the authority.
+ * Creates the certificates of the nodes that `start` runs, and renews them at every start. `hosts` are the addresses at
+ * which clients reach the nodes. Also makes this process trust the cluster's certificate authority.
  */
 export async function createOwnCertificates(
   { cluster, nodes }: Pick<ClusterFile, 'cluster' | 'nodes'>,
@@ -51,7 +51,7 @@ export async function createOwnCertificates(
   return { authority, passes: new NodePasses(id, own), tlsOf }
 }
 
-/** Creates the access file, unless there is one. */
+/** Creates the access file if it does not exist yet. */
 export function createOwnAccess(data: string): OwnAccess {
   const access = { file: join(data, 'access.json'), tokenFile: join(data, 'admin-token') }
   if (existsSync(access.file)) return access

@@ -1,6 +1,6 @@
 /**
- * The ports of a cluster that `start` runs. They follow from `--port`, so they can be checked before anything starts.
- * There are at most 15 nodes. With the default of 2113:
+ * The ports of a cluster that `start` runs. They are derived from `--port`, so they can be checked before anything
+ * starts. There are at most 15 nodes. With the default of 2113:
  *
  *   2113…  clients
  *   2133   JetStream, if it orders the log
@@ -11,10 +11,15 @@ import { reservePort, tryListen, type PortReservation } from '@synod/local-serve
 import { operatingPort } from '../config/operating-address.ts'
 import { StartError } from './start-error.ts'
 
-/** A cluster that `start` runs can be operated only from this machine, wherever its clients are. */
+/**
+ * The operating listeners bind to this host. A cluster that `start` runs can be operated only from this machine, even
+ * if its clients are elsewhere.
+ */
 export const operatingHost = '127.0.0.1'
 
-/** `first` is the first node's port for clients. */
+/**
+ * Returns the port for JetStream, which is used if JetStream orders the log. `first` is the first node's client port.
+ */
 export function sequencerPort(first: number): number {
   return first + 20
 }
@@ -24,8 +29,8 @@ export function transportPort(httpPort: number): number {
 }
 
 /**
- * Checks that the ports of the nodes are free, and reserves them, so that no database chooses one of them before the
- * node listens.
+ * Checks that the nodes' ports are free, and reserves them. Without the reservation, a database could pick one of these
+ * ports before the node starts listening on it.
  * @throws StartError naming the first port that is taken, and the option to change it
  */
 export async function reserveNodePorts(host: string, first: number, nodes: readonly string[]): Promise<PortReservation[]> {

@@ -1,5 +1,6 @@
 /**
- * The pause before a process that ended is started again. It grows while the process keeps ending soon after its start.
+ * The pause before restarting a process that has exited. The pause grows if the process keeps exiting soon after it
+ * starts.
  */
 import { pause } from '../pause.ts'
 

@@ -24,8 +24,8 @@ export function sequencerOptions({ NATS_URL }: NodeJS.ProcessEnv): { readonly re
 }
 
 /**
- * The `NATS_URL` for the nodes: the given one, or else the address at which `start` runs its own server when one is
- * needed. `port` is that of the first node.
+ * Returns the `NATS_URL` for the nodes. If that variable is not set, returns the address at which `start` would run its
+ * own NATS server. `port` is the port of the first node.
  */
 export function sequencerUrl(port: number, { NATS_URL }: NodeJS.ProcessEnv): string {
   return NATS_URL || `nats://127.0.0.1:${sequencerPort(port)}`
@@ -52,7 +52,8 @@ export async function startSequencer(options: StartSequencerOptions): Promise<Su
   const port = sequencerPort(options.port)
   report(`starting NATS with JetStream at 127.0.0.1:${port}; if it orders the log, nothing can be appended while it is down`)
   const nats = new SupervisedNats({ folder: join(data, 'jetstream'), port, jetstream: true, restarts, report })
-  // The server of a supervisor that was killed ends on its own, but holds the port until then.
+  // Retry for a while. If an earlier supervisor was killed, its NATS server exits on its own, but may still be holding
+  // the port.
   for (const deadline = performance.now() + leftoverMillisecondsMax; ; await sleep(200)) {
     try {
       await nats.start()

@@ -30,7 +30,8 @@ const transports: Readonly<Record<string, string>> = { tcp: '@synod/transport-tc
 
 /** Runs until a signal arrives. Returns the exit code. */
 export async function start(options: StartCommandOptions): Promise<number> {
-  // The reader of these streams may go away (`start | head -1`). The cluster keeps running.
+  // Ignore write errors, so that the cluster keeps running if the reader of these streams goes away
+  // (`start | head -1`).
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => {})
   const report = (message: string): void => void process.stderr.write(`${message}\n`)
   if (options.paxos !== undefined && options.consensus !== undefined && options.consensus !== paxosPackage) {

@@ -1,6 +1,6 @@
 /**
- * A NATS server that `start` runs and restarts at a fixed port, so that the nodes can reconnect. It ends with this
- * process, however the process ends.
+ * A NATS server that `start` runs. It is restarted on the same port, so that the nodes can reconnect. The server exits
+ * when this process does, no matter how this process ends.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseNatsUrl, type NatsServers } from '@synod/nats-dial/nats-url'
@@ -22,7 +22,7 @@ export interface SupervisedNatsOptions {
 }
 
 const restartMilliseconds = 200
-/** A server that keeps ending soon after its start is restarted less and less often. */
+/** The longest pause before a restart. The pause grows if the server keeps exiting soon after it starts. */
 const restartMillisecondsMax = 10_000
 const endedSoonMilliseconds = 5_000
 
@@ -43,7 +43,7 @@ export class SupervisedNats {
     this.#keeping = this.#keepRunning(server)
   }
 
-  /** May be called repeatedly, but not while `start` is running. */
+  /** Stops the server. May be called repeatedly, but not while `start` is running. */
   async stop(): Promise<void> {
     this.#stopping.abort()
     await this.#server?.stop()

@@ -1,8 +1,8 @@
 /**
  * One node of a cluster that `start` runs: a Postgres server and the node's process, both kept running. The database
  * starts before the process and stops after it. The node's process has a channel to the supervisor and stops when the
- * channel closes, so a supervisor that is killed leaves no node behind. The Postgres server keeps running until the
- * next `start` stops it and starts a new one.
+ * channel closes, so a supervisor that is killed leaves no node behind. In that case, the Postgres server keeps running
+ * until the next `start` stops it and starts a new one.
  */
 import { spawn, type ChildProcess } from 'node:child_process'
 import { closeSync, existsSync, mkdirSync, openSync, renameSync, statSync } from 'node:fs'
@@ -18,26 +18,29 @@ export interface SupervisedNodeOptions {
   readonly id: string
   /** The folder `<data>/<node id>`. */
   readonly folder: string
-  /** Writes the node's configuration, which needs the address of its database. Returns the path. */
+  /** Writes the node's config file, which includes the address of its database. Returns the path of the file. */
   readonly configure: (postgres: PostgresServer) => string
-  /** Returns the options for a consensus package if the operator gave none. Undefined means the package's defaults. */
+  /**
+   * Returns the options to use for a consensus package when the operator gave none. If it returns undefined, the
+   * package's defaults apply.
+   */
   readonly optionsOf: (name: string) => Promise<Readonly<Record<string, unknown>> | undefined>
   readonly restarts: boolean
   readonly report: (message: string) => void
 }
 
 const restartMilliseconds = 1000
-/** A node that keeps failing soon after its start is restarted less and less often. */
+/** The longest pause before a restart. The pause grows if the node keeps failing soon after it starts. */
 const restartMillisecondsMax = 10_000
 const failedSoonMilliseconds = 5000
 const stopMillisecondsMax = 12_000
 const logBytesMax = 16 * 1024 * 1024
 /**
- * Limits the part of the heap that holds new objects. Without the limit, that part would take more memory without
- * making a node faster.
+ * Limits the size of V8's young generation, the part of the heap that holds new objects. A larger one would use more
+ * memory without making the node faster.
  */
 const nodeFlags = ['--max-semi-space-size=8']
-/** The command line: `main.ts` in a clone, and `main.js` in the installed package. */
+/** The entry point of the CLI: `main.ts` in a clone of the repository, and `main.js` in the installed package. */
 const main = join(import.meta.dirname, '..', `main${extname(import.meta.filename)}`)
 
 export class SupervisedNode {
@@ -57,7 +60,7 @@ export class SupervisedNode {
     mkdirSync(options.folder, { recursive: true, mode: 0o755 })
   }
 
-  /** Why the process is down for good. Undefined while it runs or will be started again. */
+  /** The reason why the process has stopped permanently. Undefined if it is running or will be restarted. */
   get over(): string | undefined {
     return this.#over
   }
@@ -90,7 +93,8 @@ export class SupervisedNode {
   }
 
   async stopDatabase(mode: 'fast' | 'immediate'): Promise<void> {
-    // If the database failed to start, there is nothing to stop, and the caller of `database` has reported it.
+    // If the database failed to start, there is nothing to stop, and the caller of `database` has already reported the
+    // error.
     await this.#postgresStarting?.catch(() => undefined)
     await this.#postgres?.stop(mode)
   }
@@ -99,7 +103,8 @@ export class SupervisedNode {
     try {
       const postgres = await startPostgres({ dataDir: join(this.#options.folder, 'postgres'), report: this.#options.report })
       this.#postgres = postgres
-      // An append is answered before Postgres gets it. So give Postgres a lower CPU priority than the nodes.
+      // Give Postgres a lower CPU priority than the nodes, because an append is answered before it is written to
+      // Postgres.
       setPriority(postgres.pid, constants.priority.PRIORITY_BELOW_NORMAL)
       void postgres.exited.then(() => this.#onPostgresExit())
       return postgres
@@ -172,7 +177,7 @@ export class SupervisedNode {
 
   async #answer(child: ChildProcess, { optionsOf }: OptionsQuestion): Promise<void> {
     const options = await this.#options.optionsOf(optionsOf).catch((error: Error) => this.#options.report(`${optionsOf}: ${error.message}`))
-    // If the process has ended in the meantime, nobody needs the answer.
+    // If the process has exited in the meantime, there is no need to answer.
     if (child.connected) child.send({ optionsOf, ...(options && { options }) } satisfies OptionsAnswer, () => {})
   }
 
@@ -200,7 +205,10 @@ export class SupervisedNode {
   }
 }
 
-/** Configuration that is the same on every node. The transport's options may hold a secret. */
+/**
+ * Environment variables that are the same for every node, and are therefore passed on to all of them. The transport's
+ * options are given in a variable, rather than in the config file, because they may hold a secret.
+ */
 const sameForAll = new Set(['SYNOD_TRANSPORT_OPTIONS', 'SYNOD_TRACING_URL'])
 
 function isAlive(child: ChildProcess): boolean {

@@ -29,7 +29,7 @@ export interface SupervisorOptions extends WantedCluster {
   readonly data: string
   /** The host that the nodes listen on. Loopback by default. */
   readonly host: string
-  /** The port of the first node. All other ports follow from it (ports.ts). */
+  /** The port of the first node. All other ports are derived from it (ports.ts). */
   readonly port: number
   readonly transport: string
   /** Values for `http.origins` and `http.hosts` in the configuration of each node. */
@@ -38,7 +38,7 @@ export interface SupervisorOptions extends WantedCluster {
   /** Consensus packages that the cluster may be switched to from now on, in addition to those that come with Synod. */
   readonly allowed?: readonly string[]
   readonly restarts: boolean
-  /** Reports progress to people. */
+  /** Reports progress to the user. */
   readonly report: (message: string) => void
 }
 
@@ -64,8 +64,8 @@ export class Supervisor {
 
   constructor(options: SupervisorOptions) {
     this.#options = options
-    // The nodes need this variable, and so does this process, which tries to load a consensus package before any node
-    // does.
+    // The nodes need this variable. This process needs it too, because it tries to load a consensus package before any
+    // node does.
     process.env.NATS_URL = sequencerUrl(options.port, this.#environment)
   }
 
@@ -73,7 +73,10 @@ export class Supervisor {
     return this.#urls
   }
 
-  /** The files that clients need to connect. Undefined if only this machine can reach the cluster, so they need none. */
+  /**
+   * The files that clients need in order to connect. Undefined if only this machine can reach the cluster, in which
+   * case clients need no files.
+   */
   get keys(): { readonly tokenFile: string; readonly authority: string } | undefined {
     if (this.#access === undefined || this.#certificates === undefined) return undefined
     return { tokenFile: this.#access.tokenFile, authority: this.#certificates.authority }
@@ -105,7 +108,7 @@ export class Supervisor {
     const found = openClusterFile(data, this.#options)
     const { transport, allowed = [], restarts } = this.#options
     let file: ClusterFile = { ...found, allowed: [...new Set([...found.allowed, ...allowed])] }
-    // Check before anything is written, so that a mistyped package name does not end up in a new cluster.
+    // Check the packages before anything is written, so that a mistyped package name does not end up in a new cluster.
     await checkPackages(file.state === 'founding' ? file : undefined, transport, allowed, join(data, 'cluster.json'))
     const ids = file.nodes.map(({ id }) => id)
     await this.#waitForLeftovers(ids)
@@ -188,8 +191,8 @@ export class Supervisor {
   }
 
   /**
-   * Founds the stores. No node runs during this. If it is interrupted, it can be repeated, because writing the same
-   * genesis record again changes nothing.
+   * Founds the stores, while no node is running. This step can be repeated if it is interrupted, because writing the
+   * same genesis record again changes nothing.
    */
   async #initStores(file: ClusterFile, places: TransportPlaces, databases: readonly PostgresServer[]): Promise<ClusterFile> {
     this.#options.report(`founding cluster ${file.cluster}`)
@@ -265,7 +268,7 @@ export class Supervisor {
   }
 
   /**
-   * If the operator asked for a certain protocol, compares it with the one that the nodes run, which may have changed
+   * If the operator asked for a specific protocol, checks that the nodes are running it. The protocol may have changed
    * since the cluster was founded.
    */
   async #checkConsensus(): Promise<void> {
@@ -281,7 +284,7 @@ export class Supervisor {
 
   async #stopAll(databases: 'fast' | 'immediate'): Promise<void> {
     this.#stopping.abort()
-    // The caller of `start` reports any errors from starting.
+    // Ignore startup errors here, because the caller of `start` reports them.
     await this.#starting?.catch(() => undefined)
     const { report } = this.#options
     await Promise.all(this.#nodes.map((node) => tellIfSlow(node.id, node.stopProcess(), report)))

@@ -7,7 +7,7 @@ import { Supervisor } from './supervisor.ts'
 export interface TemporaryClusterOptions {
   /** The number of nodes, up to 15. Defaults to three. */
   readonly nodes?: number
-  /** Reports progress to people. */
+  /** Reports progress to the user. */
   readonly report: (message: string) => void
 }
 
@@ -29,7 +29,7 @@ export class TemporaryCluster {
   static async create({ nodes = 3, report }: TemporaryClusterOptions): Promise<TemporaryCluster> {
     const ports = await reservePortBlock()
     const folder = mkdtempSync(join(tmpdir(), 'synod-'))
-    // Postgres runs as another user if this process is root, and has to be able to enter the folder.
+    // If this process runs as root, Postgres runs as a different user, who needs permission to enter the folder.
     chmodSync(folder, 0o711)
     const common = { nodes, consensus: {}, transport: '@synod/transport-tcp', restarts: true }
     return new TemporaryCluster(folder, ports, new Supervisor({ ...common, data: folder, host, port: ports.port, report }))
@@ -57,7 +57,7 @@ export class TemporaryCluster {
     }
   }
 
-  /** Stops everything and deletes the data. It may be called repeatedly, and while the cluster is starting. */
+  /** Stops everything and deletes the data. Safe to call more than once, or while the cluster is still starting. */
   async remove(): Promise<void> {
     try {
       await this.#supervisor.stop('immediate')

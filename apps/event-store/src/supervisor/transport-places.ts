@@ -12,7 +12,7 @@ import { readNatsUrl, requireNats, SupervisedNats } from './supervised-nats.ts'
 
 export interface TransportPlaces {
   readonly options: Readonly<Record<string, unknown>>
-  /** Whether other machines can reach the transport, so that the nodes have to prove to each other who they are. */
+  /** Whether other machines can reach the transport. If so, the nodes have to authenticate each other. */
   readonly isReachable: boolean
   /** Whether the transport can use certificates. A third-party transport may be unable to. */
   readonly usesCertificates: boolean

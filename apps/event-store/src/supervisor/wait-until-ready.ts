@@ -1,7 +1,8 @@
 /**
  * Decides when `start` prints `ready`. At least one node must be serving, which requires a quorum. Every other node
  * must be either serving or unable to serve. A node is unable to serve if its store is wiped or foreign, if it has no
- * vote, or if its process will not be started again. Until then, every other state is reported, node by node.
+ * vote, or if its process will not be started again. While `start` waits, it reports the state of each node that is not
+ * ready yet.
  */
 import type { NodePasses } from '../node/access/node-passes.ts'
 import { describeNode } from '../node/ask-node.ts'
@@ -10,16 +11,16 @@ import { pause } from '../pause.ts'
 export interface AwaitedNode {
   readonly id: string
   readonly url: string
-  /** Why the process is down for good. Undefined while it runs or will be started again. */
+  /** The reason why the process is permanently down. Undefined if it is running or will be restarted. */
   readonly over: string | undefined
 }
 
 export interface WaitUntilReadyOptions {
   readonly nodes: readonly AwaitedNode[]
-  /** Needed if the nodes only answer requests that prove who sent them. */
+  /** Issues the signed tokens that authenticate the status requests. Needed if the nodes require authentication. */
   readonly passes?: Pick<NodePasses, 'issue'> | undefined
   readonly signal: AbortSignal
-  /** Reports progress to people. */
+  /** Reports progress to the user. */
   readonly report: (message: string) => void
   /** How often to report the nodes that are not ready, each with the reason that it gives. Defaults to 15,000. */
   readonly slowMilliseconds?: number
@@ -35,7 +36,10 @@ const learningMilliseconds = 3_000
 /** States that a node does not leave on its own. */
 const unable: ReadonlySet<string> = new Set(['wiped', 'foreign'])
 
-/** Resolves when every node that can serve is serving, when no process is left, or when the signal aborts. */
+/**
+ * Resolves as soon as one of these is true: every node that can serve is serving, no process is left, or the signal has
+ * aborted.
+ */
 export async function waitUntilReady({ nodes, passes, signal, report, slowMilliseconds = 15_000 }: WaitUntilReadyOptions): Promise<void> {
   const quorum = Math.floor(nodes.length / 2) + 1
   const ready = new Set<AwaitedNode>()
@@ -83,7 +87,7 @@ export async function waitUntilReady({ nodes, passes, signal, report, slowMillis
   }
 }
 
-/** Returns whether the node has been learning for so long that it evidently has no vote. */
+/** Returns whether the node has been in the state `learning` for so long that it evidently has no vote. */
 function isOver(since: Map<AwaitedNode, number>, node: AwaitedNode): boolean {
   const begun = since.get(node) ?? performance.now()
   since.set(node, begun)

@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { TemporaryCluster } from '../supervisor/temporary-cluster.ts'
 import type { ClusterMessage } from './start-cluster.ts'
 
-// If the process of the tests is gone, there is nobody to tell, and this process ends as well.
+// Send errors are ignored. If the test's process is gone, the message has no recipient, and this process exits as well.
 const tell = (message: ClusterMessage): void => void process.send?.(message, undefined, undefined, () => {})
 
 // Copying a new database takes much less time than creating one. See `templateOf` in packages/local-servers.
@@ -19,8 +19,8 @@ const remove = (): void => {
   removing ??= cluster.remove().finally(() => process.exit())
 }
 process.once('disconnect', remove)
-// The terminal sends SIGINT to this process too. The test's process decides what the signal means, and closes the
-// channel.
+// Ignore SIGINT, which the terminal sends to this process as well as to the test's process. The test's process decides
+// how to react, and closes the channel to stop this one.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, signal === 'SIGINT' ? () => {} : remove)
 try {
   await cluster.start()

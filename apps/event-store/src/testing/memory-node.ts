@@ -31,7 +31,7 @@ export interface MemoryNode extends AsyncDisposable {
 const host = '127.0.0.1'
 const id = 'n1'
 
-/** Resolves when the node serves. */
+/** Starts a node, and resolves once it is serving. */
 export async function startMemoryNode(): Promise<MemoryNode> {
   const server = createServer((_, response) => response.writeHead(404).end('This node is in memory, and has no HTTP API.\n'))
   await once(server.listen(0, host), 'listening')
@@ -81,7 +81,7 @@ export async function startMemoryNode(): Promise<MemoryNode> {
     onFailure: (error) => (failure = error),
   })
   life.started(node)
-  // The log does not announce every change of its state.
+  // Poll, because the log does not announce every change of its state.
   while (life.status().state !== 'serving') await sleep(1)
 
   const stop = async (): Promise<void> => {

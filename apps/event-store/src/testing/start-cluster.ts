@@ -21,7 +21,10 @@ export interface RunningCluster extends AsyncDisposable {
 /** The cluster's process sends this when it is ready, or when it has failed to start. */
 export type ClusterMessage = { readonly urls: readonly string[] } | { readonly failure: string }
 
-/** `cluster-process.ts` in a clone, and `cluster-process.js` in the installed package. */
+/**
+ * The script that runs the cluster: `cluster-process.ts` in a clone of the repository, and `cluster-process.js` in the
+ * installed package.
+ */
 const program = join(import.meta.dirname, `cluster-process${extname(import.meta.filename)}`)
 
 /**
@@ -43,7 +46,7 @@ export async function startCluster({ nodes = 3 }: StartClusterOptions = {}): Pro
     await stop()
     throw new Error(`the cluster did not start:\n${message.failure}`)
   }
-  // This process can end even if a test forgets to stop the cluster.
+  // Let this process exit even if a test forgets to stop the cluster.
   child.unref()
   child.channel?.unref()
   const { urls } = message
@@ -52,7 +55,7 @@ export async function startCluster({ nodes = 3 }: StartClusterOptions = {}): Pro
 
 async function killLeader(urls: readonly string[]): Promise<void> {
   for (let attempt = 0; ; attempt++) {
-    // A node that does not answer may be the leader that was killed before. Ask the next one.
+    // If a node does not answer, it may be a former leader that an earlier call has killed. Ask the next node.
     const response = await fetch(`${urls[attempt % urls.length]}/cluster`).catch(() => undefined)
     const { leader, nodes } = ((await response?.json()) ?? { nodes: [] }) as Partial<ClusterAnswer> & Pick<ClusterAnswer, 'nodes'>
     const pid = nodes.find(({ id }) => id === leader)?.pid

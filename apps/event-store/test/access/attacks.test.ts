@@ -1,5 +1,5 @@
 /**
- * What strangers could do to a cluster before it had locks, and the tests that show it is refused now:
+ * The attacks that were possible before clusters could be secured, and the tests that show that each one now fails:
  *
  *  S1  run a file of the machine by switching to it      here; test/node/allowed-consensus.test.ts
  *  S2  end a node by switching to a program              here; test/node/allowed-consensus.test.ts

@@ -1,4 +1,4 @@
-/** Tests the client at a real node whose access file changes. */
+/** Tests the client against a real node while the node's access file changes. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -1,6 +1,6 @@
 /**
- * Draws requests for every route and every message of a client. A new route, parameter or kind of message that is not
- * known here makes a test fail or the build break, so it cannot be forgotten.
+ * Generates random requests for every route and every kind of client message. If a new route, parameter or kind of
+ * message is not added here, a test fails or the build breaks, so it cannot be forgotten.
  */
 import type { ClientMessage } from '@synod/client-protocol'
 import { call, record } from '../connection/records.ts'
@@ -13,7 +13,10 @@ export const theirStream = 'invoice-1'
 export const theirGroup = 'billing'
 /** Only events that the caller may not read have this type. */
 export const theirType = 'Paid'
-/** Streams and groups that the caller may use, some that it may not use, and beginnings of their names. */
+/**
+ * Names of streams and groups to draw from: some that the caller may use, some that it may not use, and prefixes of
+ * those names.
+ */
 const streams = ['order-1', 'order-2', 'order-none', theirStream, theirStream, 'order', 'invoice-', 'a']
 const groups = ['orders-own', 'orders-all', 'orders-new', theirGroup, theirGroup, 'orders', 'none']
 const prefixes = ['order-', 'order-1', 'order', 'o', theirStream, 'invoice-', 'i', 'z']
@@ -47,7 +50,7 @@ const parameters: Readonly<Record<string, readonly unknown[]>> = {
   tags,
   prefix: prefixes,
   category: categories,
-  /** A permanent deletion would leave nothing to read. */
+  /** Never draw a hard delete, because it would leave nothing to read. */
   hard: ['false'],
   expected,
   order: ['name', 'lastChange'],
@@ -70,7 +73,7 @@ const append = (dice: Dice): object => ({
   ...(dice(4) === 0 && { condition: { failIfEventsMatch: { items: [{ types: [one(dice, types)], tags: [one(dice, tags)] }] } } }),
 })
 
-/** By the `operationId` of the OpenAPI document. */
+/** Draws a request body for each operation. The keys are the `operationId`s of the OpenAPI document. */
 const bodies: Readonly<Record<string, (dice: Dice) => unknown>> = {
   append,
   appendToStream: events,
@@ -144,7 +147,7 @@ const following = (dice: Dice) => ({
   creditBytes: 1_000_000,
 })
 
-/** `request` is the number that each message gets. */
+/** Draws a random message of each kind. `request` is the request number to put in the message. */
 export const messages: { readonly [K in ClientMessage['kind']]: (dice: Dice, request: number) => Extract<ClientMessage, { kind: K }> } = {
   append(dice, request) {
     const { writes, ...rest } = append(dice) as Omit<Extract<ClientMessage, { kind: 'append' }>, 'kind' | 'request'>

@@ -1,6 +1,7 @@
 /**
- * Sends damaged tokens of every kind to a node: random ones, passes of nodes, and those of an identity provider. Each is
- * refused with a 401, or belongs to the same caller as before the damage. To try more of them:
+ * Sends damaged versions of every kind of token to a node: random tokens, the passes that nodes present to each other,
+ * and tokens from an identity provider. Each must either be refused with a 401, or identify the same caller as the
+ * undamaged token. To try more of them:
  *
  *   SYNOD_HOSTILE_INPUTS=300000 npx -y pnpm@12 test apps/event-store/test/access/hostile-credentials.test.ts
  */

@@ -1,4 +1,7 @@
-/** Tests people and services with JSON web tokens, as Keycloak, Auth0 and Kubernetes issue them. */
+/**
+ * Tests how people and services authenticate with JSON web tokens, such as those issued by Keycloak, Auth0 and
+ * Kubernetes.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'

@@ -1,8 +1,8 @@
 /**
- * Tests that a caller whose rights cover the names that begin with `order-` sees nothing else. Everything else contains
- * a mark, and the test looks for this mark in every byte that comes back, from every route and for every message of a
- * client. Drawn requests also name a stream, a group and a type that the caller must not see. The answers must be the
- * same as if these did not exist.
+ * Tests that a caller with rights to names that begin with `order-` sees nothing else. All other data contains a marker
+ * string. The test searches for the marker in every byte that comes back, from every route and for every kind of client
+ * message. The random requests also name a stream, a group and a type that the caller must not see. The answers must be
+ * the same as if these did not exist.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -39,7 +39,7 @@ let node: SoloNode
 let operating: HttpListener
 let access: AccessFile
 let client: FrameClient
-/** Everything that came back on the client connection, and where the last answer ended. */
+/** The frames received on the client connection since this array was last cleared. */
 const received: Buffer[] = []
 
 beforeAll(async () => {
@@ -61,7 +61,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true })
 })
 
-/** Writes what `orders` may see, and much more that it may not. */
+/** Writes data that the caller `orders` may see, and much more data that it must not see. */
 async function fill(): Promise<void> {
   const admin = await FrameClient.connect(node.port, { token: 'of-admin' })
   let request = 0
@@ -87,7 +87,7 @@ async function fill(): Promise<void> {
   for (const group of [theirGroup, mark, 'orders-all'])
     await answered((number) => call(number, 'putGroup', { group, definition: { filter, partitions: 1 } }))
   await answered((number) => call(number, 'putGroup', { group: 'orders-own', definition: { filter: { prefixes: ['order-'] } } }))
-  // Parks events that `orders` must not see in a group that `orders` may use, judging by the group's name.
+  // Park events that `orders` must not see. One of the two groups has a name that `orders` is allowed to use.
   for (const group of [theirGroup, 'orders-all']) {
     const consume = ++request
     admin.forget()
@@ -100,7 +100,7 @@ async function fill(): Promise<void> {
   }
   const parked = await ask(`${node.url}/groups/orders-all/parked`, { headers: { authorization: 'Bearer of-admin' } })
   expect(JSON.stringify(parked.body)).toContain(mark)
-  // The connection stays open, so that the groups have consumers whose names have the mark.
+  // Keep the connection open, so that the groups still have consumers whose names contain `mark`.
   afterAll(() => admin.close())
 }
 
@@ -124,12 +124,12 @@ async function answerTo(url: string, method: string, { path, headers, body }: Dr
   return text
 }
 
-/** The same request for a stream, a group and a type that do not exist. */
+/** Rewrites a request so that it names a stream, a group and a type that do not exist. */
 function forNothing(text: string): string {
   return text.replaceAll(theirStream, 'invoice-9').replaceAll(theirGroup, 'billinh').replaceAll(theirType, 'Paie')
 }
 
-/** Leaves out what differs between any two answers, such as times. */
+/** Removes the parts that always vary between answers, such as times. */
 function comparable(answer: string): string {
   return forNothing(answer).replaceAll(/\d+/g, '#')
 }
@@ -148,7 +148,7 @@ describe('over HTTP', () => {
     const answered = new Set<string>()
     let seen = 0
     for (let draw = 0; draw < requestsPerOperation; draw++) {
-      // Some of the requests delete the stream.
+      // Append to the stream in every round, because some of the requests delete it.
       await post(`${node.url}/streams/order-1`, '[{"type":"Added","data":1}]', { authorization: 'Bearer of-admin' })
       for (const { path, method, operation } of operations) {
         const drawn = drawRequest(dice, path, operation)
@@ -162,7 +162,7 @@ describe('over HTTP', () => {
         if (answer.includes('"type":"Added"')) seen++
         if (forNothing(said) === said) continue
         const other = await answerTo(url, sent, JSON.parse(forNothing(JSON.stringify(drawn))) as DrawnRequest)
-        // The request is compared, too, so that a failure shows it.
+        // Both sides include the request, so that it appears in the message if the comparison fails.
         expect(`${said}\n${comparable(other)}`).toBe(`${said}\n${comparable(answer)}`)
       }
     }

@@ -22,8 +22,8 @@ export interface Load {
 }
 
 /**
- * Starts this many lanes, each of which appends one event after the other. Half of the lanes have their own stream and
- * expect its revision. The others share streams and expect nothing. `client` is called for each append.
+ * Starts `lanes` concurrent loops, each of which appends one event after another. Half of the lanes have their own
+ * stream and set an expected revision. The others share streams and set none. `client` is called for each append.
  */
 export function startLoad(cluster: Pick<LocalCluster, 'ease'>, client: () => Client<Written>, lanes: number): Load {
   const acknowledged: Acknowledged[] = []

@@ -1,6 +1,6 @@
 /**
- * Tests the client in a real browser. The page has the node's own origin, and its modules are the sources of the
- * packages without their types. It takes a few seconds. The first run on a machine downloads Chromium.
+ * Tests the client in a real browser. The page has the node's own origin, and it loads the packages' source files with
+ * the types stripped. The test takes a few seconds. The first run on a machine downloads Chromium.
  */
 import { readFileSync } from 'node:fs'
 import { stripTypeScriptTypes } from 'node:module'
@@ -24,7 +24,7 @@ afterAll(async () => {
   await cluster?.remove()
 }, 60_000)
 
-/** Serves `/page`, and the modules of the repository below `/page/`. */
+/** Serves the test page at `/page`, and the repository's modules under `/page/`. */
 function serve(path: string): PageFile | undefined {
   if (path === '/page') {
     const sources = Object.fromEntries(packages.map((name) => [`@synod/${name}`, `/page/packages/${name}/src/index.ts`]))

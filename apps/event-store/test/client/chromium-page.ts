@@ -1,7 +1,7 @@
 /**
- * Controls a page in a headless Chromium over its debugging pipe, with JSON messages that end with a NUL. HTTP requests
- * of the page are answered from memory, whatever their origin. Its WebSockets use the real network. Normally, Chromium
- * would first ask its user whether such a page may connect to this machine. This check is switched off.
+ * Controls a page in a headless Chromium over its debugging pipe, using NUL-terminated JSON messages. The page's HTTP
+ * requests are answered from memory, whatever their origin, but its WebSockets use the real network. Chromium normally
+ * asks the user before it lets such a page connect to the local machine. That check is switched off.
  */
 import { spawn, type ChildProcess } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
@@ -71,7 +71,9 @@ export class Browser implements AsyncDisposable {
     return new Browser(child, profile)
   }
 
-  /** Loads `url`. `serve` answers all requests to its origin, and undefined means 404. */
+  /**
+   * Loads `url`. `serve` answers all requests to the origin of that URL. If it returns undefined, the answer is a 404.
+   */
   async open(url: string, serve: (path: string) => PageFile | undefined): Promise<Page> {
     const { targetId } = await this.#call('Target.createTarget', { url: 'about:blank' })
     const { sessionId } = (await this.#call('Target.attachToTarget', { targetId, flatten: true })) as { sessionId: string }

@@ -1,6 +1,6 @@
 /**
- * Several clients decide at the same time, on three real nodes that lose their leader. Only one may win each time.
- * Takes half a minute.
+ * Several clients call `decide` at the same time, on a cluster of three real nodes that loses its leader. Only one
+ * client may win each round. The test takes half a minute.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { connect, GroupNotFoundError, type Client, type GroupDelivery } from '@synod/client'
@@ -15,7 +15,7 @@ describe('three nodes', { timeout: 120_000 }, () => {
   let clients: Client<UserEvent>[]
   beforeAll(async () => {
     cluster = await startCluster({ nodes: 3 })
-    // Each client begins at another node.
+    // Each client connects to a different node first.
     clients = cluster.urls.map((url) => connect<UserEvent>({ nodes: [url] }))
   }, 120_000)
   afterAll(async () => {

@@ -9,8 +9,8 @@ export interface Following {
 const upToMsMax = 60_000
 
 /**
- * `take` gets each message and the position reached so far. It returns the new position, or throws if the message is
- * wrong.
+ * Subscribes to all events, and calls `take` with each message and the position reached so far. `take` returns the new
+ * position, or throws if the message is wrong.
  */
 export function followPositions(client: Client, take: (message: SubscriptionMessage, taken: bigint) => bigint): Following {
   const controller = new AbortController()

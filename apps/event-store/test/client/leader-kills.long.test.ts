@@ -1,6 +1,7 @@
 /**
- * A client has 256 appends in flight while leaders are killed (kill -9), and one is stopped normally. A kill takes
- * five to fifteen seconds, mostly until the node is back, so there are only two by default. For ten, with figures:
+ * A client has 256 appends in flight while leaders are killed (kill -9), and while one leader is stopped normally. Each
+ * kill takes five to fifteen seconds, mostly spent waiting for the node to come back, so there are only two kills by
+ * default. To run ten and print measurements:
  *
  *   SYNOD_LEADER_KILLS=10 npx -y pnpm@12 test:long apps/event-store/test/client/leader-kills.long.test.ts
  */

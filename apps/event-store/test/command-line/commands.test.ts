@@ -142,7 +142,8 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
     expect((await synod(once)).out).toBe('')
     expect(readdirSync(folder)).toEqual(['position.json'])
 
-    // The checkpoint is also saved while events arrive, so `kill -9` repeats at most one second of events.
+    // The checkpoint is also saved while events arrive, so after `kill -9` at most one second's worth of events is
+    // repeated.
     await synod(['append', 'kept', 'T', '4'])
     const killed = started(['subscribe', 'kept', '--checkpoint-file', file])
     await killed.until(({ out }) => out.includes('kept@3'))

@@ -131,7 +131,7 @@ describe('JSON lines', { timeout: 120_000 }, () => {
       ['{"stream":"keep","type":"T","data":1,"tags":"x"}', /tags must be an array/],
       ['{"stream":"keep","type":"T","data":1,"id":"x"}', /id must be a UUID/],
       ['{"stream":"keep","type":"T","data":1,"expected":-1}', /expected must be any, noStream/],
-      // The next two lines are refused by the node, so the other lines of the same append are appended again, one by
+      // The node refuses the next two lines. The other lines that were in the same append are then sent again, one by
       // one.
       [`{"stream":"keep","type":"${'x'.repeat(300)}","data":1}`, /type/],
       [`{"stream":"keep","type":"T","data":1,"tags":["${'x'.repeat(300)}"]}`, /tag/],

@@ -21,8 +21,8 @@ class Printed extends Writable {
 }
 
 /**
- * Runs a command like `runSynod`, but in this process, which takes much less processor time. One command can run at a
- * time.
+ * Runs a command like `runSynod`, but in this process, which takes much less processor time. Only one command can run
+ * at a time.
  */
 export async function runSynodHere(given: readonly string[], nodes: readonly string[], input = ''): Promise<SynodResult> {
   const [out, err] = [new Printed(), new Printed()]

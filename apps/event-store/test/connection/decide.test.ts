@@ -1,6 +1,6 @@
 /**
- * Tests the client's `decide` against a real node while the events that it has read are being hidden. No decision may
- * be based on hidden events.
+ * Tests the client's `decide` against a real node, and hides events after `decide` has read them. No decision may be
+ * based on hidden events.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { connect, type Client } from '@synod/client'

@@ -16,8 +16,8 @@ const seats = [{ types: ['Taken'], tags: ['course:1'] }]
 const stamped = encodeRecord(event, id, Date.UTC(2026, 10, 23, 9))
 
 /**
- * The bytes of each frame on the page, by title. A line of a frame has hexadecimal digits, two blanks and an
- * explanation.
+ * The bytes of each frame on the page, by title. On the page, each line of a frame consists of hexadecimal digits, two
+ * spaces and an explanation.
  */
 const frames = new Map(
   [...page.matchAll(/^\*\*(.+)\*\*[^\n]*\n\n```\n([^`]+)```$/gm)].map(([, title = '', dump = '']) => [

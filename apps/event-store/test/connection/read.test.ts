@@ -129,9 +129,9 @@ test('for a client that takes no data, only a few pages are read, and the others
   await using stalled = await FrameClient.connect(own.port, { reads: false })
   stalled.send(...Array.from({ length: 20 }, (_, at) => read(at + 1)))
   await vi.waitFor(() => expect(own.store.reads.length).toBeGreaterThanOrEqual(4))
-  // This is longer than the deadline.
+  // Wait longer than `answerMillisecondsMax`.
   await sleep(400)
-  // Four reads run at a time. The buffers of the two sockets make room for a few more.
+  // Four reads run at a time. A few more can start, because some answers fit in the socket buffers at both ends.
   expect(own.store.reads.length).toBeLessThan(10)
   stalled.webSocket.resume()
   await stalled.until((message) => message.kind === 'page' && message.request === 20)

@@ -31,7 +31,7 @@ interface SoloOptions {
   readonly passes?: Pick<NodePasses, 'holderOf'>
 }
 
-/** The id for which `TestCertificates` issues certificates. */
+/** The cluster id for which `TestCertificates` issues certificates. */
 const accessCluster = '5e'.repeat(16)
 const noPasses = { holderOf: () => Promise.resolve(undefined) }
 

@@ -15,12 +15,12 @@ test('if ten of fifty clients never read, memory is limited and the others are n
   const [[before], [after]] = [without, withStalled]
   if (before === undefined || after === undefined) throw new Error('nothing was measured')
   expect([before.deliveries, after.deliveries]).toEqual([16_000, 16_000])
-  // The stalled subscribers asked for a gigabyte. For each socket, 1 MiB may wait, plus one batch and the unused parts
-  // of frame buffers.
+  // The stalled subscribers asked for a gigabyte. The node may buffer 1 MiB per socket, plus one batch and the unused
+  // parts of frame buffers.
   expect(after.sendBytesMax).toBeGreaterThan(5_000_000)
   expect(after.sendBytesMax).toBeLessThan(15_000_000)
   expect(after.rssMax - before.rssMax).toBeLessThan(250_000_000)
-  // stalled-subscribers.ts measures much less when it is run by hand. The margin is wide because other tests use the
-  // same cores.
+  // The margin is wide because other tests use the same cores. When stalled-subscribers.ts is run by hand, it measures
+  // a much lower latency.
   expect(after.p99).toBeLessThan(before.p99 * 4 + 200)
 })

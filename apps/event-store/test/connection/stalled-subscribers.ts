@@ -118,7 +118,7 @@ async function delivered(readers: readonly Reader[], events: number, { subscript
   }
 }
 
-/** Waits until the node holds as much for the stalled clients as it allows. */
+/** Waits until the node's send buffers for the stalled clients are full, that is, until they stop growing. */
 async function saturated(child: ChildProcess): Promise<void> {
   for (let before = -1; ;) {
     const { connections } = await memoryOf(child)
@@ -160,7 +160,10 @@ async function openReader(port: number, head: number, { subscriptionsPerSocket }
   return reader
 }
 
-/** Appends at a steady rate without waiting for answers. The data of each event begins with the time. */
+/**
+ * Appends at a steady rate without waiting for answers. The data of each event begins with the time at which it was
+ * sent.
+ */
 async function appendFor(
   seconds: number,
   appender: FrameClient,

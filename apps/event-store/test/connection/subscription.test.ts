@@ -153,8 +153,8 @@ describe('credit', () => {
     client.send({ kind: 'ping' })
     await client.next('pong')
     expect(eventsOf(client.messages)).toBe(11)
-    // The last event exceeded the credit by one record minus one byte, so that much new credit is not enough for
-    // another event.
+    // The last event overdrew the credit by `recordBytes - 1`. Granting that much only brings the credit back to zero,
+    // so no event is sent.
     client.send({ kind: 'credit', request: 1, bytes: recordBytes - 1 })
     await sleep(50)
     expect(eventsOf(client.messages)).toBe(11)
@@ -269,8 +269,8 @@ test('a client that never reads takes limited memory, delays nobody, and is disc
     () => expect(own.connections()).toMatchObject({ connections: 1, subscriptions: 1, stalledEnded: 1, sendBytes: 0 }),
     5_000,
   )
-  // The store makes no more events than may wait in the node and in the buffers of two sockets. All 1,000 events would
-  // be 50 MB.
+  // The store produces only as many events as fit in the node's send buffer and in the socket buffers at both ends. All
+  // 1,000 events would be 50 MB.
   expect(made).toBeLessThan(400)
 })
 

@@ -43,7 +43,7 @@ test('events appear as they are appended, and a filter selects some of them', as
   await client.append('order-1', { type: 'OrderPaid', data: { by: 'card' } })
   await events.getByText('OrderPaid').waitFor()
 
-  // The page asks for the state of the cluster again and again. This must not undo what is being typed.
+  // The page keeps polling the state of the cluster. The updates must not erase what the user is typing.
   await page.getByLabel('tag', { exact: true }).fill('customer-9')
   for (let poll = 0; poll < 2; poll++) await page.waitForResponse((answer) => new URL(answer.url()).pathname === '/cluster')
   await page.keyboard.press('Enter')
@@ -177,7 +177,7 @@ async function measure(milliseconds: number): Promise<{ firstContent: number; lo
   const times = await page.evaluate(async (duration) => {
     const tasks: number[] = []
     const observer = new PerformanceObserver((list) => tasks.push(...list.getEntries().map((task) => task.duration)))
-    // Tests are checked with the types of Node, which has no such entries.
+    // The cast is needed because tests are type-checked with Node's types, which have no `longtask` entry type.
     observer.observe({ type: 'longtask' as 'measure' })
     await new Promise((resolve) => setTimeout(resolve, duration))
     const [paint] = performance.getEntriesByName('first-contentful-paint')

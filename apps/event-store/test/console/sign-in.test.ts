@@ -1,4 +1,4 @@
-/** Tests the console at a node that asks its users who they are. */
+/** Tests the console on a node that requires users to sign in. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -43,7 +43,7 @@ it.concurrent('cleans up when it is interrupted', { timeout: 180_000 }, async ()
   expect(left).toEqual([])
 })
 
-/** `left` lists what the demo left behind in its temporary folder. */
+/** Runs the demo. In the result, `left` lists the files that the demo left behind in its temporary folder. */
 async function runDemo(argv: readonly string[], onText: (text: string, interrupt: () => void) => unknown = () => undefined) {
   const temporary = mkdtempSync(join(tmpdir(), 'synod-demo-test-'))
   chmodSync(temporary, 0o711) // if this is root, Postgres runs as another user

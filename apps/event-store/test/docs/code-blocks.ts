@@ -8,7 +8,7 @@ export interface CodeBlock {
   readonly page: string
   readonly language: string
   readonly code: string
-  /** The file of which the block is an excerpt, if there is a link to it directly above. */
+  /** The file that the block is an excerpt from. Set only if there is a link to that file directly above the block. */
   readonly source: string | undefined
 }
 

@@ -24,7 +24,8 @@ test('a table is copied in order and with its ids, also while it grows', { timeo
     SELECT 'order-' || n % 7, n / 7, 'Counted', jsonb_build_object('n', n) FROM generate_series($1::int, $2::int) AS n`
   await database.query(insert, [0, 1999])
   expect(await copy('table', connectionString)).toBe('copied 2000 events\n')
-  // An open transaction may have lower positions than events that are already committed, so the copy waits for it.
+  // The events of an open transaction may have lower positions than events that are already committed, so the copy
+  // waits for the transaction to end.
   const slow = new Client({ connectionString })
   await slow.connect()
   await slow.query('BEGIN')

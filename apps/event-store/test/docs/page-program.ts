@@ -1,4 +1,4 @@
-/** The TypeScript code of a page of docs/, which is one program. */
+/** Treats the TypeScript blocks of a page in docs/ as one program. */
 import { execFile } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { stripTypeScriptTypes } from 'node:module'
@@ -21,7 +21,7 @@ export class PageProgram implements Disposable {
     this.#folder = mkdtempSync(join(modules, 'page-program-'))
   }
 
-  /** Returns what the compiler says about the program. */
+  /** Type-checks the program, and returns the compiler's output. */
   async typeErrors(): Promise<string> {
     writeFileSync(join(this.#folder, 'page.ts'), `${this.#code}\nexport {}\n`)
     writeFileSync(

@@ -5,8 +5,8 @@ import { blocksOf } from './code-blocks.ts'
 import { runSession } from './shell-session.ts'
 
 /**
- * The pages, with the number of nodes that their commands need. On some pages, only the blocks from `first` to before
- * `end` are run, because the others need a different situation.
+ * The pages to run, each with the number of nodes that its commands need. On some pages, only the blocks from `first`
+ * up to but not including `end` are run, because the other blocks need a different setup.
  */
 const pages: [page: string, nodes: number, first?: number, end?: number][] = [
   ['README.md', 3, 2],

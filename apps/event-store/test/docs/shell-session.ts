@@ -1,6 +1,7 @@
 /**
- * Runs the shell commands of a page in a real cluster, as one session. The page says what they print, in comments on
- * lines of their own: `# {"position":1,…}`. A comment that begins with a capital letter is an explanation.
+ * Runs the shell commands of a documentation page against a real cluster, in one shell session. The page gives the
+ * expected output in comments on their own lines: `# {"position":1,…}`. A comment that begins with a capital letter is
+ * an explanation, not output.
  */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -11,8 +12,9 @@ import { main } from '../command-line/run-synod.ts'
 import type { LocalCluster } from '../fixtures/local-cluster.ts'
 
 /**
- * In the session, `npx -y pnpm@12 start` does nothing, because the cluster runs already. `curl` also prints the status,
- * to standard error. A subscription (`-N`) does not end, so it is cut after three seconds unless it runs in the background.
+ * In the session, `npx -y pnpm@12 start` does nothing, because the cluster is already running. `curl` also prints the
+ * status, to standard error. A subscription (`-N`) does not end, so it is cut off after three seconds unless it runs in
+ * the background.
  */
 const prelude = String.raw`
 synod() { "$SYNOD_TEST_NODE" "$SYNOD_TEST_MAIN" "$@"; }
@@ -29,9 +31,9 @@ trap 'code=$?; [ $code = 28 ] || echo "FAILED with $code: $BASH_COMMAND"' ERR
 `
 
 /**
- * Returns the commands that failed, the statuses from 400 that the page does not mention, and the expected lines that
- * were not printed. If there are any, everything that was printed follows. `servicePort` is where a service of the page
- * listens, in place of port 3000.
+ * Runs the commands and returns the problems: commands that failed, HTTP statuses of 400 or higher that the page does
+ * not mention, and expected lines that were not printed. If there are problems, the whole output is added at the end.
+ * If the page starts a service on port 3000, `servicePort` is used instead.
  */
 export async function runSession(
   blocks: readonly string[],
@@ -71,7 +73,7 @@ export async function runSession(
   return problems.length === 0 ? [] : [...problems, printed]
 }
 
-/** Ends what the commands have left in the background. */
+/** Kills any processes that the commands have left running in the background. */
 function endGroup(leader: number): void {
   try {
     process.kill(-leader, 'SIGKILL')

@@ -9,9 +9,9 @@ import { blocksOf, clone } from './code-blocks.ts'
 import { runSession } from './shell-session.ts'
 
 const page = 'docs/tutorial.md'
-/** The page tells its reader to copy these. */
+/** The files that the tutorial tells the reader to copy from the example. */
 const copied = ['src/http-service.ts', 'src/service.ts', 'src/main.ts']
-/** The first commands install packages and start a cluster. */
+/** The number of shell blocks to skip at the start of the tutorial. They install packages and start a cluster. */
 const installing = 3
 
 test('the tutorial works as it is written', { timeout: 240_000 }, async () => {

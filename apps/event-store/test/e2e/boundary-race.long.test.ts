@@ -1,7 +1,7 @@
 /**
- * 64 clients compete on three real nodes for something that only one can get: a unique user name, or the last seat of
- * a course. Exactly one must win each round. In some rounds, the leader is killed (kill -9). For many rounds, with
- * figures:
+ * 64 clients compete on three real nodes for something that only one can get: a unique user name, or the last seat of a
+ * course. Exactly one must win each round. In some rounds, the leader is killed (kill -9). To run many rounds and print
+ * measurements:
  *
  *   SYNOD_RACE_ROUNDS=200 npx -y pnpm@12 test:long apps/event-store/test/e2e/boundary-race.long.test.ts
  */
@@ -97,7 +97,7 @@ async function raceForSeat(cluster: LocalCluster, round: number): Promise<Racer[
   )
 }
 
-/** Returns the number of taken seats, and the position up to which it is valid. */
+/** Returns the number of seats taken, and the position of the last event that was counted. */
 async function look(
   cluster: LocalCluster,
   client: number,

@@ -26,7 +26,7 @@ test('a node that missed 50,000 events catches up from its peers while appends c
   expect(events.map(({ position }) => position)).toEqual(events.map((_, at) => at + 1))
 })
 
-/** Appends at any node that answers. The ids make retries harmless. */
+/** Appends a batch of events through any node that answers. The event ids make it safe to retry. */
 async function appendMany(at: number): Promise<void> {
   const body = JSON.stringify(
     Array.from({ length: eventsEach }, (_, n) => ({ id: randomUUID(), type: 'Missed', data: { at, n, text: 'x'.repeat(200) } })),

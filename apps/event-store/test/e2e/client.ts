@@ -1,5 +1,6 @@
 /**
- * A client that works like a careful service: it retries with the same key, at any node, until it knows the outcome.
+ * A client that works like a careful service: it retries with the same idempotency key, at any node, until it knows the
+ * outcome.
  */
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -32,7 +33,7 @@ export async function appendOnce(
   return fetch(`${url}/streams/${encodeURIComponent(stream)}`, { method: 'POST', body, headers, signal: AbortSignal.timeout(10_000) })
 }
 
-/** Retries for up to 30 s. */
+/** Appends one event, and retries for up to 30 s. */
 export async function append(cluster: LocalCluster, stream: string, data: unknown): Promise<Acknowledged> {
   const id = randomUUID()
   const key = randomUUID()
@@ -140,7 +141,7 @@ export interface Message {
 }
 
 /**
- * Opens a subscription, and yields its messages as they arrive, those of one chunk together. The connection is closed
+ * Opens a subscription, and yields its messages as they arrive, one array per received chunk. The connection is closed
  * when the caller stops.
  */
 export async function* subscription(url: string, headers: Record<string, string> = {}): AsyncGenerator<readonly Message[]> {

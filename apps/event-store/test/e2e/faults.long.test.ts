@@ -93,7 +93,7 @@ describe('three nodes with their databases, as processes', { timeout: 120_000 },
     const body = JSON.stringify(Array.from({ length: 8 }, () => ({ type: 'Large', data: text })))
     expect(body.length).toBeGreaterThan(8_380_000)
     for (const id of ids) {
-      // On a busy machine, an append can take longer than the time limit. The key makes it safe to retry.
+      // On a busy machine, an append can take longer than the time limit. The idempotency key makes it safe to retry.
       const appended = await cluster.until('a large append', 60_000, async () => {
         const response = await fetch(`${cluster.url(id)}/streams/large-${id}`, {
           method: 'POST',

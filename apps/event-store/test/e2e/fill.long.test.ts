@@ -1,6 +1,6 @@
 /**
  * Two nodes start from a snapshot while appends continue: one lost its database, the other never had one. There are
- * only a few events by default. For many, with figures:
+ * only a few events by default. To use many events and print measurements:
  *
  *   SYNOD_FILL_EVENTS=1000000 npx -y pnpm@12 test:long apps/event-store/test/e2e/fill.long.test.ts
  */

@@ -1,7 +1,7 @@
 /**
  * Runs a group of eight consumers over 1,000 streams on real nodes. Consumers and leaders are killed (kill -9), and
- * events are rejected and parked. Every event must be handled, in the order of its stream in each generation. No
- * acknowledged event may be parked, and no event may be skipped. For the full length:
+ * events are rejected and parked. Every event must be handled. Within each generation, the events of a stream must be
+ * handled in order. No acknowledged event may be parked, and no event may be skipped. To run the full-length test:
  *
  *   SYNOD_GROUP_EVENTS=40000 npx -y pnpm@12 test:long apps/event-store/test/e2e/groups.long.test.ts
  */
@@ -26,7 +26,7 @@ interface Delivery {
   readonly revision: number
 }
 
-/** Collects the lines that the consumers print. Those of one consumer are in order. */
+/** Collects the lines that the consumers print. The lines of each consumer are in order. */
 class ConsumerOutput {
   readonly deliveries: Delivery[] = []
   readonly acknowledged = new Set<number>()
@@ -60,7 +60,7 @@ test(`${consumers} consumers, ${streams} streams, ${events} events`, { timeout: 
   const appending = appendAll(client).then((position) => (last = position))
   let [kills, leaderKills] = [0, 0]
   let [nextKill, nextLeaderKill] = [begun + consumerKillMs, begun + leaderKillMs / 2]
-  // `until` ignores errors, because a node may be down. So this error is thrown afterwards.
+  // `until` ignores errors, because a node may be down. So a failure is saved here, and thrown after `until` returns.
   let failure: Error | undefined
   await cluster.until('the group to settle everything', 120_000 + events * 10, async () => {
     const now = performance.now()
@@ -77,7 +77,7 @@ test(`${consumers} consumers, ${streams} streams, ${events} events`, { timeout: 
       nextLeaderKill = performance.now() + leaderKillMs
     }
     const { settled, parked } = await client.groups.get(group)
-    // Replay parked events in time, because the group would stop if `parkedMax` of them were parked.
+    // Replay parked events before they pile up, because the group stops when `parkedMax` events are parked.
     if (Number(settled) < (last ?? Infinity) && parked < 500) return undefined
     if (parked === 0) return true
     failure = await acknowledgedAndParked(client, output)
@@ -119,8 +119,8 @@ async function acknowledgedAndParked(client: Client, output: ConsumerOutput): Pr
 }
 
 /**
- * Checks that in each generation, the events of a stream are first delivered in order, and that they match the stored
- * events.
+ * Checks that each stream's events are delivered in order within a generation, ignoring redeliveries. Also checks that
+ * the deliveries match the stored events.
  */
 function checkOrder(deliveries: readonly Delivery[], stored: ReadonlyMap<number, ReadEvent>): void {
   const last = new Map<string, number>()

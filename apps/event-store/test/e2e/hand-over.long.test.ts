@@ -1,8 +1,8 @@
 /**
- * Tests many times how subscriptions pass from old events to new ones. Subscriptions of every kind begin anywhere in
- * the log while it grows, stop reading for a while, end, and resume at another node. Meanwhile, nodes are killed (kill
- * -9). The events of each connection are compared with the final log: none may be missing, repeated or out of order,
- * and no checkpoint may be ahead of an event that was not delivered. For the full length:
+ * Repeatedly tests how subscriptions move from reading old events to receiving new ones. Subscriptions of every kind
+ * begin anywhere in the log while it grows, stop reading for a while, end, and resume at another node. Meanwhile, nodes
+ * are killed (kill -9). The events of each connection are compared with the final log: none may be missing, repeated or
+ * out of order, and no checkpoint may be ahead of an event that was not delivered. To run the full-length test:
  *
  *   SYNOD_HAND_OVER_EVENTS=200000 npx -y pnpm@12 test:long apps/event-store/test/e2e/hand-over.long.test.ts
  */
@@ -111,7 +111,7 @@ async function write(cluster: LocalCluster, writer: number, state: { isOver: boo
   }
 }
 
-/** Opens one connection after the other. Each begins anywhere, or where the previous one ended. */
+/** Opens one subscription after another. Each starts either at a random position or where the previous one ended. */
 async function followOn(
   cluster: LocalCluster,
   at: number,

@@ -23,7 +23,7 @@ const clients = 6
 const streams = ['red', 'green', 'blue']
 const pick = <T>(items: readonly T[]): T => items[Math.floor(Math.random() * items.length)]!
 
-/** The data of each event names the append that it belongs to. */
+/** Converts an event for the checkers. The event's data identifies the append that it belongs to. */
 function seen({ data, position, stream, revision }: ReadEvent): SeenEvent {
   return { ...(data as { identity: string; ordinal: number }), position, stream, revision }
 }
@@ -31,7 +31,7 @@ function seen({ data, position, stream, revision }: ReadEvent): SeenEvent {
 class History {
   readonly operations: HistoryOperation[] = []
   readonly #cluster: LocalCluster
-  /** A number for each URL that increases when the node is about to be killed, and again when it is dead. */
+  /** A counter for each node's URL. It increases just before the node is killed, and again once the node is dead. */
   readonly lives = new Map<string, number>()
   isOver = false
 
@@ -49,7 +49,10 @@ class History {
     }
   }
 
-  /** Appends with one key, and retries at any node until there is an answer. All attempts count as one operation. */
+  /**
+   * Appends, and retries at any node with the same idempotency key until there is an answer. All attempts count as one
+   * operation.
+   */
   async #append(client: string, identity: string, known: Map<string, number>): Promise<void> {
     const stream = pick(streams)
     const last = known.get(stream)
@@ -160,7 +163,8 @@ test('while nodes are killed, clients see the history of a single store', { time
   const kinds = operations.map((operation) => (operation.kind === 'append' ? operation.outcome.kind : operation.kind))
   for (const kind of ['appended', 'rejected', 'readAll', 'readStream']) expect(kinds).toContain(kind)
 
-  // Check that the checkers can fail: with a lost append, and with a read that misses an acknowledged one.
+  // Make sure that the checkers can fail: give them a history with a lost append, and one with a read that misses an
+  // acknowledged append.
   const [lost] = operations.filter((operation) => operation.kind === 'append' && operation.outcome.kind === 'appended')
   if (lost?.kind !== 'append') throw new Error('nothing was appended')
   const without = events.filter(({ identity }) => identity !== lost.identity)

@@ -1,6 +1,6 @@
 /**
- * Helpers for changes of the members: one loses its database while it runs, and another one is started by hand, as
- * described in docs/reconfiguration.md.
+ * Helpers for membership changes, as described in docs/reconfiguration.md. One replaces a node that loses its database
+ * while running, and the other starts a new node by hand.
  */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'

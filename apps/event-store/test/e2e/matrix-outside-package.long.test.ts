@@ -1,4 +1,7 @@
-/** Tests a transport from a separate package, which the config names and which is found from the config's folder. */
+/**
+ * Tests a transport from a separate package. The config names the package, and the name is resolved from the config's
+ * folder.
+ */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -92,7 +92,7 @@ describe('nodes that communicate over NATS', { timeout: 180_000 }, () => {
     expect(running.printed).toMatch(/NATS has ended; restarting it in 0\.2 s/)
     const stopped = await running.killNats('SIGSTOP')
     expect(stopped).not.toBe(killed)
-    // This takes longer than two probes of the server, so every node has disconnected from it by then.
+    // Wait longer than it takes the stopped server to miss two probes, so that every node disconnects from it.
     await sleep(4000)
     await running.killNats('SIGCONT')
     await more(20)

@@ -57,7 +57,7 @@ test('can be named in --consensus, --transport and synod switch', { timeout: 240
   await more(20)
   await started.waitReady(['n3'])
   await switchTo('@synod/consensus-paxos')
-  // Unlike the example, Paxos does not need the first member.
+  // Unlike the example protocol, Paxos keeps working without the first member.
   await started.kill('n1')
   await more(20)
   await started.waitReady(['n1'])
@@ -66,7 +66,8 @@ test('can be named in --consensus, --transport and synod switch', { timeout: 240
   await background.stop()
   requireAcknowledged(await readEverywhere(started), background.acknowledged)
 
-  // `start` without options continues with the current protocol. If another one is named, it reports the current one.
+  // `start` without options continues with the current protocol. If `--consensus` names a different protocol, `start`
+  // fails and reports the current one.
   await started.stop()
   await expect(started.start(['--consensus', '@synod/consensus-raft'])).rejects.toThrow(/--consensus/)
   await started.stop()

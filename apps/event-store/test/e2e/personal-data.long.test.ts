@@ -27,7 +27,7 @@ test('a forgotten subject is forgotten on every node, and its data was never on 
   await client.append('customer-8', { type: 'Registered', data: { name: 'Babbage' }, subject: 'customer-8' })
   await client.append('orders', { type: 'Placed', data: { article: 'Difference-Engine' }, tags: ['customer-7'] })
 
-  /** What each node shows on its own. */
+  /** Returns the data of the events that a node shows in a local read. */
   const seen = (id: string): Promise<unknown> =>
     cluster.until(`${id} to have all events`, 30_000, async () => {
       const { events } = (await (await fetch(`${cluster.url(id)}/events?consistency=local`)).json()) as {

@@ -49,7 +49,7 @@ describe('three nodes, some of which are dead, wiped or foreign', { timeout: 120
   test('with two of three dead, the last one answers 503 in time with the reason, and still serves local reads', async () => {
     await cluster.kill('n2')
     const url = cluster.url('n1')
-    // The first request may wait for the lost quorum, but it must be answered in time too.
+    // The first request may wait for a quorum that no longer exists, but even that request must be answered in time.
     for (let n = 0; n < 3; n++) {
       const askedAt = performance.now()
       const response = await appendOnce(url, 's', 'lost?')

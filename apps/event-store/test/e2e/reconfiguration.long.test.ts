@@ -1,7 +1,7 @@
 /**
  * Changes a cluster of real processes while clients append continuously and a subscriber follows: the protocol is
- * switched, a node loses its database and is replaced, and the leader is killed during a switch. For several rounds,
- * with figures:
+ * switched, a node loses its database and is replaced, and the leader is killed during a switch. To run several rounds
+ * and print measurements:
  *
  *   SYNOD_SWITCH_ROUNDS=10 npx -y pnpm@12 test:long apps/event-store/test/e2e/reconfiguration.long.test.ts
  */
@@ -23,7 +23,7 @@ const targets: readonly (readonly [consensus: string, options?: object])[] = [
   [paxos, { mode: 'basic' }],
   ['@synod/consensus-raft'],
   ['@synod/consensus-fast-paxos'],
-  // Without options, `start` runs a server for the package.
+  // No options are given here, so `start` runs a NATS server for this package.
   ['@synod/consensus-jetstream'],
   [paxos, { mode: 'multi' }],
 ]
@@ -35,7 +35,10 @@ test(`${rounds} rounds of switches, a replaced node and a killed leader`, { time
   const follower = followPositions(client, requireDense)
   const pauses: Record<string, number[]> = {}
   const notYet: string[] = []
-  /** Measures the longest pause of appends, from now until many more were acknowledged after the change. */
+  /**
+   * Makes a change, and records the longest pause in appends. The measurement continues after the change, until many
+   * more appends have been acknowledged.
+   */
   const measured = async (what: string, change: () => Promise<void>): Promise<void> => {
     await progress(cluster, load)
     load.longestGap = 0
@@ -48,8 +51,8 @@ test(`${rounds} rounds of switches, a replaced node and a killed leader`, { time
       await measured(`switch to ${consensus} ${JSON.stringify(options ?? {})}`, async () => {
         const answer = await cluster.until(`a switch to ${consensus}`, 60_000, async () => {
           const { status, ...rest } = await switchAt(cluster.operatingUrl('n2'), consensus, options)
-          // On a busy machine, the change can take longer than a request may. The change then continues, so repeat the
-          // request until it is done.
+          // On a busy machine, the request can time out before the change is complete. The change continues anyway, so
+          // repeat the request until the change is done.
           if (status === 503) notYet.push(JSON.stringify(rest))
           return status === 503 ? undefined : { status, ...rest }
         })
@@ -86,7 +89,10 @@ async function switchAt(url: string, consensus: string, options?: object): Promi
   return { status: response.status, ...((await response.json()) as object) }
 }
 
-/** Asks another node to switch, and kills the leader a few milliseconds later. The time differs from round to round. */
+/**
+ * Requests a consensus switch at a follower, and kills the leader a few milliseconds later. The delay varies from round
+ * to round.
+ */
 async function switchThroughKill(cluster: LocalCluster, round: number): Promise<void> {
   const options = { mode: 'multi', heartbeatMs: 101 + round }
   const leader = await cluster.leader()

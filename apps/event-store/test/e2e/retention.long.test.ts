@@ -1,7 +1,7 @@
 /**
- * Tests retention on real nodes with readers and subscribers, while a node is killed (kill -9). Streams have a maximum
- * count or age, are truncated, deleted and used again, or tombstoned. No hidden event may reappear, pages may have no
- * gaps, all nodes must agree in the end, and all events that stayed visible must have been delivered. With
+ * Tests retention on real nodes with readers and subscribers, while a node is killed (kill -9). Some streams have a
+ * maximum count or age. Others are truncated, deleted and reused, or tombstoned. No hidden event may reappear, pages
+ * must have no gaps, all nodes must agree in the end, and all events that stayed visible must have been delivered. With
  * SYNOD_RETENTION_MIB, the test also waits until the space is reclaimed, and prints how much:
  *
  *   SYNOD_RETENTION_MIB=600 npx -y pnpm@12 test:long apps/event-store/test/e2e/retention.long.test.ts
@@ -51,7 +51,8 @@ test('hidden events stay hidden, pages have no gaps, and all nodes agree', { tim
   const rounds = await Promise.all(readers)
   for (const round of rounds) expect(round).toBeGreaterThan(readRoundsMin)
 
-  // Events continue to expire for a while. Each stream has its own last append, so wait for all streams with an age.
+  // Events keep expiring for a while. The streams were last appended to at different times, so wait for every stream
+  // that has a maximum age.
   const expiring = Array.from({ length: streams }, (_, stream) => stream).filter((stream) => stream % 6 === 1)
   const agreed = await cluster.until('all nodes to show the same', 60_000, async () => {
     const [first, ...others] = (await Promise.all(ids.map((id) => readAll(cluster.url(id))))).map((events) => JSON.stringify(events))
@@ -78,8 +79,8 @@ function name(stream: number): string {
 }
 
 /**
- * Appends to a stream and, from time to time, truncates or deletes it, depending on its number. Some streams are
- * tombstoned at the end.
+ * Appends to a stream. Depending on the stream's number, it also truncates or deletes the stream from time to time.
+ * Some streams are tombstoned at the end.
  */
 async function write(cluster: LocalCluster, client: Client, stream: number, state: State): Promise<void> {
   for (let n = 0; !state.isOver; n++) {
@@ -98,8 +99,8 @@ async function write(cluster: LocalCluster, client: Client, stream: number, stat
 }
 
 /**
- * Repeats a change that hides events until it succeeds. The client does not do this on its own, because somebody else
- * may use the stream. Here, nobody does.
+ * Retries a change that hides events until the change succeeds. The client does not retry such changes automatically,
+ * because someone else might be using the stream. In this test, no one else is.
  */
 async function again(change: () => Promise<unknown>): Promise<void> {
   for (;;) {
@@ -145,7 +146,7 @@ async function readInCircles(cluster: LocalCluster, id: string, state: State): P
   }
 }
 
-/** Checks that positions increase, and records those of events. */
+/** Checks that positions increase, and adds the position of each event to `positions`. */
 function ascending(positions: Set<number>): Parameters<typeof followPositions>[1] {
   return (message, taken) => {
     if (message.kind === 'fellBehind') return taken

@@ -1,6 +1,6 @@
 /**
  * Checks that a retry of any kind of append has no further effect and gets the original answer: at another node, after
- * a change of the leader, and after a restart of all nodes. With a key, refusals are remembered too.
+ * a leader change, and after a restart of all nodes. If the append has an idempotency key, a refusal is remembered too.
  */
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'

@@ -1,6 +1,6 @@
 /**
- * Tests `POST /append`: the request that reaches the store, the requests that are refused before, and the errors of
- * the store.
+ * Tests `POST /append`: what is passed on to the store, which requests are refused before they reach the store, and how
+ * the store's errors are reported.
  */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { decodeRecord } from '@synod/event-record'

@@ -333,7 +333,8 @@ describe('an append', () => {
     const socket = connect(closing.port, '127.0.0.1')
     let answer = ''
     socket.setEncoding('utf8').on('data', (text: string) => (answer += text))
-    // The second request has begun, so its connection is not idle. It ends only after the server has begun to close.
+    // Send only part of the second request, so that the connection is not idle. The rest is sent after the server has
+    // begun to close.
     socket.write('GET /health/live HTTP/1.1\r\nhost: localhost\r\n\r\nGET /cluster HTTP/1.1\r\nhost: localhost\r\n')
     await once(socket, 'data')
     answer = ''

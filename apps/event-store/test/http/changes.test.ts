@@ -1,4 +1,7 @@
-/** Tests changes of the cluster over HTTP: the change that reaches the log, and the answer if it takes long. */
+/**
+ * Tests cluster changes over HTTP: which change is passed on to the log, and what the answer is if the change takes a
+ * long time.
+ */
 import { LogError } from '@synod/log'
 import { TransportError } from '@synod/transport'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'

@@ -15,7 +15,7 @@ test('the page is checked for a new version each time, and may only load its own
   expect(policy).toMatch(/^default-src 'none'; script-src 'self'; style-src 'self'; /)
   expect(policy).toMatch(/connect-src 'self' [^;]*wss:\/\/node-two:8443;/)
   expect(policy).not.toMatch(/unsafe|\*/)
-  // Without its own `cache-control`, fetch would ask for a new copy.
+  // Set `cache-control` explicitly. Otherwise, `fetch` would ask for a fresh copy.
   const headers = { 'if-none-match': answer.headers.get('etag') ?? '', 'cache-control': 'max-age=0' }
   const again = await fetch(served.url, { headers })
   expect(again.status).toBe(304)

@@ -59,7 +59,10 @@ describe('a filter', () => {
   })
 })
 
-/** A store with `head` positions that considers ten of them per step. Only the events at `matches` pass the filter. */
+/**
+ * Fakes the queries of a store that has `head` events and scans ten positions per call. Only the events at the
+ * positions in `matches` pass the filter.
+ */
 function stepping(head: number, matches: readonly number[]): (options: QueryOptions) => Promise<QueryPage> {
   return async ({ from, direction, limit }) => {
     const isBackward = direction === 'backward'

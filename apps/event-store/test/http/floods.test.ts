@@ -15,7 +15,7 @@ afterEach(async () => {
   await served.close()
 })
 
-/** Errors are ignored, because the node may reset the connection at any time. */
+/** Opens a socket. Its errors are ignored, because the node may reset the connection at any time. */
 async function open(allowHalfOpen = false): Promise<Socket> {
   const socket = connect({ port: served.port, host: '127.0.0.1', allowHalfOpen }).on('error', () => {})
   sockets.push(socket)

@@ -1,4 +1,7 @@
-/** Retention and groups of a scripted store. Tests decide the answers, and the calls are recorded. */
+/**
+ * The retention and group methods of a scripted store. They record each call, and return the answers that the test has
+ * set.
+ */
 import type {
   ConsumeOptions,
   ConsumerGroups,
@@ -65,7 +68,7 @@ export const groupStatus: GroupStatus = {
 export class ScriptedGroups implements ConsumerGroups {
   readonly asked: unknown[] = []
   readonly consumers: ConsumeOptions[] = []
-  /** The reports of the consumers about events: that they begin, acknowledge or reject them. */
+  /** What the consumers have reported about events: that they have begun, acknowledged or rejected them. */
   readonly said: unknown[] = []
   onAny: (this: void) => Promise<GroupStatus> = async () => groupStatus
   onParked: (this: void) => Promise<readonly ParkedEvent[]> = async () => []

@@ -1,6 +1,6 @@
 /**
- * The HTTP layer on a store whose answers the test decides. Such a store can do things that a healthy cluster does not
- * do on demand.
+ * Runs the HTTP layer on a scripted store, whose answers are set by the test. This lets a test trigger behaviour that a
+ * healthy cluster does not show on demand.
  */
 import { pino } from 'pino'
 import { encodeRecord, parseUuid, type EventPayload } from '@synod/event-record'
@@ -38,7 +38,7 @@ export function storedWith(data: Uint8Array, more: Partial<EventPayload> = {}): 
   return { stream: 'a/b ü', revision: 7, position: 42, record }
 }
 
-/** The answer to an append. `revisions` has the revision of the last event of each write. */
+/** Builds the answer to an append. `revisions` lists the last revision of each write. */
 export function appendedAt(position: number, ...revisions: readonly number[]): Appended {
   return { position, revision: revisions.at(-1) ?? 0, revisions }
 }
@@ -142,7 +142,7 @@ export const configuration: ClusterConfiguration = {
   members: [{ id: 'n1', url: 'http://127.0.0.1:1' }],
 }
 
-/** The answer to `GET /node/checkup`, with every key. */
+/** A sample answer to `GET /node/checkup`, with every field set. */
 export const checkup = {
   id: 'n1',
   time: 1_766_556_000_000,

@@ -1,6 +1,6 @@
 /**
- * Tests the routes for whole streams and for consumer groups: the calls that reach the store, and the requests that
- * are refused before.
+ * Tests the routes for whole streams and for consumer groups: which calls they make to the store, and which requests
+ * are refused before they reach the store.
  */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { EventStoreError, type ParkedEvent } from '@synod/events'

@@ -122,7 +122,7 @@ describe('a subscription', () => {
     socket.on('error', () => {}) // the server drops this connection, as the test expects
     socket.write('GET /events/subscription HTTP/1.1\r\nhost: localhost\r\n\r\n')
     await ended
-    // Only as much is read as the buffers of two sockets hold. 200 events would be 20 MB.
+    // The node reads only as many events as fit in the socket buffers at both ends. 200 events would be 20 MB.
     expect(yielded).toBeLessThan(200)
     socket.destroy()
   })

@@ -1,6 +1,6 @@
 /**
- * A node composed like that of `synod node`, but in this process: metrics, HTTP and the packages that its config
- * names.
+ * A node that is assembled as in `synod node`, but runs in this process. It has metrics, HTTP and the packages that its
+ * config names.
  */
 import { join } from 'node:path'
 import { pino } from 'pino'

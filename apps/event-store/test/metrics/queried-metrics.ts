@@ -1,4 +1,7 @@
-/** The metrics that the alert rules and the dashboard in `deploy` query, with the labels that they expect. */
+/**
+ * Lists the metrics that are queried by the alert rules and the dashboard in `deploy`, with the labels that the queries
+ * expect.
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse } from 'yaml'
@@ -12,7 +15,7 @@ interface Dashboard {
 }
 
 export interface QueriedMetric {
-  /** The name of the family: without the endings of a histogram's samples. */
+  /** The name of the metric family, without the histogram suffixes `_bucket`, `_count` and `_sum`. */
   readonly name: string
   readonly labels: readonly string[]
 }
@@ -30,7 +33,10 @@ export function queriedMetrics(): readonly QueriedMetric[] {
   ]
 }
 
-/** `text` is shown with the result, and may contain labels such as `{{ $labels.peer }}` or `{{peer}}`. */
+/**
+ * Returns the metrics and labels that a query uses. `text` is the alert summary or legend that is shown with the
+ * result. It may refer to labels, as in `{{ $labels.peer }}` or `{{peer}}`.
+ */
 function queriedBy(expression: string, text: string): QueriedMetric[] {
   const shown = [...text.matchAll(/\{\{ ?(?:\$labels\.)?(\w+) ?\}\}/g)].map(([, label = '']) => label)
   const grouped = [...expression.matchAll(/\bby \(([^)]*)\)/g)].flatMap(([, labels = '']) => labels.split(/, */))

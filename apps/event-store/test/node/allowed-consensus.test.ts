@@ -103,7 +103,7 @@ test('a frame from a peer that asks for the package does not load it either', as
   network.admit('n1')
   const { promise: answered, resolve } = Promise.withResolvers<Uint8Array>()
   network.on(2, (_, answer) => resolve(answer))
-  // This is question 1 on the topic `prepare`. It carries the configuration of epoch 2.
+  // Build a request with id 1 on the log's `prepare` topic. It carries the configuration of epoch 2.
   const question = new ByteWriter().u53(1).u8(4).raw(hexToBytes(cluster)).u53(2).string(trap).string('{}')
   question.u32(1).string('n1').raw(hexToBytes(incarnation)).bool(false).bool(false)
   network.send('n1', 1, question.bool(false).bool(false).finish())

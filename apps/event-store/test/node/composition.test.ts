@@ -1,6 +1,6 @@
 /**
- * Tests what happens when a node's log asks to be opened again. The parts are scripted, because this rarely happens
- * with real ones.
+ * Tests what happens when a node's log asks to be reopened. The node's parts are scripted, because a real log rarely
+ * asks for this.
  */
 import { Composition, type OpenNode } from 'synod'
 import { LogError } from '@synod/log'
@@ -8,7 +8,9 @@ import { expect, test } from 'vitest'
 
 const restart = new LogError('restart', 'n3 joins')
 
-/** `asks` says for each node that is composed, in order, whether its log asks to be opened again. */
+/**
+ * `asks` has one entry for each time the node is composed. If the entry is true, the node's log asks to be reopened.
+ */
 function composition(...asks: readonly boolean[]) {
   const said: string[] = []
   let composed = 0

@@ -1,7 +1,7 @@
 /**
- * Takes backups while clients append, and restores one as a new cluster, which must have the same events. Appends may
- * hardly slow down in the meantime. That can only be measured with many events, and on a machine that does nothing else.
- * A backup belongs on another disk than the databases, so name a folder there:
+ * Takes backups while clients append, and restores one as a new cluster, which must have the same events. A backup must
+ * not slow down appends by much. That can only be measured with many events, on an otherwise idle machine. Backups
+ * should not share a disk with the databases, so name a folder on a different disk:
  *
  *   SYNOD_BACKUP_EVENTS=1000000 SYNOD_BACKUP_FOLDER=/dev/shm npx -y pnpm@12 exec vitest run --mode long apps/event-store/test/operations/backup-under-load.long.test.ts
  */
@@ -47,7 +47,9 @@ async function fill(client: Client): Promise<void> {
 
 /** Appends at a steady rate, whether or not the earlier appends have been answered. */
 class SteadyLoad {
-  /** Gets the time of each append, in microseconds from the moment when it was due. */
+  /**
+   * Records the latency of each append in microseconds, measured from the time at which the append was due to be sent.
+   */
   histogram: RecordableHistogram = createHistogram()
   readonly #running: Promise<void>
   #isOver = false
@@ -56,7 +58,7 @@ class SteadyLoad {
     this.#running = this.#run(client)
   }
 
-  /** Returns the times of the appends that end while `during` runs. */
+  /** Returns the latencies of the appends that complete while `during` runs. */
   async measure(during: () => Promise<unknown>): Promise<RecordableHistogram> {
     const histogram = (this.histogram = createHistogram())
     await during()
@@ -126,7 +128,7 @@ test('a backup under load has all events up to its position, and hardly slows do
 
   const load = new SteadyLoad(client)
   await sleep(quietMilliseconds) // the databases still write what was appended before
-  // Each backup has a folder of its own. Deleting the last one would delay the writes of the nodes.
+  // Each backup gets its own folder, because deleting the previous backup would delay the nodes' writes.
   const figures: Record<string, number>[] = []
   let path = folder
   let newest = { position: 0, bytes: 0, seconds: 0 }

@@ -65,7 +65,7 @@ test('a new cluster has the events, streams and groups that the old one had at a
   // The original node continues, although somebody tries to restore the backup over it.
   expect(await original.run('n1', 'restore', folder)).toMatchObject({
     code: 1,
-    // If the node is too busy to answer, the lock of its journal protects it.
+    // If the node is too busy to answer, the lock on its journal still prevents the restore.
     printed: expect.stringMatching(/n1 is running at|in use by process/) as string,
   })
   expect(await original.seen('n1', 'n2')).toMatchObject({ state: 'serving' })

@@ -1,4 +1,4 @@
-/** Tests that the files in `deploy` fit the product: every node that they describe accepts its configuration. */
+/** Tests that the files in `deploy` match the code: every node that they describe must accept its configuration. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -72,7 +72,7 @@ function accepted(config: string, environment: Variables): ReturnType<typeof rea
   const unknown = Object.keys(environment).filter((name) => !['PGPASSWORD', 'SYNOD_LOG'].includes(name) && !(name in configVariables))
   expect(unknown).toEqual([])
   const read = readNodeConfig(file, { environment })
-  // Otherwise, the node would refuse to start.
+  // Unless `insecure` is set, a node refuses to start if `openDoors` finds anything.
   if (!read.insecure) expect(openDoors(read)).toEqual([])
   return read
 }

@@ -1,6 +1,6 @@
 /**
- * Brings a cluster of real nodes into states that operators meet. `synod doctor` has to name each of them, and the
- * commands that it prints have to mend it.
+ * Puts a cluster of real nodes into faulty states that operators run into. `synod doctor` has to identify each problem,
+ * and the commands that it prints have to fix the problem.
  */
 import { connect } from '@synod/client'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -36,7 +36,7 @@ async function names(): Promise<readonly string[]> {
   return (await findings()).map(({ name, about = 'the cluster' }) => `${name}: ${about}`).toSorted()
 }
 
-/** Runs the commands of `synod` that the doctor prescribes for a finding. */
+/** Runs the `synod` commands that `synod doctor` recommends for a finding. */
 async function mend(name: Finding['name']): Promise<void> {
   const commands = (await findings())
     .filter((finding) => finding.name === name)
@@ -67,7 +67,8 @@ test('a node is down, has lost its store, or has moved, and then two are down', 
   expect(await names()).toEqual(['wrongAddress: n3'])
   await mend('wrongAddress')
   await machines.ready('n3')
-  // The other follower may need a moment to connect. The command looks twice for that reason.
+  // The other follower may need a moment to connect. Such delays are why `synod doctor` waits until it finds the same
+  // problems twice in a row.
   await expect.poll(names, { timeout: 30_000 }).toEqual([])
 
   await machines.stop('n2')

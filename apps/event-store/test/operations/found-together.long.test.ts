@@ -1,4 +1,7 @@
-/** Real nodes that are started with `--found` instead of `synod init`. Their protocol is tested in virtual time. */
+/**
+ * Tests real nodes that are started with `--found` instead of being set up with `synod init`. The founding protocol
+ * itself is tested elsewhere, in virtual time.
+ */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { ThreeMachines } from './three-machines.ts'
 
@@ -20,7 +23,8 @@ test('nodes with empty databases found a cluster when all of them run, and never
   await machines.ready(...machines.ids)
   expect(await (await fetch(`${machines.url('n3')}/streams/course-1`)).text()).toContain('Opened')
 
-  // A wrong connection string looks like an empty database. The journals show that the nodes had other databases.
+  // With a wrong connection string, a node seems to have an empty database. But its journal shows that it had a
+  // different database before.
   await Promise.all(machines.ids.map((id) => machines.stop(id)))
   for (const id of machines.ids) {
     await machines.loseDatabase(id)

@@ -1,6 +1,6 @@
 /**
- * Sends 100,000 hostile inputs to a node, and 30,000 damaged credentials. The tests are those of the short run. To send
- * a million and 300,000, which takes minutes:
+ * Sends 100,000 hostile inputs to a node, and 30,000 damaged credentials. It runs the same tests as the short run. To
+ * send a million inputs and 300,000 credentials, which takes minutes:
  *
  *   SYNOD_HOSTILE_INPUTS=1000000 npx -y pnpm@12 test:long hostile-doors
  */

@@ -30,14 +30,14 @@ const inputs = Number(process.env.SYNOD_HOSTILE_INPUTS ?? 1_000)
 const seed = Number(process.env.SYNOD_HOSTILE_SEED ?? 1)
 const lanes = 8
 /**
- * Each greeting and each request needs its own connection, which takes long. So a run sends at most this many of them,
- * however long it is.
+ * The maximum number of greetings and requests that a run sends, however long the run is. They are limited because each
+ * one needs its own connection, which is slow.
  */
 const connectedInputsMax = 100_000
 const millisecondsMax = 1_200_000
 /**
- * The most by which the used memory may grow. This leaves room for the events that the node has appended, and for
- * garbage that was not collected.
+ * The maximum allowed growth in memory use. It leaves room for the events that the node has appended, and for garbage
+ * that has not been collected yet.
  */
 const grownBytesMax = 40_000_000
 
@@ -108,7 +108,7 @@ const identity = clusterIdentity(founding)
 const rest = new ByteWriter().u8(1).raw(id('n2')).raw(id('n1')).u8(identity.length).raw(identity).u53(7).u32(1000).finish()
 const hello = new ByteWriter().raw(Buffer.from('SYNh')).u8(rest.length).raw(rest).finish()
 
-/** The first byte of `body` is the channel. */
+/** Builds a frame from n2 to n1. The first byte of `body` is the channel. */
 function frame(epoch: number, body: Uint8Array, boot = 1): Uint8Array {
   const header = new ByteWriter().u8(1).u16(0).raw(identity).u32(epoch).raw(new Uint8Array(8)).string('n2').string('n1')
   return header.raw(new Uint8Array(16).fill(boot)).u53(boot).u53(1).u32(0).raw(body).finish()
@@ -196,8 +196,8 @@ async function inLanes(all: Iterable<Uint8Array>, each: (bytes: Uint8Array) => P
 }
 
 /**
- * Sends frames as a connected member, so that they reach the layers above the transport. Anyone who has the address of
- * a member that is down can do this.
+ * Sends frames as a connected member, so that they reach the layers above the transport. While a member is down, anyone
+ * who takes over its address can do this.
  */
 async function sendFrames(count: number): Promise<number> {
   let sent = 0

@@ -1,6 +1,6 @@
 /**
- * Locks an open cluster while services append, in the order of docs/security.md: certificates for the nodes, HTTPS, and
- * an access file. Then it renews all certificates. No append may fail.
+ * Secures an open cluster while services append. It follows the steps in docs/security.md: certificates for the nodes,
+ * HTTPS, and an access file. Then it renews all certificates. No append may fail.
  */
 import { X509Certificate } from 'node:crypto'
 import { once } from 'node:events'
@@ -52,7 +52,7 @@ test('an open cluster gets all locks and new certificates under load, without a 
       await goOn()
     }
   }
-  /** Runs a command on the first machine. The others share its files. */
+  /** Runs a command on the first machine. The other machines share that machine's files. */
   const run = async (...given: readonly string[]): Promise<string> => {
     const ended = await machines.run('n1', ...given)
     expect(ended).toMatchObject({ code: 0 })

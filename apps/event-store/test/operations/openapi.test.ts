@@ -270,7 +270,7 @@ const refusedPages = [...new Map(cases.map((one) => [one[0], one])).values()].fl
   typeof how === 'string' || operation === 'get /connection' ? [] : [[operation, 403, path, { ...how, ...foreign }]],
 )
 const provoked = [...cases, ...refusedPages]
-/** Answers that this test does not provoke. Only a node that is stopping gives this one. */
+/** Documented answers that this test does not provoke. This 503 comes only from a node that is stopping. */
 const unprovoked = ['get /connection 503']
 
 describe('the document', () => {

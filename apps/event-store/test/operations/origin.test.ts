@@ -8,7 +8,7 @@ let served: Served
 beforeAll(async () => void (served = await serve({}, { otherMember: 'http://node-two:1' })))
 afterAll(() => served?.close())
 
-/** Returns the status and the code. Uses `node:http`, because `fetch` cannot send all of these headers. */
+/** Returns the HTTP status and the error code. Uses `node:http`, because `fetch` cannot send all of these headers. */
 function ask(method: string, path: string, headers: Record<string, string>, port = served.port): Promise<string> {
   return new Promise((resolve, reject) => {
     const sent = request({ port, host: '127.0.0.1', method, path, headers }, (response) => {

@@ -1,4 +1,4 @@
-/** Restores a cluster as it was after each of its appends, from backups that were taken now and then. */
+/** Takes occasional backups of a cluster, and uses them to restore the state that the cluster had after each append. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -29,7 +29,7 @@ const memory = (): Required<SoloMemory> => ({
 })
 let taken = 1
 
-/** Takes a backup. Each is an hour later than the one before. */
+/** Takes a backup. Each backup is dated one hour after the previous one. */
 async function backUp(node: SoloNode): Promise<Backup> {
   const source = node.source()
   try {
@@ -40,7 +40,7 @@ async function backUp(node: SoloNode): Promise<Backup> {
   }
 }
 
-/** Everything that the machine knows, except for how far the log goes. */
+/** Returns the whole state of the state machine, except for how much of the log it has applied. */
 async function state({ machine }: SoloNode, { storage }: SoloMemory): Promise<object> {
   await machine.flush()
   const { names, numbers, events, keys, postings, cells } = storage
@@ -85,7 +85,7 @@ async function append({ events }: SoloNode, number: number): Promise<void> {
   await events.append({ writes: [{ stream, records }], ...(number % 4 === 0 && { idempotencyKey: `key ${number}` }) })
 }
 
-/** Changes something that has no position. */
+/** Makes a change that does not take up a position: it sets retention, deletes a stream or creates a group. */
 async function changeMore({ events: { retention, groups } }: SoloNode, number: number): Promise<void> {
   const stream = streamOf(number)
   if (stream.startsWith('gone')) await retention.delete(stream, { isHard: true })

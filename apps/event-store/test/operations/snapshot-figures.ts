@@ -12,7 +12,7 @@ import { installSoloNode, openSoloNode, type SoloDatabase, type SoloNode } from 
 const eventsAnAppend = 20
 const appendsAtOnce = 32
 
-/** Returns a function that tells the largest resident set size since this call, in MiB. */
+/** Returns a function that reports the peak resident set size since this call, in MiB. */
 function watchMemory(): () => number {
   let bytes = 0
   const timer = setInterval(() => (bytes = Math.max(bytes, process.memoryUsage.rss())), 20)

@@ -23,7 +23,7 @@ async function append(events: EventStore, number: number): Promise<unknown> {
   return events.append({ writes: [{ stream, records }], ...(number % 7 === 0 && { idempotencyKey: `key ${number}` }) })
 }
 
-/** Some records are Buffers. This compares only their bytes. */
+/** Converts the records to plain `Uint8Array`s, so that only their bytes are compared. Some of them are Buffers. */
 function withPlainRecords(events: readonly RecordedEvent[]): RecordedEvent[] {
   return events.map((event) => ({ ...event, record: new Uint8Array(event.record) }))
 }
@@ -95,7 +95,8 @@ test('a node installed from a snapshot has the events, retries, conditions, rete
       firstRevision: (await from.events.streamInfo(stream, local)).firstRevision,
     })
   await expect(to.events.streamInfo('kept-4', local)).rejects.toMatchObject({ code: 'stream_not_found' })
-  // The sender may have more events by now. This cursor asks for the streams as they were at the head of the copy.
+  // The sender may have more events by now. This cursor lists the streams as they were at `head`, the last position
+  // that was copied.
   const list = { ...local, limit: 1000, cursor: `${head}.${head}.1000` }
   const { streams } = await to.events.listStreams(list)
   expect(streams.length).toBeGreaterThan(5)

@@ -9,7 +9,7 @@ export class SteadyClients {
   /** The times of the acknowledgements, in order. */
   readonly answeredAt: number[] = []
   readonly acknowledged: { readonly id: string; readonly position: number }[] = []
-  /** The number of answers that were errors, by their text. Each append was retried. */
+  /** Counts the failed attempts by error text. The append was retried after each of them. */
   readonly retried = new Map<string, number>()
   readonly #urls: readonly string[]
   readonly #thinkMs: number
@@ -17,8 +17,8 @@ export class SteadyClients {
   #stopping = false
 
   /**
-   * If there are several URLs, a client moves to the next one after each error. Each client waits for `thinkMs` after an
-   * append, because they would use all processors otherwise.
+   * If there are several URLs, a client moves to the next one after each error. Each client waits for `thinkMs` after
+   * an append, so that the clients do not use up all processors.
    */
   constructor(urls: readonly string[], clients: number, thinkMs = 20) {
     this.#urls = urls

@@ -88,8 +88,8 @@ describe('three machines', { timeout: 120_000 }, () => {
     console.log(
       `hand-over: ${String(steppedDown?.milliseconds)} ms; longest pause of appends at the others ${pause.toFixed(0)} ms (${before.toFixed(0)} ms before)`,
     )
-    // An election begins only after 800 to 1,600 ms of silence. `before` shows how long appends pause on this machine
-    // anyway.
+    // An election begins only after 800 to 1,600 ms of silence. `before` is the baseline: the longest pause in appends
+    // before the hand-over.
     expect(steppedDown?.milliseconds).toBeLessThan(500)
     expect(pause).toBeLessThan(700 + before)
     expect([...clients.retried]).toEqual([])
@@ -121,7 +121,7 @@ describe('three machines', { timeout: 120_000 }, () => {
       })
       const pause = clients.longestPause(at - 20, performance.now())
       pauses.push(`${id} ${pause.toFixed(0)} ms`)
-      // Measured: 0.15 to 0.4 s on two cores with a load of 14.
+      // Measured: 0.15 to 0.4 s on two cores with a load average of 14.
       expect(pause).toBeLessThan(2500)
     }
     await clients.stop()

@@ -79,7 +79,7 @@ export class ThreeMachines implements AsyncDisposable {
       peers[peer] = { ...this.#peer(peer), address: `127.0.0.1:${await freePort()}`, url: `http://127.0.0.1:${await freePort()}` }
     this.#copyUrl = peers[id]?.url ?? ''
     const http = { host: '127.0.0.1', port: Number(new URL(this.#copyUrl).port) }
-    // Another machine has its own disk.
+    // The copy gets its own journal folder, as it would on another machine.
     const journal = { folder: 'journal-copy' }
     writeFileSync(
       this.#file('copy'),
@@ -87,7 +87,7 @@ export class ThreeMachines implements AsyncDisposable {
     )
   }
 
-  /** Writes the members' addresses into the log. */
+  /** Adds these members again, which writes their addresses into the log. */
   async addAgain(...members: readonly string[]): Promise<void> {
     for (const id of members) {
       const { address, url } = this.#peer(id)
@@ -170,8 +170,8 @@ export class ThreeMachines implements AsyncDisposable {
   }
 
   /**
-   * Runs another build of the node, beginning with the next start. `program` contains the arguments of `node` before
-   * the command.
+   * Makes the node run a different build from its next start on. `program` contains the arguments that are passed to
+   * the Node.js executable before the Synod command.
    */
   install(id: string, ...program: readonly string[]): void {
     this.#programs.set(id, program)
@@ -209,7 +209,7 @@ export class ThreeMachines implements AsyncDisposable {
     return (await closed)[0]
   }
 
-  /** Waits for a node that ends on its own, and returns its exit code. */
+  /** Waits for a node to exit on its own, and returns its exit code. */
   async ended(id: string): Promise<number | null> {
     const child = this.#processes.get(id)
     if (child === undefined) throw new RangeError(`${id} was not started`)

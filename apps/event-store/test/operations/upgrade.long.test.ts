@@ -1,6 +1,6 @@
 /**
- * Upgrades a running cluster under load, one node after the other: from the last commit of the main branch to a build
- * that is this one, but also knows a newer format of every command.
+ * Upgrades a running cluster under load, one node at a time. The old build is the last commit of the main branch. The
+ * new build is the current code, extended with a newer format of every command.
  */
 import { join } from 'node:path'
 import { checkOutBuild, lastOfMain } from '@synod/other-build'
@@ -9,7 +9,10 @@ import { readAll } from '../e2e/client.ts'
 import { SteadyClients } from './steady-clients.ts'
 import { main, root, ThreeMachines } from './three-machines.ts'
 
-/** Main can be upgraded from the first commit that has this file. Before it, every format could change. */
+/**
+ * Upgrades are supported starting with the first commit on main that has this file. Before that commit, any format
+ * could change.
+ */
 const formats = 'packages/log/src/formats.ts'
 const nextBuild = join(root, 'apps/event-store/test/fixtures/next-build.ts')
 

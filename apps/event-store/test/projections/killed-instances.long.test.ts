@@ -38,7 +38,7 @@ test(`${events} events, while instances are killed ${kills} times`, { timeout: 1
   let recovery = Promise.resolve()
   for (let kill = 0; kill < kills; kill++) {
     await appendOrders(client, Math.floor((events * kill) / kills), Math.floor((events * (kill + 1)) / kills))
-    // On a busy machine, the instances would otherwise be killed before they have started.
+    // Wait for progress first. Otherwise, on a busy machine, the instances would be killed before they had started.
     await cluster.until('an instance that makes progress', 120_000, async () => {
       const now = await countHandled(pool)
       if (now <= handled) return undefined
@@ -92,7 +92,7 @@ async function appendOrders(client: Client<Placed>, from: number, to: number): P
   await Promise.all(numbers.map((n) => client.append(`order-${n % streams}`, { type: 'Placed', data: { n } })))
 }
 
-/** Returns the number of events and their fold for each stream, from the events as they are stored. */
+/** Reads the stored events and returns, for each stream, the number of events and the result of `fold`. */
 async function foldOrders(client: Client<Placed>): Promise<Map<string, readonly [number, number]>> {
   const folded = new Map<string, readonly [number, number]>()
   for await (const { stream, data } of client.readAll({ filter: { categories: ['order'] } })) {

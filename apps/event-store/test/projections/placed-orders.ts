@@ -1,4 +1,4 @@
-/** The events of the test with killed instances, and what a projection computes from them. */
+/** The events used in the test that kills instances, and the value that its projection computes from them. */
 export interface Placed {
   readonly type: 'Placed'
   readonly data: { readonly n: number }
@@ -6,10 +6,10 @@ export interface Placed {
 
 const modulus = 1_000_003
 
-/** Combines the numbers of a stream's events, so that the result depends on their order. */
+/** Folds the next number `n` of a stream into a running hash. The result depends on the order of the events. */
 export function fold(old: number, n: number): number {
   return (old * 31 + n) % modulus
 }
 
-/** The same in SQL, for the row `old` and the new row `excluded`. */
+/** The SQL equivalent of `fold`, for the existing row `old` and the new row `excluded`. */
 export const foldSql = `(old.fold * 31 + excluded.fold) % ${modulus}`

@@ -28,7 +28,10 @@ afterAll(async () => {
 
 let projections = 0
 
-/** Returns the options of a new projection that lists the amounts booked on its own streams. */
+/**
+ * Returns the options for a new projection that lists booked amounts. Each such projection reads its own category of
+ * streams.
+ */
 function booked(more: Partial<Options> = {}): Options & { readonly stream: string } {
   const name = `booked_${++projections}`
   return {

@@ -15,8 +15,8 @@ let database: ReturnType<typeof testDatabase> | undefined
 let schemas = 0
 
 /**
- * Returns the name of a new schema for a disk. Only eight schemas share a database, because damaging a disk copies the
- * whole database.
+ * Returns the name of a new schema for a disk. At most eight schemas share a database, because damaging a disk involves
+ * copying the whole database.
  */
 async function emptySchema(): Promise<{ readonly connectionString: string; readonly schema: string }> {
   if (schemas++ % 8 === 0) database = testDatabase()

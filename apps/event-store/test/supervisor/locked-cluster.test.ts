@@ -18,7 +18,7 @@ test('`start --host` lets only those in who have the token that it has made', { 
   expect(url).not.toContain('0.0.0.0')
   for (const open of ['/events', '/node', '/cluster']) expect(await ask(url + open)).toMatchObject({ status: 401 })
   expect(await post(`${url}/streams/a`, '[{"type":"A","data":1}]', headers)).toMatchObject({ status: 201 })
-  // The nodes must prove who they are, too, and still see each other's state.
+  // The nodes must authenticate too. Check that they can still see each other's state.
   await cluster.until('the nodes to see each other', 30_000, async () => {
     const { nodes } = (await ask(`${url}/cluster`, { headers })).body as { readonly nodes: readonly { readonly state: string }[] }
     return nodes.every(({ state }) => state === 'serving') || undefined

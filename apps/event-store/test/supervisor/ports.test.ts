@@ -27,7 +27,8 @@ test.each([
 test('a database cannot choose the port of a node that does not listen yet', async () => {
   const first = await firstPort()
   const reserved = await reserveNodePorts(host, first, nodes)
-  // The block itself holds the first port, so only the others show the reservation of the nodes.
+  // `firstPort` has already reserved the first port, so only the other ports prove that `reserveNodePorts` reserved
+  // anything.
   for (const above of [0, 1, 2, 50, 52, 100, 102]) expect(await reservePort(first + above)).toBeUndefined()
   for (const port of reserved) port.release()
 })

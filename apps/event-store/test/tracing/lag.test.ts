@@ -7,7 +7,7 @@ import { project, react, sqliteStore } from '@synod/projections'
 import { afterAll, expect, test } from 'vitest'
 import { openSoloNode } from '../connection/solo-node.ts'
 
-// Other test files run in the same process.
+// Remove the global meter provider, because other test files run in the same process.
 afterAll(() => metrics.disable())
 
 test('the lag of projections and reactors is a metric while they run', async () => {

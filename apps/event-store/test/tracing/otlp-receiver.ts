@@ -13,7 +13,7 @@ interface KeyValue {
   }
 }
 
-/** The parts of the official messages that the tests look at. */
+/** The fields of the OTLP messages that the tests check. */
 interface Span {
   readonly traceId: string
   readonly spanId: string
@@ -45,7 +45,7 @@ export interface ReceivedSpan extends Omit<Span, 'attributes'> {
 export interface OtlpReceiver extends AsyncDisposable {
   readonly url: string
   readonly spans: readonly ReceivedSpan[]
-  /** Every data point of a histogram, with the consumer that it is about. */
+  /** One item for each histogram data point received, with the name of the consumer that it refers to. */
   readonly metrics: readonly { readonly name: string; readonly consumer: unknown }[]
 }
 

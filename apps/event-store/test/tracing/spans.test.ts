@@ -1,4 +1,4 @@
-/** Looks at single spans of the client, in the process in which they are recorded. */
+/** Checks individual spans of the client, in the same process that records them. */
 import { SpanKind, SpanStatusCode, trace } from '@opentelemetry/api'
 import { InMemorySpanExporter, SimpleSpanProcessor, TracerProvider } from '@opentelemetry/sdk-trace'
 import { connect, handleEvent, WrongExpectedRevisionError, type RecordedEvent } from '@synod/client'
@@ -10,7 +10,7 @@ beforeAll(() => {
   trace.setGlobalTracerProvider(new TracerProvider({ spanProcessors: [new SimpleSpanProcessor({ exporter })] }))
 })
 beforeEach(() => exporter.reset())
-// Other test files run in the same process.
+// Remove the global tracer provider, because other test files run in the same process.
 afterAll(() => trace.disable())
 
 const creation = { traceId: '0af7651916cd43dd8448eb211c80319c', spanId: 'b7ad6b7169203331' }

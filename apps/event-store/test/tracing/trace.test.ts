@@ -1,4 +1,7 @@
-/** Runs the program in docs/tracing.md with a real node, and looks at what a collector gets from both. */
+/**
+ * Runs the program in docs/tracing.md with a real node, and checks what a collector receives from the program and from
+ * the node.
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
@@ -86,7 +89,7 @@ test('one trace shows a request, its append, the decision at the leader, and all
   )
 })
 
-/** Returns the names of the spans, each below its parent, in the order of the names. */
+/** Returns the span names as an indented tree, with each span below its parent. Siblings are sorted by name. */
 function treeOf(spans: readonly ReceivedSpan[], parent?: string, indent = ''): string[] {
   return spans
     .filter(({ parentSpanId }) => parentSpanId === parent)

@@ -12,11 +12,11 @@ const adapters = join(import.meta.dirname, '../fixtures/memory-adapters.ts')
 
 export interface TracedNode {
   readonly url: string
-  /** Ends the node, which sends its last spans. */
+  /** Stops the node, which makes it send its remaining spans. */
   stop(): Promise<void>
 }
 
-/** Resolves when the node serves. It sends its spans to the collector. */
+/** Starts a node that sends its spans to `collector`. Resolves when the node is serving. */
 export async function startTracedNode(collector: string): Promise<TracedNode> {
   const folder = mkdtempSync(join(tmpdir(), 'synod-traced-'))
   const [port, operatingPort] = [await freePort(), await freePort()]

@@ -19,7 +19,10 @@ export function orderStream(order: string): string {
   return `order-${order}`
 }
 
-/** Returns the tags by which a decision finds all events of the order, its product and its voucher, in any stream. */
+/**
+ * Returns the tags for the order, its product and its voucher. A decision uses them to find all related events, in any
+ * stream.
+ */
 export function orderTags({ order, product, voucher }: Order): readonly string[] {
   return [`order:${order}`, productTag(product), ...(voucher === undefined ? [] : [`voucher:${voucher}`])]
 }

@@ -7,18 +7,18 @@ interface Offer {
   readonly cents: number
   readonly stock: number
   readonly isVoucherUsed: boolean
-  /** The last thing that happened to the order, if it exists already. */
+  /** The type of the order's latest event, if the order already exists. */
   readonly last?: 'OrderPlaced' | 'OrderCancelled'
 }
 
-/** Any event of the order, its product or its voucher can change the decision. */
+/** Returns a query for all events of the order, its product and its voucher. Any of them can change the decision. */
 export function eventsAround(order: Order): EventQuery {
   return { items: orderTags(order).map((tag) => ({ tags: [tag] })) }
 }
 
 /**
- * Decides on the events of several streams: there must be enough of the product, and a voucher can be used only once,
- * whichever product it was used for. Repeating an order has no effect.
+ * The decider for placing an order. It runs on the events of several streams. There must be enough stock, and a voucher
+ * can be used only once across all products. Repeating an order has no effect.
  */
 export function placeOrder(order: Order): QueryDecider<Offer, ShopEvent> {
   return {

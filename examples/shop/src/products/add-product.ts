@@ -3,7 +3,7 @@ import { Refusal } from '../refusal.ts'
 import type { ShopEvent } from '../shop-event.ts'
 import { productTag, type Product } from './product.ts'
 
-/** Decides on the stream of the product. Repeating a request has no effect. */
+/** The decider for adding a product. It runs on the product's stream. Repeating a request has no effect. */
 export function addProduct(product: Product): StreamDecider<Product | undefined, ShopEvent> {
   return {
     initialState: () => undefined,

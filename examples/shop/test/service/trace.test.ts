@@ -1,4 +1,4 @@
-/** Runs the shop as a process, and looks at the trace that a collector gets. */
+/** Runs the shop as a separate process, and checks the trace that a collector receives. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'

@@ -1,4 +1,4 @@
-/** Tests with an event store in memory. */
+/** Tests that run against an in-memory event store. */
 import { connect } from '@synod/client'
 import { memoryClient, startMemoryNode } from '@synod/testing'
 import { expect, it } from 'vitest'

@@ -22,7 +22,7 @@ export class TestCertificates {
     return this.#files.issue(node, 5, ['127.0.0.1', '::1', 'localhost'])
   }
 
-  /** Returns the path of a file with the certificate and the key of a client. */
+  /** Issues a certificate to a client. Returns the path of the file that holds the certificate and its key. */
   issueToClient(client: string): Promise<string> {
     return this.#files.issueToClient(client, 5)
   }

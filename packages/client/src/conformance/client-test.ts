@@ -6,16 +6,16 @@ export interface ClientFixtures {
   readonly open: (options?: Omit<ConnectOptions, 'nodes'> & UpcastOptions) => Client
   readonly client: Client
   /**
-   * A string that belongs to one test. Tests run at the same time on one store, so each test only uses streams whose
-   * names begin with its own string, and tags that contain it. The string has no `-`, so it is the category of
-   * `${own}-1`.
+   * A string that is unique to this test. Tests run concurrently against one store, so each test only uses stream names
+   * that begin with this string, and tags that contain it. The string has no `-`, so it is also the category of a
+   * stream such as `${own}-1`.
    */
   readonly own: string
 }
 
 export type ClientTest = TestAPI<ClientFixtures>
 
-/** Returns `test` for a store whose nodes have these URLs. */
+/** Returns a `test` function whose tests run against the store at these node URLs. */
 export function clientTest(urls: () => readonly string[]): ClientTest {
   const run = Date.now().toString(36)
   return test.extend<ClientFixtures>({

@@ -2,7 +2,7 @@ import { describe, expect } from 'vitest'
 import type { ConnectOptions, RecordedEvent } from '../index.ts'
 import { all, takeEvents, type ClientTest } from './client-test.ts'
 
-/** A schema that needs a name, and returns it in capitals. */
+/** A schema that requires a `name`, and converts it to upper case. */
 const named = {
   '~standard': {
     version: 1,

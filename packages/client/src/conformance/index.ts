@@ -13,8 +13,8 @@ import { upcastingConformance } from './upcasting.ts'
 export { all, takeEvents } from './client-test.ts'
 
 /**
- * Tests a client with a working store, which can be a cluster or a node in memory. `urls` returns the addresses of the
- * store's nodes. It is called when the tests run.
+ * Tests a client against a working store, which can be a cluster or a node in memory. `urls` returns the addresses of
+ * the store's nodes. It is called when the tests run.
  */
 export function clientConformance(urls: () => readonly string[]): void {
   describe('a client', () => {

@@ -2,7 +2,7 @@ import { describe, expect, vi } from 'vitest'
 import { ConditionFailedError, type Client, type GroupDelivery, type RecordedEvent, type Upcasters } from '../index.ts'
 import { all, takeEvents, type ClientTest } from './client-test.ts'
 
-/** The current events. */
+/** The event types of the current release. */
 type CourseEvent =
   | { readonly type: 'CourseOpened'; readonly data: { readonly seats: number } }
   | { readonly type: 'TeacherAssigned'; readonly data: { readonly teacher: string } }
@@ -18,7 +18,7 @@ const upcast: Upcasters<CourseEvent> = {
     CourseOpened: ({ seats }: { seats: number }) => ({ seats }),
     TeacherAssigned: ({ teacher }: { teacher: string }) => ({ teacher }),
   },
-  // This type had two meanings.
+  // This type was used for two different things, which now have separate types.
   StudentMoved: {
     StudentEnrolled: ({ to, student }: { to?: string; student: string }, { stream }) => (to === stream ? { student } : undefined),
     StudentLeft: ({ to, student }: { to?: string; student: string }, { stream }) => (to === stream ? undefined : { student }),
@@ -80,7 +80,7 @@ export function upcastingConformance(test: ClientTest): void {
       for (const type of ['CourseOpened', 'TeacherAssigned', 'StudentEnrolled', 'StudentLeft']) expect(await read([type])).toEqual(of(type))
       expect(await read(['StudentLeft', 'TeacherAssigned'])).toEqual(of('StudentLeft', 'TeacherAssigned'))
       expect(await read(['Registered', 'PageViewed'])).toEqual([])
-      // Events that the reader does not get do not count towards the limit.
+      // Events that the client filters out do not count towards the limit.
       expect(await read(['StudentLeft'], 1)).toEqual(of('StudentLeft'))
       const query = { items: [{ types: ['StudentLeft'], tags: [own] }] }
       expect(await client.query(query, { limit: 1 })).toMatchObject({ events: [{ revision: 4n }] })
@@ -99,7 +99,8 @@ export function upcastingConformance(test: ClientTest): void {
       expect(ids).not.toContain(assigned!.id)
       const first = async (type: string) => (await all(client.readAll({ filter: { items: [{ types: [type], tags: [own] }] } })))[0]
       expect((await first('TeacherAssigned'))?.id).toBe(assigned!.id)
-      // `StudentMoved` had two meanings, and each event has one of them.
+      // A `StudentMoved` event has two possible new types, but is upcast to only one of them. It is not split, so it
+      // keeps its id.
       expect((await first('StudentLeft'))?.id).toBe(ids[4])
     })
 
@@ -134,7 +135,7 @@ export function upcastingConformance(test: ClientTest): void {
       await expect(append('StudentEnrolled')).rejects.toBeInstanceOf(ConditionFailedError)
       await expect(append('StudentEnrolled', enrolled!.position)).rejects.toMatchObject({ position: moved!.position })
       await expect(append('TeacherAssigned')).rejects.toBeInstanceOf(ConditionFailedError)
-      // A `StudentMoved` event can be upcast to `StudentLeft`, but this one is not.
+      // Some `StudentMoved` events are upcast to `StudentLeft`, but the one stored here is upcast to `StudentEnrolled`.
       expect(await append('StudentLeft')).toMatchObject({ revision: 0n })
       expect(await append('Registered')).toMatchObject({ revision: 1n })
     })
@@ -224,7 +225,7 @@ export function upcastingConformance(test: ClientTest): void {
   })
 }
 
-/** Handles `count` events. The first attempt at an event for which `fails` returns true throws an error. */
+/** Handles `count` events. If `fails` returns true for an event, the handler throws on its first attempt. */
 async function handle(
   client: Client,
   group: string,

@@ -31,7 +31,7 @@ export class ScriptedConnection {
     this.socket = socket
   }
 
-  /** Adds a message to the frame of this turn. */
+  /** Adds a message to the current frame, which is sent in a microtask. */
   send(message: NodeMessage): void {
     this.#writer.add(message)
     if (this.#isFlushing) return
@@ -114,8 +114,8 @@ export class ScriptedNode {
   }
 
   /**
-   * Resets all connections, and each new one, until the node is started again. The node keeps its port meanwhile.
-   * Otherwise a node of another test could get the port, and would answer in its place.
+   * Resets all open connections, and every new one until the node is started again. The node keeps its port in the
+   * meantime. Otherwise a node from another test could take the port and answer in its place.
    */
   kill(): void {
     this.#isDown = true
@@ -123,7 +123,7 @@ export class ScriptedNode {
     this.connections.clear()
   }
 
-  /** Ends the node for good, and gives its port back. */
+  /** Shuts the node down permanently and releases its port. */
   async end(): Promise<void> {
     this.kill()
     const server = this.#server

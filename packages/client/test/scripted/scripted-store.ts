@@ -47,7 +47,7 @@ export class ScriptedStore {
     return { kind: 'appended', request, position: this.events.length, revisions }
   }
 
-  /** A page covers at most `scanMax` events. That is so few that tests also see pages without a match. */
+  /** Each page scans at most `scanMax` events. The limit is low so that tests also see pages without a match. */
   query({ request, filter, from, direction, limit }: QueryMessage, scanMax = 16): NodeMessage {
     const isForward = direction === 'forward'
     const events: StoredRecord[] = []

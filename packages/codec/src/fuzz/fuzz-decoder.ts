@@ -13,8 +13,8 @@ export interface FuzzOptions {
   readonly seed: number
   readonly decode: (bytes: Bytes) => unknown
   /**
-   * Whether this error means that the decoder has refused the bytes. By default, only a MalformedError does. Any other
-   * error ends the test, which then reports the bytes.
+   * Whether this error means that the decoder has refused the bytes. By default, only a MalformedError counts as a
+   * refusal. Any other error ends the test, which then reports the bytes.
    */
   readonly isRefusal?: (error: unknown) => boolean
   /** Measures the memory use. Pass `process.memoryUsage` where it exists. Without it, `grownBytesMax` is 0. */
@@ -32,7 +32,8 @@ const memoryEvery = 2_048
 const hexBytesMax = 512
 
 /**
- * @throws Error with the seed, the number and the bytes of an input that made the decoder fail without refusing it
+ * @throws Error if the decoder throws anything other than a refusal. The message contains the seed, and the number and
+ * bytes of the failing input.
  */
 export function fuzzDecoder({ samples, count, seed, decode, isRefusal = isMalformed, memory }: FuzzOptions): FuzzReport {
   for (const sample of samples) decode(sample)

@@ -5,7 +5,7 @@
 import type { Bytes } from '../bytes.ts'
 import { seededDice } from '../random.ts'
 
-/** Values that replace a length or a count, in addition to values that are close to the true one. */
+/** Wrong values that are substituted for a length or a count. Values close to the true one are tried as well. */
 const lies = [0, 1, 2, 0x7f, 0xff, 0xffff, 0x01_0000, 0x00ff_ffff, 0x7fff_ffff, 0x8000_0000, 0xffff_fffe, 0xffff_ffff]
 
 export function* hostileBytes(samples: readonly Bytes[], count: number, seed: number): Generator<Bytes> {

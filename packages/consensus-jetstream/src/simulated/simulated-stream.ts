@@ -1,6 +1,6 @@
 /**
- * A stream in memory that can fail in the same ways as JetStream. Messages that have not been synced are lost if all
- * servers lose power. Messages may be lost, duplicated or delayed before they are in the stream. Nodes may lose their
+ * An in-memory stream that can fail in the same ways as JetStream. Messages that have not been synced are lost if all
+ * servers lose power. Messages may be lost, duplicated or delayed before they reach the stream. Nodes may lose their
  * connection, and the stream may be recreated.
  */
 import { type Bytes, type NodeId, seededRandom } from '@synod/codec'
@@ -10,7 +10,7 @@ import { sequencedLoglet } from '../sequenced-factory.ts'
 import { SequencerError, type SequencedMessage, type Sequencer, type SequencerOptions } from '../sequencer.ts'
 
 export interface StreamFaults {
-  /** The share of messages that are lost before they reach the stream. */
+  /** The fraction of messages that are lost before they reach the stream. */
   readonly lossRate: number
   readonly duplicateRate: number
   /**
@@ -34,7 +34,7 @@ export class SimulatedStream {
   #synced = 0
   /** How many of the oldest messages were deleted. */
   #purged = 0
-  /** How many of the newest messages a new leader does not know yet. */
+  /** How many messages the stream's new leader is behind. */
   #lag = 0
   #isUp = true
   /** Increases by one whenever all connections are lost. */
@@ -89,7 +89,7 @@ export class SimulatedStream {
   }
 
   /**
-   * Switches to a new leader that is this many messages behind. Call this again with 0 to let the leader catch up.
+   * Gives the stream a new leader that is this many messages behind. Call this again with 0 to let the leader catch up.
    */
   lag(messages: number): void {
     this.#lag = messages
@@ -115,7 +115,7 @@ export class SimulatedStream {
     this.#cut.clear()
   }
 
-  /** Identifies the current connection of a node, or returns undefined if there is none. */
+  /** Returns a number that identifies the node's current connection, or undefined if the node is not connected. */
   life(node: NodeId): number | undefined {
     return this.#isUp && !this.#cut.has(node) ? this.#lives : undefined
   }
@@ -156,7 +156,7 @@ class SimulatedSequencer implements Sequencer {
   readonly messageBytesMax: number
   readonly #stream: SimulatedStream
   readonly #self: NodeId
-  /** The scheduler of the node. Its clock stands still while the node is paused, so that the node receives nothing. */
+  /** The node's scheduler. Its clock stops while the node is paused, so a paused node receives no messages. */
   readonly #scheduler: Scheduler
   #arrival = 0
   #closed = false
@@ -196,7 +196,7 @@ class SimulatedSequencer implements Sequencer {
       if (batch.length > 0) yield batch
       else {
         await this.#stream.change()
-        // The message is on its way to this node.
+        // Simulates the network delay from the stream to this node.
         await new Promise<void>((resolve) => this.#scheduler.at(this.#scheduler.now() + this.#stream.delay(), resolve))
       }
     }

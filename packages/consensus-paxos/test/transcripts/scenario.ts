@@ -31,7 +31,7 @@ type Command = (scenario: Scenario, words: readonly string[]) => void
 export class Scenario {
   #lines: string[] = []
   #lab: Lab | undefined
-  /** The number of the part to which each node belongs in a partition. */
+  /** During a network partition, maps each node to the number of the part that it is in. */
   #parts = new Map<string, number>()
   readonly #clocks = new Map<string, number>()
   #isSilent = false

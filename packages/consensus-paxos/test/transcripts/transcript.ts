@@ -10,7 +10,10 @@ interface Block {
   readonly line: number
 }
 
-/** Returns the file with the current outputs. Throws an Error that names the line of an invalid command. */
+/**
+ * Runs the commands of a transcript, and returns the transcript with their new outputs. If a command is invalid, throws
+ * an Error that names its line.
+ */
 export function replayed(source: string, run: (command: string) => readonly string[]): string {
   const lines = source.split('\n')
   if (!lines[0]?.startsWith('# ')) throw new Error('a transcript begins with a comment that says what it shows')

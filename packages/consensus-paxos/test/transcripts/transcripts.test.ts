@@ -1,4 +1,4 @@
-/** `vitest -u` updates the outputs. Review the changes as a diff. */
+/** Replays the transcripts in this folder. `vitest -u` updates their expected outputs. Review the changes as a diff. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { Scenario } from './scenario.ts'

@@ -1,4 +1,4 @@
-/** The conformance suite for protocols. To test yours, call `protocolConformance` with its definition. */
+/** The conformance suite for protocols. To test your own protocol, call `protocolConformance` with its definition. */
 import { logletConformance } from '@synod/log/loglet-conformance'
 import { hostProtocol } from '../host-protocol.ts'
 import type { ProtocolDefinition } from '../protocol.ts'

@@ -2,7 +2,7 @@ import { type ByteReader, type ByteWriter, checked, MalformedError, type NodeId,
 import type { Index } from '@synod/log'
 
 /**
- * The number of a round. It contains the boot number, so that no ballot is ever used twice. Otherwise, a restarted node
+ * Identifies a round. It contains the boot number, so that no ballot is ever used twice, even though a restarted node
  * could choose a round that it has already used and forgotten. Ballots are ordered by round, then node, then boot.
  */
 export interface Ballot {
@@ -31,8 +31,8 @@ export function ballotText(ballot: Ballot): string {
 }
 
 /**
- * ballot = round u53 · member u16 · boot u53, or only the round if it is 0. `member` is an index into the members of
- * the epoch.
+ * Encodes a ballot as: round u53 · member u16 · boot u53. If the round is 0, only the round is written. `member` is an
+ * index into the members of the epoch.
  */
 export function writeBallot(writer: ByteWriter, ballot: Ballot, members: readonly NodeId[]): void {
   writer.u53(ballot.round)

@@ -5,9 +5,9 @@ export interface CoreSettings {
    */
   readonly heartbeatMs: number
   /**
-   * How long a silent node is still considered alive. A follower that hears from no leader becomes a candidate after a
-   * random time, which is between one and two times this value. A leader steps down if no quorum has answered for twice
-   * this time, or if its disk has made no progress for that long.
+   * How long a silent node is still considered alive. A follower becomes a candidate if it has not heard from a leader
+   * for a random time between one and two times this value. A leader steps down after twice this value without an
+   * answer from a quorum, or without progress on its disk.
    */
   readonly electionTimeoutMs: number
   /**
@@ -17,7 +17,7 @@ export interface CoreSettings {
   readonly retransmitMs: number
   /** How long to wait before giving up on an offer. */
   readonly offerTimeoutMs: number
-  /** How long to wait before refusing a barrier. */
+  /** How long a barrier (a request for a linearizable read) may wait before it is refused. */
   readonly readTimeoutMs: number
   /** The maximum number of undecided entries. Beyond this, offers are refused or have to wait. */
   readonly windowMax: number
@@ -37,8 +37,8 @@ export interface SlotSettings extends CoreSettings {
   /** The same limit in bytes. */
   readonly heldBytesMax: number
   /**
-   * A node repairs slots that other nodes have left undecided. This is the maximum number of repairs at the same time.
-   * Multi-Paxos does not use this setting.
+   * The maximum number of slots that a node repairs at the same time. A repair finishes a slot that another node has
+   * left undecided. Multi-Paxos does not use this setting.
    */
   readonly repairsMax: number
 }
@@ -55,8 +55,8 @@ export const coreDefaults: CoreSettings = {
 }
 
 /**
- * Reads the options of a core. Each option is a whole number of at least 1, and has a default. Throws a RangeError that
- * names the core and the option.
+ * Reads the options of a core. Each option is a whole number of at least 1, and has a default. If an option is invalid,
+ * throws a RangeError that names the core and the option.
  */
 export function numericOptions<O extends CoreSettings & { readonly [name in keyof O]: number }>(
   core: string,

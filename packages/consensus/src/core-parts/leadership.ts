@@ -1,9 +1,9 @@
 /**
- * How a leader stays the leader and when it steps down, in any protocol. Heartbeats are numbered. An answer to a
- * heartbeat proves that the answering node still followed this leader when the heartbeat was *sent*. The leader steps
- * down in three cases: no quorum answers (check-quorum), its disk is stuck while the other nodes' disks are not, or the
- * runtime asks it to. In the last two cases, it asks the follower with the longest log to take over. A read is
- * confirmed by a heartbeat that was sent after the read arrived.
+ * The protocol-independent rules for when a leader keeps its role and when it steps down. Heartbeats are numbered. An
+ * answer to a heartbeat proves that the answering node still followed this leader when the heartbeat was *sent*. The
+ * leader steps down in three cases: no quorum answers (check-quorum), its disk is stuck while the other nodes' disks
+ * are not, or the runtime asks it to. In the last two cases, it asks the follower with the longest log to take over. A
+ * read is confirmed by a heartbeat that was sent after the read arrived.
  */
 import type { Index } from '@synod/log'
 import type { NodeId } from '@synod/codec'
@@ -12,8 +12,8 @@ import type { Origin, ReadRounds } from './read-rounds.ts'
 
 export interface LeadershipState {
   /**
-   * Reads wait until everything up to this index is decided here, because an earlier leader may have acknowledged these
-   * entries.
+   * Reads wait until this node knows all decisions up to this index, because an earlier leader may already have
+   * acknowledged those entries.
    */
   readonly readFloor: Index
   /**
@@ -22,22 +22,26 @@ export interface LeadershipState {
    */
   heardAt: Map<NodeId, number>
   /**
-   * The sequence numbers of heartbeats and the times at which they were sent, in ascending order. If several were sent
-   * at the same time, only the first is kept.
+   * The sequence number and send time of each heartbeat, in ascending order. If several heartbeats were sent at the
+   * same time, only the first is kept.
    */
   beats: { sequence: number; at: number }[]
   heartbeatAt: number
   /** The decided index that was last sent to the followers. */
   commitSent: Index
-  /** The decided index, and the last time at which it rose or there was nothing left to decide. */
+  /**
+   * Tracks whether decisions are being made. `decidedThrough` is the decided index. `at` is the last time that this
+   * index either advanced or covered all proposed entries.
+   */
   progress: { decidedThrough: Index; at: number }
   /**
-   * The last time that proposed entries were waiting and nothing had been decided for longer than `electionTimeoutMs`.
+   * The last time that the other nodes looked slow: proposed entries were waiting, but nothing had been decided for
+   * longer than `electionTimeoutMs`.
    */
   othersSlowAt: number
   /**
-   * The deadline by which the leader asks another node to take over. It is set when the leader stops accepting offers
-   * and reads.
+   * The deadline for asking another node to take over. Once this deadline is set, the leader no longer accepts offers
+   * or reads.
    */
   handOverAt: number | undefined
 }
@@ -58,7 +62,10 @@ interface LeadershipPort<M, L> {
   readonly heartbeat: (leading: L, sequence: number, commit: Index) => M
   readonly commit: (leading: L, commit: Index) => M
   readonly takeOver: (leading: L) => M
-  /** Returns the index up to which a follower has the log. The follower with the highest index takes over. */
+  /**
+   * Returns how far a follower's log reaches. When the leader hands over, it picks the live follower with the highest
+   * index.
+   */
   readonly progress: (leading: L, node: NodeId) => Index
   /** Answers a read with its index, or refuses it if `index` is undefined. */
   readonly answerRead: (origin: Origin, index: Index | undefined) => void
@@ -67,7 +74,7 @@ interface LeadershipPort<M, L> {
 
 const drainMs = 300
 
-/** `heard` contains the nodes that count as alive at the beginning. */
+/** Creates the state of a new leader. `heard` contains the nodes that initially count as alive. */
 export function startLeadership(heard: Iterable<NodeId>, readFloor: Index, now: number): LeadershipState {
   const heardAt = new Map([...heard].map((node) => [node, now]))
   return {
@@ -91,7 +98,7 @@ export class Leadership<M, L extends LeadershipState> {
     this.#port = port
   }
 
-  /** Returns false if too many reads are waiting, or if another node is about to take over. */
+  /** Queues a read. Returns false if too many reads are waiting, or if another node is about to take over. */
   read(leading: L, origin: Origin): boolean {
     const { clock, reads, settings } = this.#parts
     return leading.handOverAt === undefined && reads.arrive(origin, clock.now + settings.readTimeoutMs)
@@ -99,7 +106,7 @@ export class Leadership<M, L extends LeadershipState> {
 
   /**
    * Records that a node is alive. Must be called for every new message, not only for answers to heartbeats, because
-   * heartbeats may wait behind entries on a slow link.
+   * heartbeats may queue behind entries on a slow link.
    */
   hear(leading: L, node: NodeId, at = this.#parts.clock.now): void {
     leading.heardAt.set(node, Math.max(leading.heardAt.get(node) ?? at, at))
@@ -111,7 +118,7 @@ export class Leadership<M, L extends LeadershipState> {
     this.#parts.reads.onAck(from, sequence, 0)
   }
 
-  /** Returns false if this node has stepped down. */
+  /** Sends heartbeats, expires reads, and checks whether to step down. Returns false if this node has stepped down. */
   onTick(leading: L): boolean {
     const { clock, options, outbox, reads, settings } = this.#parts
     const limitMs = settings.electionTimeoutMs * 2
@@ -121,7 +128,8 @@ export class Leadership<M, L extends LeadershipState> {
       return false
     }
     this.#watchDecisions(leading)
-    // If the disks of the other nodes are equally slow, a new leader would not help.
+    // Hand over if this node's disk is stuck, unless the other nodes' disks are slow too. A new leader would not help
+    // in that case.
     if (outbox.isStalled(limitMs) && clock.now - leading.othersSlowAt > limitMs) {
       this.#handOver(leading, 'the disk is stuck')
       return false
@@ -141,7 +149,7 @@ export class Leadership<M, L extends LeadershipState> {
 
   /**
    * Called at the end of each step. Answers reads. If all proposed entries are decided (`isIdle`), also sends the
-   * decided index, because there is no next proposal to carry it.
+   * decided index to the followers, because there is no further proposal to piggyback it on.
    */
   settle(leading: L, isIdle: boolean): void {
     const { clock, options, reads } = this.#parts

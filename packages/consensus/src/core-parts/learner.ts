@@ -1,8 +1,9 @@
 /**
- * Learns decisions, from four sources: a quorum that voted for this node's proposal, a message that contains the
- * decision, a leader's commit index for entries that were accepted under the leader's ballot, and entries that the
- * runtime fetched from a peer. An accepted entry alone never counts as a decision. If decided slots are missing here,
- * the runtime fetches them after a short wait, because most of them are already on their way.
+ * Learns decisions. There are four ways to learn one: (1) a quorum votes for this node's proposal; (2) a message
+ * contains the decision; (3) a leader's commit index covers an entry that was accepted under that leader's ballot; (4)
+ * the runtime fetches the entry from a peer. Merely accepting an entry never counts as a decision. If this node is
+ * missing decided slots, the runtime fetches them, but only after a short wait, because most of them are already on
+ * their way.
  */
 import { type Bytes, bytesEqual, type NodeId } from '@synod/codec'
 import type { Index } from '@synod/log'
@@ -12,7 +13,8 @@ import type { Clock, Outbox } from './outbox.ts'
 import type { SlotWindow } from './slot-window.ts'
 
 /**
- * Missing slots are fetched after `heartbeatMs`. A fetch counts as failed after `electionTimeoutMs`.
+ * The learner's timeouts. It waits `heartbeatMs` before it fetches missing slots. A fetch counts as failed after
+ * `electionTimeoutMs`.
  */
 export interface LearnerTimes {
   readonly heartbeatMs: number
@@ -20,12 +22,18 @@ export interface LearnerTimes {
 }
 
 export interface LearnerState {
-  /** The leader with this ballot knew that everything up to the index was decided, which remains true forever. */
+  /**
+   * The newest commit index received from a leader, with that leader's ballot. Everything up to the index is decided,
+   * and stays decided even if the leader changes.
+   */
   commit: { ballot: Ballot; index: Index }
-  /** Everything up to this index is decided, and `peer` knows the decisions. */
+  /** The index to catch up to. Everything up to it is decided, and `peer` has those decisions. */
   target: Index
   peer: NodeId | undefined
-  /** The index up to which this node knew all decisions at the last tick, and when that index last changed. */
+  /**
+   * `seenThrough` is the index up to which this node knew all decisions at the last tick. `stuckSince` is when that
+   * index last changed.
+   */
   seenThrough: Index
   stuckSince: number
   fetchedTo: Index
@@ -57,8 +65,8 @@ export class Learner {
   }
 
   /**
-   * Records that the entry is decided at the index. With `mustHold`, the limits of the window do not apply, because the
-   * caller has its own limits. `chosenAt` is the ballot under which the entry was chosen, if known.
+   * Records that the entry is decided at the index. With `mustHold`, the entry is stored even if the slot window is
+   * full, because the caller has its own limits. `chosenAt` is the ballot under which the entry was chosen, if known.
    */
   learn(
     index: Index,
@@ -87,7 +95,7 @@ export class Learner {
     this.#state.peer = peer
   }
 
-  /** The index up to which at least one node knows every decision. */
+  /** The highest index up to which some node is known to have every decision. */
   get knownThrough(): Index {
     return Math.max(this.#state.target, this.#window.decidedThrough)
   }
@@ -146,9 +154,10 @@ export class Learner {
       )
       return
     }
-    // If this node accepted the entry under the ballot that chose it, the slot need not be written again. No other
-    // entry can replace this one, even if this node forgets that the slot is decided. If this node accepted the entry
-    // under a lower ballot, a late accept message could still overwrite it.
+    // If this node accepted the entry under the same ballot that it was chosen under, the slot need not be written
+    // again. No other entry can replace this one, even if this node forgets that the slot is decided. But an entry that
+    // was accepted under a lower ballot has to be written again, because a late accept message could still overwrite
+    // it.
     const accepted = held !== undefined && chosenAt !== undefined && sameBallot(held.accepted, chosenAt) && bytesEqual(held.entry, entry)
     if (!accepted && !mustHold && !window.hasRoom(index, entry.length)) return this.#outbox.trace('windowFull', { index })
     const slot = { promised: held?.promised ?? noBallot, accepted: accepted ? held.accepted : noBallot, decided: true, entry }

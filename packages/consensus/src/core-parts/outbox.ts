@@ -1,7 +1,7 @@
 /**
  * Collects the effects of one step, in order. Also collects the messages that the node sends to itself, such as its own
- * promises and votes. The node's own votes count only when they are durable, like those of other nodes. These messages
- * wait here until they are durable.
+ * promises and votes. As on any other node, a promise or vote only counts once it is durable, so these messages are
+ * held here until then.
  */
 import type { Effect, ProtocolOptions, Token } from '../protocol.ts'
 import type { Index, StoreOperation } from '@synod/log'
@@ -13,7 +13,7 @@ export interface Clock {
   now: number
 }
 
-/** The objects that all parts of a core share. `S` are the settings that a part needs. */
+/** The objects that all parts of a core share. `S` is the type of the settings that a part needs. */
 export interface CoreParts<M, S> {
   readonly options: ProtocolOptions
   readonly settings: S
@@ -24,16 +24,27 @@ export interface CoreParts<M, S> {
 export interface OutboxState<M> {
   lastToken: Token
   durableToken: Token
-  /** The time at which a write last became durable, or at which the first outstanding write began. */
+  /**
+   * When the disk last made progress, which is when a write last became durable. It is also reset when a write starts
+   * while no others are outstanding.
+   */
   progressAt: number
-  /** The outstanding writes that are so large that they take some time even on a healthy disk. */
+  /** Large writes that have not completed yet. They get extra time, because they are slow even on a healthy disk. */
   largeWrites: { token: Token; bytes: number }[]
-  /** The decided index that was last written, and the time of the last write. */
+  /**
+   * The last decided index that was written to disk. `persistedAt` is the time of the most recent write of any kind.
+   */
   persistedThrough: Index
   persistedAt: number
-  /** Messages from the node to itself that wait until a write is durable, in the order of their tokens. */
+  /**
+   * Messages from the node to itself that are waiting for a write to become durable, ordered by the token of that
+   * write.
+   */
   waiting: { token: Token; message: M }[]
-  /** The effects of the current step. Before the first step, they contain the recovered decisions. */
+  /**
+   * The effects of the current step. Before the first step, this holds the effects for the decisions that were
+   * recovered from disk.
+   */
   effects: Effect<M>[]
   /** The last reported role. */
   reportedRole: Role | undefined
@@ -105,8 +116,8 @@ export class Outbox<M> {
   }
 
   /**
-   * Whether the disk is stuck: writes are outstanding, and none has become durable within this time. Large writes may
-   * take longer.
+   * Whether the disk is stuck: writes are outstanding, and none has become durable within `limitMs`. Large writes get
+   * extra time.
    */
   isStalled(limitMs: number): boolean {
     const { durableToken, largeWrites, lastToken, progressAt } = this.#state
@@ -114,7 +125,7 @@ export class Outbox<M> {
     return this.#clock.now - progressAt > limitMs + slownessMs(largeWrites.reduce((sum, { bytes }) => sum + bytes, 0))
   }
 
-  /** Writes the decided index separately if there have been no other writes for a while. */
+  /** Persists the decided index in a write of its own if there have been no other writes for a while. */
   onTick(decidedThrough: Index): void {
     const { persistedAt, persistedThrough } = this.#state
     if (persistedThrough < decidedThrough && this.#clock.now - persistedAt >= persistDecidedMs) this.persist([], decidedThrough)
@@ -139,8 +150,8 @@ export class Outbox<M> {
   }
 
   /**
-   * Sends a message to other nodes, by default to all of them. The message may be delayed for a moment, to share a frame
-   * with the next one.
+   * Sends a message to other nodes, by default to all of them. The message may be delayed briefly, so that it can share
+   * a network frame with the next message.
    */
   sendSoon(message: M, to = this.others): void {
     if (to.length > 0) this.#state.effects.push({ kind: 'send', to, message, reveals: 'nothing', mayWait: true })
@@ -154,12 +165,12 @@ export class Outbox<M> {
     this.#state.effects.push({ kind: 'trace', event, data })
   }
 
-  /** Reports how an offer ended. */
+  /** Reports the outcome of the request to offer an entry (see the `settle` effect in protocol.ts). */
   settle(id: number, as: 'offered' | 'refused' | 'abandoned'): void {
     this.#state.effects.push({ kind: 'settle', id, as })
   }
 
-  /** Answers a barrier with an index, or refuses it if `index` is undefined. */
+  /** Answers a read barrier with an index, or refuses the barrier if `index` is undefined. */
   settleRead(id: number, index?: Index): void {
     this.#state.effects.push(index === undefined ? { kind: 'settle', id, as: 'refused' } : { kind: 'readAt', id, index })
   }

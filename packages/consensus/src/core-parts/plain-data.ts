@@ -1,12 +1,16 @@
 /**
- * The whole state of a core is one tree of plain data: objects, arrays, Maps, Sets, numbers, strings, and Bytes that
- * never change. So a copy of the tree is a complete fork of the core, and the text of the tree is a complete digest.
+ * The whole state of a core is one tree of plain data: objects, arrays, Maps, Sets, numbers, strings, and immutable
+ * Bytes. So a core can be forked by copying the tree. Serialising the tree as text gives the core's digest, which
+ * captures the entire state.
  */
 import { type Bytes, bytesToHex, type NodeId } from '@synod/codec'
 
 const notNodes = new Set(['kind', 'scope', 'role'])
 
-/** Returns a deep copy. Bytes are shared, because they never change, unless `bytesFor` replaces them. */
+/**
+ * Returns a deep copy. Byte arrays never change, so they are shared with the original, unless `bytesFor` is given to
+ * replace them.
+ */
 export function copyOf<T>(value: T, bytesFor?: (bytes: Bytes) => Bytes): T
 export function copyOf(value: unknown, bytesFor?: (bytes: Bytes) => Bytes): unknown {
   if (typeof value !== 'object' || value === null) return value
@@ -18,7 +22,7 @@ export function copyOf(value: unknown, bytesFor?: (bytes: Bytes) => Bytes): unkn
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, copyOf<unknown>(item, bytesFor)]))
 }
 
-/** Returns the digest of a core: its state as text, with renamed members. */
+/** Returns the digest of a core: its state as text, with each member's id mapped through `rename`. */
 export function digestOf(state: unknown, members: readonly NodeId[], rename: (node: NodeId) => NodeId = (node) => node): string {
   const names = new Set(members)
   return canonicalText(state, (text) => (names.has(text) ? rename(text) : text))

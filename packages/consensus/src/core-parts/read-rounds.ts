@@ -1,14 +1,14 @@
 /**
  * Linearizable reads without a write. A read is confirmed by a round of messages that was *sent after the read
- * arrived*. Reads that arrive during a round share the next one. Within a boot, the numbers of the rounds only
- * increase, so a late answer never confirms a newer read.
+ * arrived*. Reads that arrive during a round share the next one. Round numbers only increase until the node restarts,
+ * so a late answer never confirms a newer read.
  */
 import type { Index } from '@synod/log'
 import type { NodeId } from '@synod/codec'
 
 /**
- * Where a read came from. The boot number is included because a node that has restarted since the read no longer needs
- * the answer.
+ * Where a read came from. It includes the boot number, because the requesting node no longer needs the answer if it has
+ * restarted in the meantime.
  */
 export interface Origin {
   readonly node: NodeId
@@ -23,7 +23,7 @@ interface WaitingRead {
 }
 
 export interface ReadState {
-  /** The number of the last round. */
+  /** The last sequence number that was allocated. */
   sequence: number
   waiting: WaitingRead[]
   running: { sequence: number; reads: WaitingRead[]; acks: Set<NodeId>; high: Index } | undefined
@@ -63,8 +63,8 @@ export class ReadRounds {
   }
 
   /**
-   * Returns the sequence number for a message that does not start a round. Answers to that message also count for the
-   * current round.
+   * Allocates a sequence number without starting a new round. Answers to the message that carries this number still
+   * count towards the current round.
    */
   next(): number {
     return ++this.#state.sequence

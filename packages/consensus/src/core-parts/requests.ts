@@ -3,7 +3,7 @@ import type { NodeId } from '@synod/codec'
 import type { CoreParts } from './outbox.ts'
 import { slownessMs } from './slowness.ts'
 
-/** The timeouts for forwarded offers and barriers, and the maximum number that may be waiting. */
+/** The timeouts for forwarded offers and barriers, and the maximum number of them that can be waiting for an answer. */
 interface RequestBounds {
   readonly offerTimeoutMs: number
   readonly readTimeoutMs: number
@@ -35,8 +35,8 @@ export class Requests<M> {
   }
 
   /**
-   * Handles the leader's answer. If `index` is undefined, the outcome of an offer is unknown, and a barrier is refused.
-   * Returns false if the request is no longer waiting.
+   * Handles the leader's answer. For an offer, an undefined `index` means that the outcome is unknown. For a barrier,
+   * it means that the barrier is refused. Returns false if the request is no longer waiting.
    */
   onAnswer(boot: number, id: number, index: Index | undefined): boolean {
     const { options, outbox } = this.#parts

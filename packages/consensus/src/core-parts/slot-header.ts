@@ -4,7 +4,10 @@ import { readBallot, writeBallot, type Ballot } from './ballot.ts'
 /** The state of an acceptor for one slot, without the entry. */
 export interface SlotHeader {
   readonly promised: Ballot
-  /** `noBallot` if nothing was accepted. In that case, the entry is empty or was learned. */
+  /**
+   * The ballot under which the entry was accepted, or `noBallot` if nothing was accepted. With `noBallot`, the entry is
+   * either empty or a decision that this node has learned.
+   */
   readonly accepted: Ballot
   /** Whether the entry is known to be decided. */
   readonly decided: boolean

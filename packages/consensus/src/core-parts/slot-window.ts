@@ -1,7 +1,8 @@
 /**
- * The slots above `decidedThrough`, the index up to which everything is decided: promises, accepted values, and
- * decisions that arrived out of order. The acceptor and the learner share the window, because an accepted entry and a
- * learned one use the same row in the store. Lower slots are not kept, because the runtime has them.
+ * The window holds the slots above `decidedThrough`, the index up to which everything is decided. These slots contain
+ * promises, accepted values, and decisions that arrived out of order. The acceptor and the learner share the window,
+ * because an accepted entry and a learned one use the same row in the store. Lower slots are not kept, because the
+ * runtime has them.
  */
 import { ByteReader, type Bytes, bytesEqual, ByteWriter, type NodeId } from '@synod/codec'
 import type { Index, StoreOperation } from '@synod/log'
@@ -31,7 +32,9 @@ export interface WindowBounds {
 }
 
 export interface WindowState {
-  /** The promise for all indexes. A slot may have its own, higher promise. */
+  /**
+   * The ballot that this node has promised for all indexes. An individual slot may have a higher promise of its own.
+   */
   promised: Ballot
   slots: Map<Index, HeldSlot>
   heldBytes: number
@@ -41,7 +44,10 @@ export interface WindowState {
   decidedHigh: Index
 }
 
-/** The reply messages that either contain a decision or say up to which index the sender knows all decisions. */
+/**
+ * The replies to a proposal for a decided slot. `decision` contains the decided entry. `ahead` says that the sender
+ * knows all decisions up to an index.
+ */
 type DecisionMessage =
   | { readonly kind: 'decision'; readonly index: Index; readonly entry: Bytes }
   | { readonly kind: 'ahead'; readonly decidedThrough: Index }
@@ -110,8 +116,9 @@ export class SlotWindow {
   }
 
   /**
-   * Answers a proposal if this node knows the slot's decision, and returns false if it does not. Without this answer,
-   * the proposer could believe that nothing was ever accepted in the slot, because decided slots leave the window.
+   * If this node knows that the slot is decided, tells the proposer and returns true. Otherwise, returns false. Decided
+   * slots are dropped from the window, so without this answer the proposer could conclude that nothing was ever
+   * accepted in the slot.
    */
   answerDecided(from: NodeId, index: Index): boolean {
     if (!this.isDecided(index)) return false
@@ -142,7 +149,10 @@ export class SlotWindow {
     )
   }
 
-  /** Returns the accepted and decided slots for a promise, starting at the index `from`, in ascending order. */
+  /**
+   * Returns the slots to report in a promise: all accepted and decided slots from the index `from` onwards, in
+   * ascending order.
+   */
   report(from: Index): ReportedSlot[] {
     return [...this.#state.slots]
       .filter(([index, slot]) => index >= from && (slot.decided || slot.accepted.round > 0))
@@ -180,8 +190,8 @@ export class SlotWindow {
   }
 
   /**
-   * Records a decision. The caller also writes the slot, unless the entry was accepted here under the ballot that chose
-   * it.
+   * Records a decision in memory. The caller must also persist the slot, unless this node accepted the entry under the
+   * same ballot that chose it.
    */
   decide(index: Index, slot: HeldSlot): void {
     invariant(slot.decided && index > this.#state.decidedThrough, () => `index ${index} decided again below ${this.#state.decidedThrough}`)
@@ -190,14 +200,14 @@ export class SlotWindow {
     this.#advance()
   }
 
-  /** After a restart, tells the runtime again about the decisions that are in the window. */
+  /** Called after a restart. Reports each decided slot in the window to the runtime again. */
   tellRecovered(): void {
     for (const [index, slot] of this.#state.slots)
       if (slot.decided) this.#outbox.emit({ kind: 'decide', index, header: this.header(slot), entry: slot.entry })
     this.#advance()
   }
 
-  /** Raises `decidedThrough` as far as possible, and removes those slots from the window. */
+  /** Raises `decidedThrough` as far as possible, and removes the slots up to that index from the window. */
   #advance(): void {
     for (let next = this.#state.decidedThrough + 1; this.#state.slots.get(next)?.decided; next++) {
       this.#state.heldBytes -= this.#state.slots.get(next)!.entry.length

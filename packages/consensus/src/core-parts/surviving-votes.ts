@@ -1,4 +1,7 @@
-/** Finds the entries that may have been chosen when an epoch is ended by force, for cores that use a `SlotWindow`. */
+/**
+ * Finds the entries that may have been chosen in an epoch that is being ended by force. Used by cores that have a
+ * `SlotWindow`.
+ */
 import type { HeldEntry, Index, SurvivorRules, Survivors } from '@synod/log'
 import type { NodeId } from '@synod/codec'
 import { ballotText, compareBallots } from './ballot.ts'
@@ -8,8 +11,9 @@ import { decodeSlotHeader, type SlotHeader } from './slot-header.ts'
 export type SlotVotes = ReadonlyMap<NodeId, SlotHeader>
 
 /**
- * For each index at which any survivor has an entry, `choose` returns nodes whose entries must be kept. The first
- * node's entry keeps its index. Those of the other nodes are added at the end.
+ * Builds the survivor rules from `choose`. `choose` is called for each index at which any survivor has an entry, and
+ * returns the nodes whose entries must be kept. The entry of the first returned node stays at that index. The entries
+ * of the other returned nodes are added at the end of the epoch.
  */
 export function survivingVotes(choose: (votes: SlotVotes, survivors: Survivors) => readonly NodeId[]): SurvivorRules {
   return {
@@ -35,8 +39,8 @@ export function survivingVotes(choose: (votes: SlotVotes, survivors: Survivors) 
 
 /**
  * Returns a node that learned the decision or, if there is none, the node that voted under the highest ballot. If an
- * entry was chosen under a lower ballot, that node has the same entry, because every later ballot has to propose it
- * again. Specified: ForcedEnd.tla, Force.
+ * entry was chosen under a lower ballot, the returned node also has that entry, because every later ballot has to
+ * propose it again. Specified: ForcedEnd.tla, Force.
  */
 export function highestVote(votes: SlotVotes): NodeId {
   const [highest] = [...votes].toSorted(

@@ -1,6 +1,6 @@
 /**
- * A core with a simple runtime for tests. Its disk can lose writes that have not been synced, and messages wait for the
- * disk.
+ * A protocol core with a simple runtime for tests. The simulated disk can lose writes that have not been synced.
+ * Outgoing messages wait until earlier writes are durable.
  */
 import { bytesEqual } from '@synod/codec'
 import type { RecoveredEpoch, StoredSlot, StoreOperation } from '@synod/log'

@@ -13,7 +13,7 @@ export interface LabOptions<M, O> {
   readonly definition: ProtocolDefinition<M>
   readonly oracle: O
   readonly members: readonly string[]
-  /** The slots that are decided on all nodes at the beginning, and their header in the store. */
+  /** Makes every node start with the slots up to `through` already decided. `header` is their header in the store. */
   readonly prefix?: { readonly through: number; readonly header: Uint8Array }
 }
 
@@ -44,7 +44,7 @@ export class Lab<M extends { readonly kind: string }, O extends Oracle<M> = Orac
     return this.nodes.get(id)!
   }
 
-  /** Advances the time by `ms`, and gives a tick to these nodes, by default to all running ones. */
+  /** Advances the time by `ms`, and ticks the given nodes (by default, all running nodes). */
   tick(ms: number, ids: readonly string[] = [...this.nodes.keys()]): void {
     this.now += ms
     for (const id of ids) if (this.node(id).core !== undefined) this.node(id).step({ kind: 'tick', now: this.now })
@@ -55,8 +55,8 @@ export class Lab<M extends { readonly kind: string }, O extends Oracle<M> = Orac
   }
 
   /**
-   * Syncs the disks and delivers the packets that `passes` accepts, until none are left. The other packets stay in
-   * `pool`, undelivered.
+   * Syncs the disks and delivers the packets for which `passes` returns true, until no such packets are left. All other
+   * packets stay in `pool`, undelivered.
    */
   flow(passes: (packet: Packet<M>) => boolean = () => true): void {
     for (;;) {
@@ -89,7 +89,9 @@ export class Lab<M extends { readonly kind: string }, O extends Oracle<M> = Orac
     return this.pool.flatMap(({ from, to, message }) => (isOf(message, kind) ? [{ from, to, message }] : []))
   }
 
-  /** Gives ticks to this node until it is the leader, and delivers the packets that `passes` accepts. */
+  /**
+   * Ticks this node until it becomes the leader. After each tick, delivers the packets for which `passes` returns true.
+   */
   elect(id: string, passes: (packet: Packet<M>) => boolean = () => true): void {
     for (let turn = 0; turn < 200 && this.node(id).role?.role !== 'leader'; turn++) {
       this.tick(20, [id])

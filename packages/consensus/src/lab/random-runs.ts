@@ -9,7 +9,7 @@ const decoder = new TextDecoder()
 
 export interface RandomRunsOptions<M> {
   readonly definition: ProtocolDefinition<M>
-  /** The same protocol with very small windows, for some of the seeds. */
+  /** The same protocol, configured with very small window sizes. Some seeds use it instead of `definition`. */
   readonly tiny: ProtocolDefinition<M>
   readonly oracle: (quorums: Quorums) => Oracle<M>
 }
@@ -27,7 +27,7 @@ export function randomRuns<M>(first: number, count: number, options: RandomRunsO
   return sum
 }
 
-/** How often faults begin, as chances per 100 ms. */
+/** For each kind of fault, the probability that it begins in any 100 ms interval. */
 interface Rates {
   readonly crash: number
   readonly stall: number
@@ -118,7 +118,7 @@ function isolate<M>(world: World<M>, rates: Rates, before: NodeId | undefined): 
   return next
 }
 
-/** Randomly chooses which of the other faults begin or end now. */
+/** Randomly starts and ends all faults other than isolation. */
 function drawFaults<M>(world: World<M>, rates: Rates, isIsolated: boolean): void {
   for (const { id, core, writes } of world.nodes.values()) {
     if (core !== undefined && world.random() < rates.crash) world.crash(id, Math.floor(world.random() * (writes.length + 1)))
@@ -133,8 +133,8 @@ function drawFaults<M>(world: World<M>, rates: Rates, isIsolated: boolean): void
 }
 
 /**
- * Checks that every node can offer and read, and that all nodes reach the same index (bugs 1 and 21 of
- * known-bugs.test.ts).
+ * Checks that every node can get an offered entry decided and a read answered, and that all nodes reach the same index
+ * (bugs 1 and 21 of known-bugs.test.ts).
  */
 function goesOn<M>(world: World<M>, seed: number): void {
   for (const node of world.up) {

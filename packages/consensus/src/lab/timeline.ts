@@ -1,15 +1,19 @@
 /**
- * The history of a world. It can return to any exact point in time, because it keeps copies of the world at regular
- * intervals, and runs the cores again from there. A change in the past replaces everything that came after it.
+ * The history of a simulated cluster (a `World`). A timeline can return to any exact point in time: it keeps copies of
+ * the world at regular intervals, and reruns the cores from the last copy before that point. Changing the world at an
+ * earlier time discards all history after that time.
  */
 import type { World } from './world.ts'
 
 const checkpointMs = 100
-/** A copy is kept for every 100 ms and for every change, so this covers up to 100 seconds of virtual time. */
+/**
+ * The maximum number of saved copies of the world. A copy is saved every 100 ms and at every change, so the copies
+ * cover up to 100 seconds of virtual time.
+ */
 const checkpointsMax = 1_000
 
 export class Timeline<M> {
-  /** In chronological order. If several checkpoints have the same time, the last one is used. */
+  /** The saved copies of the world, in chronological order. If several have the same time, the last one is used. */
   readonly #checkpoints: World<M>[]
   /** The last world that was requested. If possible, a request for a later time continues from this world. */
   #current: World<M>
@@ -42,7 +46,10 @@ export class Timeline<M> {
     return this.#current
   }
 
-  /** Changes a copy of the world at this time, and forgets everything that came later. Returns the changed world. */
+  /**
+   * Applies `change` to a copy of the world as it was at `time`, and discards all later history. Returns the changed
+   * world.
+   */
   change(time: number, change: (world: World<M>) => World<M>): World<M> {
     const changed = change(this.at(time).fork())
     while (this.#checkpoints.length > 1 && this.#checkpoints.at(-1)!.now > changed.now) this.#checkpoints.pop()

@@ -11,15 +11,21 @@ import type { Quorums } from '../quorums.ts'
 import { LabNode, type Packet } from './lab-node.ts'
 import { Oracle } from './oracle.ts'
 
-/** Something that travels between two nodes: a message of the core, or decided entries that the runtime fetches from a peer. */
+/**
+ * Something that travels between two nodes: a message from the consensus core, or decided entries that the runtime
+ * fetches from a peer.
+ */
 export type Letter<M> =
   /** `bytes` is the length of the encoded message. */
   | { readonly kind: 'message'; readonly message: M; readonly bytes: number }
   | { readonly kind: 'fetch'; readonly from: Index; readonly to: Index }
-  /** `slots` contains the beginning of the requested range. `to` is the last slot that was requested. */
+  /**
+   * The reply to a `fetch`. `slots` contains the first slots of the requested range. `to` is the last slot that was
+   * requested.
+   */
   | { readonly kind: 'entries'; readonly slots: readonly StoredSlot[]; readonly to: Index }
 
-/** A letter on its way. */
+/** A letter in transit between two nodes. */
 export interface Flight<M> {
   readonly id: number
   readonly from: NodeId
@@ -28,8 +34,8 @@ export interface Flight<M> {
   readonly sentAt: number
   readonly arrivesAt: number
   /**
-   * Whether the letter has passed the middle of its link, where links are cut. If so, it will arrive, even if its
-   * sender has crashed.
+   * True if the letter has passed the middle of its link, which is the point at which a cut takes effect. Such a letter
+   * will arrive even if its sender has crashed.
    */
   readonly isPastMiddle: boolean
   /** The sender's boot. */
@@ -62,11 +68,11 @@ export interface WorldOptions<M> {
   readonly definition: ProtocolDefinition<M>
   readonly members: readonly NodeId[]
   readonly seed: number
-  /** By default, an oracle that checks the rules that apply to every protocol. */
+  /** Creates the oracle. The default oracle checks the rules that apply to every protocol. */
   readonly oracle?: (quorums: Quorums) => Oracle<M>
   /** The member that should lead first, if the protocol has a leader. */
   readonly firstLeader?: NodeId
-  /** Default: `calm`. */
+  /** How the links and disks behave. Defaults to `calm`. */
   readonly conditions?: Conditions
 }
 
@@ -80,7 +86,10 @@ type Event<M> = Timed &
 type NewEvent<M> = Event<M> extends infer E ? (E extends Timed ? Omit<E, 'order'> : never) : never
 
 const tickMs = [20, 30] as const
-/** Some duplicates are delayed for so long that an election happens before they arrive. */
+/**
+ * The maximum extra delay that some duplicated letters get. It is long enough for an election to take place before such
+ * a letter arrives.
+ */
 const veryLateMs = 3_000
 const fetchedMax = 64
 const proposalsMax = 16
@@ -93,7 +102,7 @@ export class World<M> {
   readonly cuts = new Set<string>()
   /** The nodes whose disks do not answer. */
   readonly stalled = new Set<NodeId>()
-  /** Returns true for packets that must be lost. */
+  /** Returns true for packets that the network should drop. */
   drop: (packet: Packet<M>) => boolean = () => false
   readonly #options: WorldOptions<M>
   readonly #random: RandomState
@@ -154,14 +163,14 @@ export class World<M> {
     return this.up.findLast((node) => node.role?.role === 'leader')
   }
 
-  /** The letters on their way, in the order in which they were sent. */
+  /** The letters in transit, in the order in which they were sent. */
   get flights(): readonly Flight<M>[] {
     return this.#events.all
       .flatMap((event) => (event.kind === 'flight' && this.#hasLeft(event.flight) ? [event.flight] : []))
       .toSorted((left, right) => left.id - right.id)
   }
 
-  /** The newest proposals that were made with `offer`, oldest first. */
+  /** The most recent proposals that were made with `offer`, in the order in which they were made. */
   get proposals(): readonly Proposal[] {
     return this.#proposals.map((proposal) =>
       proposal.outcome === 'open' ? { ...proposal, outcome: this.node(proposal.node).offers.get(proposal.id) ?? 'open' } : proposal,
@@ -188,7 +197,7 @@ export class World<M> {
     return drawRandom(this.#random)
   }
 
-  /** Returns an independent copy. It checks only the rules that apply to every protocol. */
+  /** Returns an independent copy of the world. The copy's oracle checks only the rules that apply to every protocol. */
   fork(): World<M> {
     return new World(this.#options, this)
   }
@@ -204,7 +213,7 @@ export class World<M> {
   runTo(time: number, until: () => boolean = () => false): boolean {
     while (this.nextAt <= time) {
       if (until()) return true
-      // `until` may have added an earlier event.
+      // The `until` callback may have scheduled an earlier event.
       const event = this.#events.next!
       this.#events.pop()
       this.#now = event.time
@@ -224,8 +233,9 @@ export class World<M> {
   }
 
   /**
-   * Crashes a node. Everything that is not on its disk is lost. So are the letters it has sent that have not passed the
-   * middle of a link. The first `survive` outstanding writes still reach the disk.
+   * Crashes a node. Everything that is not on its disk is lost, except that the first `survive` outstanding writes
+   * still reach the disk. Letters that the node has sent are also lost, unless they have passed the middle of their
+   * link.
    */
   crash(id: NodeId, survive = 0): this {
     this.#proposals = this.proposals.map((proposal) =>

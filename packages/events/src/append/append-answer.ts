@@ -4,7 +4,7 @@ import type { Appended, AppendRequest, AppendViolation } from '../event-store.ts
 import { ConditionFailedError, EventStoreError, unknownPosition, WrongExpectedRevisionError } from '../event-store-error.ts'
 import type { Verdict } from '../machine/verdict.ts'
 
-/** Throws an EventStoreError if the append was refused. */
+/** Converts the verdict into the result of the append. Throws an EventStoreError if the append was refused. */
 export function appendAnswer(verdict: Verdict, request: AppendRequest): Appended {
   switch (verdict.kind) {
     case 'appended':

@@ -26,7 +26,10 @@ const none = [] as const
 export interface CommandWrite {
   readonly stream: string
   readonly expected: Expected
-  /** The number of events. Their records follow those of the earlier writes in the command's blobs. */
+  /**
+   * The number of events in this write. In the command's blobs, their records come after the records of the earlier
+   * writes.
+   */
   readonly count: number
 }
 
@@ -40,7 +43,7 @@ export interface AppendCommand {
   readonly writes: readonly CommandWrite[]
   readonly checks?: readonly StreamCheck[] | undefined
   readonly condition?: Condition | undefined
-  /** Events that must still be visible. */
+  /** The append is refused if any of these events has been hidden. */
   readonly visible?: readonly EventPlace[] | undefined
   readonly key?: IdempotencyKey | undefined
 }
@@ -73,7 +76,8 @@ export function encodeAppendCommand({ writes, checks = none, condition, visible 
 }
 
 /**
- * Decodes an append, starting after its kind. Throws a MalformedError, and does so for the same bytes on every node.
+ * Decodes an append command, starting after its kind byte. Throws a MalformedError if the bytes are invalid. All nodes
+ * reject exactly the same bytes.
  */
 export function readAppendCommand(reader: ByteReader, blobs: number): AppendCommand {
   const present = reader.u8()

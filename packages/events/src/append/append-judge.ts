@@ -1,6 +1,6 @@
 /**
- * Judges appends by fixed rules, and updates everything that later verdicts depend on: keys, ids, streams and postings.
- * Adds the new events to the slot's builder.
+ * Decides by fixed rules whether each append succeeds (its verdict), and updates everything that later verdicts depend
+ * on: keys, ids, streams and postings. Adds the new events to the slot's builder.
  *
  * The verdict depends on these questions, in this order:
  *
@@ -11,8 +11,8 @@
  * 5. Does the append refer to a position that this log has not reached?
  * 6. Does the condition have to be looked up again?
  * 7. Is an expected revision, a check or the condition violated? All violations are reported at once.
- * 8. Is an event hidden that must be visible?
- * 9. Did the lookup of the condition end at its limit, without a definite result?
+ * 8. Has an event that must be visible been hidden?
+ * 9. Did the lookup of the condition hit its limit without reaching a definite result?
  */
 import { unlessMalformed, type ByteReader, type Bytes } from '@synod/codec'
 import { hasSubject, recordIdOffset, recordTagsAt, sealedData, type SealedData } from '@synod/event-record'
@@ -36,15 +36,16 @@ import { isAsExpected, isShown, type Visibility } from '../machine/visibility.ts
 type Violation = Extract<Verdict, { kind: 'violated' }>['revisions'][number]
 
 /**
- * `malformed`, `conditionOutdated` and `keyOutdated` are not stored under an idempotency key, because they do not depend
- * on what the caller asked for: the proposing node has a bug, or it will propose the append once more.
+ * Verdicts that are not stored under an idempotency key, because they do not depend on what the caller asked for.
+ * `malformed` means that the proposing node has a bug. After `conditionOutdated` or `keyOutdated`, the proposing node
+ * proposes the append again.
  */
 type Unanswered = Extract<Verdict, { kind: 'malformed' | 'conditionOutdated' | 'keyOutdated' }>
 type JudgedAppend = AppendVerdict | Unanswered
 
 const none = [] as const
 
-/** The state that the rules read and change. */
+/** The state that `AppendJudge` reads and changes. */
 export interface AppendState {
   readonly streams: StreamTable
   readonly ids: RecentKeys
@@ -65,9 +66,12 @@ export class AppendJudge implements CommandPart<AppendCommand> {
   readonly #visibility: Visibility
   readonly #window: ConditionWindow
   readonly #subjects: AppendState['subjects']
-  /** The offset of the tags in each event of the command that is being judged. */
+  /** The offset of the tags in each event of the command that is being evaluated. */
   readonly #tagsAt: number[] = []
-  /** For each of these events, the position of an earlier event with the same id in the same stream, or 0. */
+  /**
+   * For each event of the current command, the position of an earlier event with the same id in the same stream, or 0
+   * if there is none.
+   */
   readonly #positions: number[] = []
   #head = 0
 
@@ -83,8 +87,8 @@ export class AppendJudge implements CommandPart<AppendCommand> {
   }
 
   /**
-   * The position of the last event so far. This includes the slot that is being applied, whose events are not in the
-   * tail yet.
+   * The position of the last event so far. This includes the slot that is being applied, whose events are not yet in
+   * the tail (the in-memory list of the newest events).
    */
   get head(): number {
     return this.#head
@@ -137,7 +141,10 @@ export class AppendJudge implements CommandPart<AppendCommand> {
     return this.#refusal(append, states) ?? this.#append(append.writes, blobs, states, sealed)
   }
 
-  /** Returns the data of the events that have a subject, or undefined if the data of any of them is not sealed. */
+  /**
+   * Returns the sealed data of each event that has a subject. Returns undefined if any of these events has data that is
+   * not sealed.
+   */
   #sealed(blobs: readonly Bytes[]): readonly SealedData[] | undefined {
     let sealed: readonly SealedData[] = none
     for (let event = 0; event < blobs.length; event++) {
@@ -150,7 +157,8 @@ export class AppendJudge implements CommandPart<AppendCommand> {
   }
 
   #refusal({ writes, checks, condition, visible }: AppendCommand, states: readonly StreamState[]): JudgedAppend | undefined {
-    // If a position is above the head, the caller read it from another log, so matching revisions would mean nothing.
+    // A position beyond the end of this log must have come from a different log. Check for this first, because the
+    // expected revisions could then only match by coincidence.
     let newest = condition === undefined ? 0 : Math.max(condition.after, condition.through)
     if (visible !== undefined) for (const { position } of visible) newest = Math.max(newest, position)
     if (newest > this.#head) return { kind: 'unknownPosition', position: newest, head: this.#head }
@@ -177,16 +185,16 @@ export class AppendJudge implements CommandPart<AppendCommand> {
   }
 
   #isHidden({ stream, revision, position }: EventPlace): boolean {
-    // If the stream has no state here, none of its events is hidden: no stream had hidden events when the batch was
-    // prefetched, and no command of the batch has named this stream since.
+    // If the stream's state is not loaded, none of its events is hidden. The state can only be missing if no stream had
+    // hidden events when the batch was prefetched, and no command in the batch has referred to this stream since.
     const state = this.#streams.get(stream)
     return state !== undefined && !isShown(this.#visibility.hiddenIn(state), revision, position)
   }
 
   /**
-   * Returns the verdict if the event ids alone decide it. This is the case if all events are already in their streams
-   * in this order (a retry), and also if only some are, or if they are in a different order (a conflict). Returns
-   * undefined if all ids are new to their streams.
+   * Returns the verdict if the event ids alone decide it. If all events are already in their streams in this order, the
+   * append is a retry. If only some of them are there, or their order differs, it is a conflict. Using an id twice for
+   * one stream is also a conflict. In all other cases, the ids are new, and the result is undefined.
    */
   #appendedBefore({ writes }: AppendCommand, blobs: readonly Bytes[], states: readonly StreamState[]): AppendVerdict | undefined {
     const positions = this.#positions
@@ -202,7 +210,10 @@ export class AppendJudge implements CommandPart<AppendCommand> {
     return duplicate && { kind: 'eventIdConflict', id: idOf(blobs[duplicate.second]!) }
   }
 
-  /** Judges an append whose event at the index `known` is already in its stream. */
+  /**
+   * Decides whether an append is a retry or a conflict. `known` is the index, within the append, of an event whose id
+   * already exists in its stream.
+   */
   #retried(writes: readonly CommandWrite[], blobs: readonly Bytes[], known: number): AppendVerdict {
     const positions = this.#positions
     const revisions: number[] = []
@@ -242,7 +253,10 @@ export class AppendJudge implements CommandPart<AppendCommand> {
     return { kind: 'appended', position: this.#head, revisions }
   }
 
-  /** Returns all violations. `first` is the index of the first expectation in the list of all writes and checks. */
+  /**
+   * Returns a violation for each expected revision that is not met. `first` is the index of `expectations[0]` in the
+   * combined list of the append's writes and checks.
+   */
   #violationsOf(
     expectations: readonly Pick<CommandWrite, 'expected'>[],
     states: readonly StreamState[],

@@ -1,6 +1,6 @@
 /**
- * Validates a caller's request and turns it into a command. The values in HTTP requests can have other types than the
- * declared ones.
+ * Validates a caller's request and turns it into a command. Values from HTTP requests may not match their declared
+ * TypeScript types.
  */
 import { createHash } from 'node:crypto'
 import { MalformedError, type Bytes } from '@synod/codec'
@@ -41,7 +41,7 @@ interface Added {
   readonly drawId: () => Bytes
 }
 
-/** A valid request. Its condition has not been looked up yet. */
+/** A validated request. The search for events that match its condition has not been run yet. */
 export interface CheckedAppend {
   readonly principal: string
   readonly command: AppendCommand
@@ -49,7 +49,7 @@ export interface CheckedAppend {
 }
 
 const idBytes = 16
-/** A media type of at most 255 characters, perhaps with parameters. */
+/** Matches a media type of at most 255 characters, with optional parameters. */
 const mediaType = /^(?=.{3,255}$)[!#$&^\w.+-]+\/[!#$&^\w.+-]+( *;[ -~]*)?$/
 const json = /^application\/json *(;|$)/i
 
@@ -58,9 +58,9 @@ export function envelopeOf({ principal, command, records }: CheckedAppend): Enve
 }
 
 /**
- * Validates the request, and then writes the time and missing ids into its records, in place. Throws an EventStoreError
- * `invalid_argument` or `too_large`. If there is a principal, the result has copies of the records, each of which names
- * the principal.
+ * Validates the request, and then updates its records in place: each record gets the time, and an id if it has none.
+ * Throws an EventStoreError `invalid_argument` or `too_large`. If the request has a principal, the result contains
+ * copies of the records with the principal added.
  */
 export function checkAppend(request: AppendRequest, limits: EventLimits, { recordedAt, drawId }: Added): CheckedAppend {
   const { writes, checks, condition, visible, idempotencyKey, principal = '' } = request
@@ -110,7 +110,9 @@ function checkChecks(checks: readonly StreamCheck[], limits: EventLimits): reado
   })
 }
 
-/** Returns the condition in the form used in the command. The condition has not been looked up yet. */
+/**
+ * Validates the condition and converts it to the form used in commands. The search for matching events happens later.
+ */
 function checkCondition(condition: AppendCondition, limits: EventLimits): Condition {
   if (typeof condition !== 'object' || condition === null) throw invalid(`condition must be an object, not ${describe(condition)}`)
   const { failIfEventsMatch, after = 0 } = condition
@@ -166,8 +168,9 @@ function bodyOf(record: Bytes, at: number): RecordBody {
 }
 
 /**
- * Hashes the request before this node adds the time and missing ids. The log keeps the hash, so it must not depend on
- * data that may have to be forgotten: somebody could guess the data and compare the hashes.
+ * Hashes the request before this node adds the time and missing ids. The log keeps the hash, so the hash must not
+ * depend on data that may have to be forgotten. Otherwise, an attacker could guess the data and use the hash to confirm
+ * the guess.
  */
 function digest(command: AppendCommand, records: readonly Bytes[]): Bytes {
   const hash = createHash('sha256').update(encodeAppendCommand(command))
@@ -180,7 +183,7 @@ function hasId(record: Bytes): boolean {
   return false
 }
 
-/** Returns the size of the event in bytes. */
+/** Validates the event, and returns its size in bytes. */
 function checkEvent(body: RecordBody, at: number, limits: EventLimits): number {
   const { type, data, contentType, metadata, metadataContentType, tags, subject, principal } = body
   if (principal !== undefined) throw invalid(`event ${at} names a principal: leave that to the node`)
@@ -211,8 +214,9 @@ function checkContentType(field: string, contentType: string | undefined): void 
 }
 
 /**
- * A request that contains an id twice for one stream is always a mistake, whatever the stream holds. Reporting the id
- * as taken would make the caller look in the wrong place.
+ * Throws if the request uses the same event id twice for one stream. This is always a mistake, regardless of what the
+ * stream contains. This case has its own error message, because reporting the id as already taken would mislead the
+ * caller.
  */
 function checkDistinctIds(records: readonly Bytes[], writes: readonly CommandWrite[]): void {
   const duplicate = findDuplicateId(writes, records, hasId)

@@ -1,7 +1,7 @@
 /**
- * Looks for the newest visible event that matches a condition, before its append is proposed. The lookup covers all
- * events that this node has applied. When the append is applied, the condition only has to be compared with later
- * events (condition-window.ts).
+ * Looks up the newest visible event that matches an append's condition. The lookup runs before the append is proposed,
+ * and covers all events that this node has applied. When the append is applied, the condition only has to be compared
+ * with later events (condition-window.ts).
  */
 import type { Condition } from './condition.ts'
 import { EventStoreError } from '../event-store-error.ts'
@@ -9,8 +9,8 @@ import { readFailure } from '../read/store-reads.ts'
 import type { StoreParts } from '../store-parts.ts'
 
 /**
- * If more events than this were applied during a lookup, the lookup continues with those events. So the condition only
- * has to be compared with a few events when the append is applied.
+ * If more than this many events were applied during a lookup, the lookup is extended to cover them. This leaves only a
+ * few events to compare with the condition when the append is applied.
  */
 const comparedMax = 1024
 /**
@@ -29,8 +29,8 @@ export class ConditionLookup {
   }
 
   /**
-   * Returns the condition with the result of the lookup. If an earlier lookup found nothing, this one begins where that
-   * one ended. Rejects with an EventStoreError.
+   * Searches for a matching event, and returns the condition with the search result filled in. If an earlier lookup
+   * found nothing, the search resumes where that lookup stopped. On failure, rejects with an EventStoreError.
    */
   async lookUp(condition: Condition, signal: AbortSignal | undefined): Promise<Condition> {
     if (this.#running < lookupsAtOnceMax) this.#running++

@@ -1,8 +1,8 @@
 /**
- * Holds the terms of the newest events, so that a condition can be compared with the events that have been appended
- * since its lookup. A term is represented by its mark, the first 32 bits of its hash. Every node holds the same
- * positions with the same marks, even after a restart, because the marks are also in the read side (slot-index.ts). So
- * a comparison has the same result on every node.
+ * Holds the terms of the newest events, so that an append's condition can be checked against the events that were
+ * appended after the condition was looked up. A term is represented by its mark, the first 32 bits of its hash. Every
+ * node holds the same positions with the same marks, even after a restart, because the marks are also in the read side
+ * (slot-index.ts). So a comparison has the same result on every node.
  *
  * Two terms may have the same mark. This does no harm, because a match only means that the condition has to be looked
  * up again.
@@ -19,8 +19,8 @@ export function markOf(term: Term): number {
 }
 
 /**
- * The maximum number of marks that are compared for one condition. This takes a few milliseconds, during which nothing
- * else is applied. The limit affects verdicts, so it must be the same on every node.
+ * The maximum number of mark comparisons for one condition. That many comparisons take a few milliseconds, during which
+ * nothing else is applied. The limit affects verdicts, so it must be the same on every node.
  */
 const comparisonsMax = 2 ** 22
 
@@ -52,7 +52,7 @@ export class ConditionWindow {
     this.#ends[this.#head & (this.#ends.length - 1)] = this.#end
   }
 
-  /** Adds a mark of the event at head + 1. */
+  /** Adds a mark for the next event, the one at position head + 1. */
   add(mark: number): void {
     if (this.#end - this.#startOf(this.#first) === this.#marks.length) this.#growMarks()
     this.#marks[this.#end++ & (this.#marks.length - 1)] = mark
@@ -76,8 +76,8 @@ export class ConditionWindow {
   }
 
   /**
-   * Returns true if an event above `after` may match one of the items. Also returns true if the window does not reach
-   * back to `after`, or if there is too much to compare.
+   * Returns true if an event after the position `after` may match one of the items. Also returns true if the window
+   * does not reach back to `after`, or if the check would take too many comparisons.
    */
   mayMatch(items: readonly MarkedItem[], after: number): boolean {
     if (after < this.#first - 1) return true

@@ -11,13 +11,13 @@ import type { EventPlace, QueryItem } from '../event-store.ts'
 export interface Condition {
   /** Events at or below this position do not count. If it is 0, all events count. */
   readonly after: number
-  /** At least one. */
+  /** The items of the condition's query. There is at least one. */
   readonly items: readonly Required<QueryItem>[]
   /** The lookup has covered all events up to this position. 0 if the condition has not been looked up yet. */
   readonly through: number
   /**
-   * The newest event that matched and was visible. `tooBroad` if the lookup ended at its limit, before it had found a
-   * match or considered all events.
+   * The newest event that matched and was visible. `tooBroad` if the lookup hit its limit first, without finding a
+   * match and without checking all events.
    */
   readonly found: EventPlace | 'tooBroad' | undefined
 }
@@ -46,7 +46,7 @@ export function writeCondition(writer: ByteWriter, { after, items, through, foun
   else writer.u8(1).string(found.stream).u53(found.revision).u53(found.position)
 }
 
-/** Throws a MalformedError. */
+/** Decodes a condition. Throws a MalformedError if the bytes are invalid. */
 export function readCondition(reader: ByteReader): Condition {
   const after = reader.u53()
   const count = reader.u16()

@@ -3,7 +3,8 @@ import { recordIdOffset } from '@synod/event-record'
 import type { CommandWrite } from './append-command.ts'
 
 /**
- * Two events of an append that have the same id in the same stream. Their indexes start at 0 and run across all writes.
+ * Two events in one append that have the same id and go to the same stream. `first` and `second` are their indexes,
+ * counted from 0 across all writes of the append.
  */
 export interface DuplicateId {
   readonly stream: string
@@ -40,7 +41,10 @@ export function idOf(record: Bytes): Bytes {
   return record.slice(recordIdOffset, recordIdOffset + 16)
 }
 
-/** Compares 32-bit hashes of the ids. This is much faster than comparing the ids, and is enough for nearly every append. */
+/**
+ * A quick check for duplicate ids that compares their 32-bit hashes. This is much faster than comparing the ids, and
+ * rules out duplicates for nearly every append.
+ */
 function mayHaveDuplicate(records: readonly Bytes[], counts: (record: Bytes) => boolean): boolean {
   const hashes = new Set<number>()
   for (const record of records) {

@@ -1,4 +1,7 @@
-/** Validates appends, looks up their conditions, proposes them, and translates the verdicts. */
+/**
+ * Validates an append, looks up the events that match its condition, and proposes it. Then converts the verdict into a
+ * result or an error.
+ */
 import type { Bytes } from '@synod/codec'
 import { hasSubject } from '@synod/event-record'
 import { appendAnswer } from './append-answer.ts'
@@ -12,7 +15,10 @@ import type { StoreParts } from '../store-parts.ts'
 
 /** The maximum number of times that the condition of one append is looked up. */
 const lookupsMax = 5
-/** The maximum number of times that the data of one append is encrypted. */
+/**
+ * The maximum number of attempts to encrypt and propose one append. Another attempt is needed if a subject is forgotten
+ * in the meantime.
+ */
 const attemptsMax = 5
 
 interface Signalled {
@@ -49,7 +55,10 @@ export class StoreAppends {
       : this.#parts.proposing.propose(envelopeOf(append), options)
   }
 
-  /** Encrypts personal data. If its subject is forgotten before the verdict, the data is encrypted with the next key. */
+  /**
+   * Encrypts personal data and proposes the append. If a subject is forgotten before the append is applied, retries
+   * with that subject's next encryption key.
+   */
   async #proposeSealed(append: CheckedAppend, options: Signalled): Promise<Verdict> {
     for (let attempts = 0; attempts < attemptsMax; attempts++) {
       const records = await this.#parts.subjects.seal(append.records, options)
@@ -60,8 +69,8 @@ export class StoreAppends {
   }
 
   /**
-   * Other appends may match the condition between the lookup and the verdict. In that case, the condition is looked up
-   * again.
+   * Looks up the events that match the condition, and then proposes the append. Between the lookup and the verdict,
+   * another append may add an event that could match. In that case, the lookup is repeated.
    */
   async #proposeOnCondition({ command, ...append }: CheckedAppend, given: Condition, options: Signalled): Promise<Verdict> {
     let condition = given

@@ -27,7 +27,7 @@ export class StoreProposing {
     return this.propose({ version: commandVersion, principal, body, blobs: [] }, signal === undefined ? {} : { signal })
   }
 
-  /** Returns the machine's verdict. Rejects with an EventStoreError. */
+  /** Proposes the command and returns the state machine's verdict. On failure, rejects with an EventStoreError. */
   async propose(command: Envelope, options: { readonly signal?: AbortSignal }): Promise<Verdict> {
     this.checkOpen()
     const outcome = await this.#log.propose(command, options)

@@ -31,7 +31,7 @@ export interface RequestedChange {
    * entries contain neither.
    */
   readonly time?: number
-  /** The name of whoever asked. Empty if it is not known. */
+  /** The name of whoever requested the change. Empty if it is not known. */
   readonly principal: string
   readonly action: (typeof requestedActions)[number]
   /** The names of the streams, the group or the subject that the change affects. */

@@ -1,6 +1,6 @@
 /**
- * The tests that every read side must pass. Call `readSideConformance` in a test file. It needs only vitest. `make`
- * provides empty storage for each test.
+ * The tests that every read side must pass. Call `readSideConformance` in a test file. The suite needs only vitest.
+ * `make` provides empty storage for each test.
  */
 import { seededDice } from '@synod/codec'
 import { describe, expect, test } from 'vitest'
@@ -213,7 +213,7 @@ export function readSideConformance(name: string, make: () => Promise<ReadSideUn
   })
 }
 
-/** Numbers new streams without gaps, in the order of their first events, as the machine does. */
+/** Numbers new streams without gaps, in the order of their first events, as the state machine does. */
 function dense(events: readonly number[], samples: SampleFlushes): number[] {
   let known = Math.max(samples.mark.streams, samples.revisions.length - 1)
   const made = events.map((stream) => {

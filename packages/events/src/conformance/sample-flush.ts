@@ -2,8 +2,8 @@ import type { Cell, EventRow, Flush, KeyRow, Postings, ReadSideMark, SlotToFlush
 import { termOf, type Term } from '../read-side/terms.ts'
 
 /**
- * The events of one slot, each given as the number of its stream. New streams continue the numbering. A slot without
- * events has no row.
+ * The events of one slot. Each event is represented by the number of its stream. A new stream takes the next unused
+ * number. A slot without events has no row.
  */
 export type SampleSlot = readonly number[]
 
@@ -21,7 +21,10 @@ export class SampleFlushes {
   readonly postings = new Map<Term, number[]>()
   readonly cells = new Map<string, Cell>()
 
-  /** Each slot directly follows the previous one. Adds `keys` new keys and forgets the `forget` oldest ones. */
+  /**
+   * Builds the next flush, with consecutively numbered slots. `keys` is how many new idempotency keys to add, and
+   * `forget` is how many of the oldest ones to forget.
+   */
   next(slots: readonly SampleSlot[], keys = 0, forget = 0, cells: readonly Cell[] = []): Flush {
     const from = this.mark
     let { slot, position } = from
@@ -95,12 +98,18 @@ export class SampleFlushes {
   }
 }
 
-/** The names contain characters that are easily mishandled: a zero character, quotes, and a four-byte character. */
+/**
+ * Returns the name of a sample stream. The name contains characters that are easily mishandled: a NUL character,
+ * quotes, and a four-byte character.
+ */
 export function sampleName(number: number): string {
   return `stream ${number} \u0000'"\\ 𝄞`
 }
 
-/** Every event has the category, one in three has one of five types, and one in 97 has the tag. */
+/**
+ * Returns the terms of the sample event at this position. All events have the same category. Every third event has one
+ * of five types, and every 97th has the tag `rare`.
+ */
 export function sampleTerms(position: number): Term[] {
   const terms = [termOf('category', 'all')]
   if (position % 3 === 0) terms.push(termOf('type', `type ${position % 5}`))

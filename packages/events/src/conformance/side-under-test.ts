@@ -16,7 +16,8 @@ export interface ReadSideUnderTest {
 export const sampleSettings = 'idWindow=10 keysMax=10'
 
 /**
- * A read side that is opened before each test case and closed after it, with a model of what was flushed to it.
+ * A test fixture: a read side that is opened before each test case and closed after it. `samples` models what was
+ * flushed to it.
  */
 export class SideUnderTest {
   side!: ReadSide
@@ -37,7 +38,10 @@ export class SideUnderTest {
     })
   }
 
-  /** Opens another read side on the same storage, and checks that its mark matches what was flushed. */
+  /**
+   * Opens another read side on the same storage, and checks that the `ReadSideMark` it returns matches what was
+   * flushed.
+   */
   async reopen(): Promise<ReadSide> {
     const next = this.another()
     expect(await next.open(sampleSettings)).toEqual(this.samples.mark)
@@ -56,7 +60,7 @@ export class SideUnderTest {
   }
 }
 
-/** Returns the answer to a single question. */
+/** Sends a single postings query to the read side, and returns the positions found. */
 export async function positionsOf(side: ReadSide, term: Term, range: Omit<PostingsQuestion, 'term'>): Promise<readonly number[]> {
   const answers = await side.postingsOf([{ term, ...range }])
   expect(answers).toHaveLength(1)

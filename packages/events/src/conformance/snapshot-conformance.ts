@@ -1,5 +1,5 @@
 /**
- * Tests that another read side can be filled from a snapshot. Part of the suite in read-side-conformance.ts.
+ * Tests that a snapshot of one read side can be restored into another. Part of the suite in read-side-conformance.ts.
  */
 import type { Bytes } from '@synod/codec'
 import type { MachineSnapshot } from '@synod/log'
@@ -11,7 +11,7 @@ import { positionsOf, sampleSettings, SideUnderTest, type ReadSideUnderTest } fr
 interface Taken {
   readonly snapshot: MachineSnapshot
   readonly pages: readonly Bytes[]
-  /** The model as it was when the snapshot was taken. */
+  /** The model of the expected contents, copied when the snapshot was taken. */
   readonly samples: SampleFlushes
 }
 
@@ -29,7 +29,10 @@ export function snapshotConformance(make: () => Promise<ReadSideUnderTest>): voi
       await from.flush([[], [1, 1]], 0, 0, [cell('a', 9), cell('c', null)])
     }
 
-    /** Takes a snapshot and checks that reading its pages again returns the same bytes that the callback received. */
+    /**
+     * Takes a snapshot, and checks that its pages can be read again with the same bytes that `takeSnapshot` passed to
+     * its callback.
+     */
     const take = async (onPage = async (): Promise<void> => {}): Promise<Taken> => {
       const samples = Object.assign(new SampleFlushes(), structuredClone(from.samples))
       const told: Bytes[] = []

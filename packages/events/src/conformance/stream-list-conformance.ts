@@ -1,4 +1,7 @@
-/** Tests for what the list of streams needs: the names in order, and the last event of each stream. */
+/**
+ * Tests the two read side queries that are needed to list streams: reading stream names in order, and finding the last
+ * event of each stream.
+ */
 import { expect, test } from 'vitest'
 import type { EventRow } from '../read-side/read-side.ts'
 import { eventsOf } from './sample-flush.ts'
@@ -6,7 +9,8 @@ import type { SideUnderTest } from './side-under-test.ts'
 
 export function streamListConformance(use: SideUnderTest): void {
   test('streams are listed by name, in the order of UTF-8 bytes', async () => {
-    // JavaScript sorts `order-😀` before `order-\uffee`, because it compares surrogates.
+    // JavaScript sorts `order-😀` before `order-\uffee`, because it compares UTF-16 surrogates. In UTF-8, the order is
+    // reversed.
     const names = ['order', 'order-\uffee', 'order-😀', 'orders', 'a', 'order-1', 'Order-1', 'ÿ', 'order-\0']
     const streams = names.map((name, at) => ({ number: at + 1, name }))
     await use.side.flush({ ...use.samples.next([streams.map(({ number }) => number)]), streams })

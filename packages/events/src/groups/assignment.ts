@@ -1,12 +1,12 @@
 /**
  * Decides which member has which partition. The assignment is even: any two members' partition counts differ by at most
- * one. It is also sticky: a partition only moves if an even assignment requires it. The assignment depends only on the
- * previous one and on the members, so every node computes the same one.
+ * one. It is also sticky: a partition only moves if an even assignment requires it. The result depends only on the
+ * previous assignment and on the members, so it is the same on every node.
  */
 
 /**
- * `owners` is indexed by partition; an owner that is not in `members` has left. `members` are in
- * the order in which they joined.
+ * Returns the new owner of each partition. `owners` lists the previous owners, indexed by partition. An owner that is
+ * not in `members` has left the group. `members` is in the order in which the members joined.
  */
 export function assign(owners: readonly (string | undefined)[], members: readonly string[]): readonly (string | undefined)[] {
   if (members.length === 0) return owners.map(() => undefined)

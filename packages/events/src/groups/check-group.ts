@@ -37,7 +37,7 @@ function checkCount(name: string, value: number | undefined, max: number): void 
   throw invalid(`${name} must be an integer from 1 to ${max}, not ${String(value)}`)
 }
 
-/** Shortens a reason to the length that is stored. */
+/** Truncates a reason to the maximum length that can be stored. */
 export function shortReason(reason: string): string {
   let text = reason.toWellFormed()
   while (Buffer.byteLength(text) > groupFormat.reasonBytesMax)

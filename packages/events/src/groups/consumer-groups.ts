@@ -20,17 +20,17 @@ export interface GroupEvent extends RecordedEvent {
 export type GroupMessage = GroupNotice | { readonly kind: 'events'; readonly generation: number; readonly events: readonly GroupEvent[] }
 
 export interface ConsumeOptions {
-  /** Names the consumer in the status. Generated if absent. */
+  /** The consumer's name, as shown in the group's status. If omitted, a name is generated. */
   readonly consumer?: string
-  /** As in SubscribeOptions. */
+  /** Returns how many bytes of records the consumer accepts in the next message, as in SubscribeOptions. */
   readonly room?: () => number | Promise<number>
   readonly signal?: AbortSignal
 }
 
 export interface GroupConsumer {
   /**
-   * May be called once. Ends when the signal aborts, the store closes (`unavailable`) or the group is
-   * deleted (`group_not_found`).
+   * Returns the consumer's messages. May only be called once. The iteration ends when the signal aborts, the store
+   * closes (`unavailable`) or the group is deleted (`group_not_found`).
    */
   messages(): AsyncIterable<GroupMessage>
   /**
@@ -40,29 +40,32 @@ export interface GroupConsumer {
    */
   begin(generation: number, positions: readonly number[]): void
   /**
-   * The result comes as a `settled` or a `stale` message. Events can be acknowledged in any order, and even after their
-   * deadline, as long as their generation is still the current one.
+   * Acknowledges events. The result arrives as a `settled` or a `stale` message. Events can be acknowledged in any
+   * order, and even after their deadline, as long as their generation is still the current one.
    */
   acknowledge(generation: number, positions: readonly number[]): void
   reject(generation: number, position: number, rejection: Rejection, reason?: string): void
 }
 
-/** Every method rejects with an EventStoreError. */
+/** When a method fails, it rejects with an EventStoreError. */
 export interface ConsumerGroups {
   /**
    * Creates the group, or changes its `ackDeadlineMs`, `attemptsMax` and `parkedMax`. Rejects with `group_exists` if
    * anything else differs.
    */
   put(group: string, definition: GroupDefinition, options?: Pick<ChangeOptions, 'principal'>): Promise<GroupStatus>
-  /** Rejects with `group_not_found` if there is no such group. So do `get`, `parked` and `replay`. */
+  /** Rejects with `group_not_found` if there is no such group, as do `get`, `parked` and `replay`. */
   delete(group: string, options?: Pick<ChangeOptions, 'principal'>): Promise<void>
   get(group: string): Promise<GroupStatus>
-  /** `local` returns what this node has, without asking the other nodes. Defaults to `linearizable`. */
+  /**
+   * Lists all groups. With `consistency: 'local'`, returns this node's state without asking the other nodes. The
+   * default is `linearizable`.
+   */
   list(options?: { readonly consistency?: Consistency }): Promise<readonly GroupStatus[]>
   parked(group: string, options: { readonly after?: number; readonly limit: number }): Promise<readonly ParkedEvent[]>
   /**
-   * Delivers parked events again, in order and before the other events with their keys. Without `positions`, all parked
-   * events are replayed.
+   * Delivers parked events again, in order. Each one is delivered ahead of the other events with the same key. Without
+   * `positions`, all parked events are replayed.
    */
   replay(
     group: string,

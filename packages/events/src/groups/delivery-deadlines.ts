@@ -6,14 +6,16 @@ export interface DeliveryDeadlinesOptions {
   readonly scheduler: Scheduler
   readonly consumers: Iterable<LocalConsumer>
   readonly deadlineMs: () => number
-  /** `now` is the same for all events that are late together. */
+  /**
+   * Called for each event that has missed its deadline. `now` is the same for all events that are found in one check.
+   */
   readonly onLate: (consumer: LocalConsumer, position: number, now: number) => void
 }
 
 export class DeliveryDeadlines {
   readonly #options: DeliveryDeadlinesOptions
   #cancelTimer: (() => void) | undefined
-  /** The deadline that the timer was set for. */
+  /** The value of `deadlineMs()` when the timer was set. */
   #deadlineMs = 0
 
   constructor(options: DeliveryDeadlinesOptions) {

@@ -1,8 +1,8 @@
 /**
  * The commands of consumer groups, and the machine's answers. A member represents a consumer in a group, and is
- * identified by (instance, number). Each time a node opens its store, that is a new instance with a unique name. A
- * heartbeat covers all members of an instance. If a consumer leaves while its node is running, the node proposes
- * `leave`.
+ * identified by (instance, number). An instance is one run of a node: each time the node opens its store, it becomes a
+ * new instance with a unique name. A heartbeat covers all members of an instance. If a consumer leaves while its node
+ * is running, the node proposes `leave`.
  */
 import { bool, checked, list, messages, optional, record, u53, type ByteReader, type Bytes, text, hex } from '@synod/codec'
 import { kindWriter } from '../machine/command-kinds.ts'
@@ -20,8 +20,8 @@ export interface Failure {
   readonly stream: string
   readonly revision: number
   /**
-   * True if the event is parked regardless of its number of attempts. Otherwise, it is only parked after its last
-   * attempt.
+   * True if the event is to be parked regardless of its number of attempts. If false, the event is only parked once it
+   * has reached `attemptsMax`.
    */
   readonly parks: boolean
   readonly reason: string
@@ -31,7 +31,10 @@ export interface Failure {
 export interface PartitionReport {
   readonly number: number
   readonly partition: number
-  /** Every event of the partition up to this position is settled, or listed in `settled`. */
+  /**
+   * Every event of the partition up to this position is settled or acknowledged, except for events that are being
+   * replayed.
+   */
   readonly through: number
   /**
    * The positions of events that were acknowledged, skipped or hidden. Above `through`, this lists all of them. Up to
@@ -54,7 +57,10 @@ export type GroupCommand =
     }
   | { readonly kind: 'leave'; readonly group: string; readonly instance: string; readonly numbers: readonly number[] }
   | { readonly kind: 'heartbeat'; readonly instance: string }
-  /** `seen` is the slot of the instance's last heartbeat, as far as the proposing node knows. */
+  /**
+   * Removes all members of an instance that has gone silent. `seen` is the slot of the instance's last heartbeat, as
+   * far as the proposing node knows.
+   */
   | { readonly kind: 'expire'; readonly instance: string; readonly seen: number }
   | {
       readonly kind: 'settle'
@@ -67,7 +73,10 @@ export type GroupCommand =
   | { readonly kind: 'replay'; readonly group: string; readonly positions?: readonly number[] | undefined }
 
 export type GroupVerdict =
-  /** `count` is the number of replayed events, or 0 for other commands. */
+  /**
+   * `count` is the number of replayed events for `replay`, the number of removed members for `expire`, and 0 for other
+   * commands.
+   */
   | { readonly result: 'done'; readonly generation: number; readonly count: number }
   | { readonly result: 'notFound' }
   /** The group exists, but the fixed part of its definition is different. */
@@ -75,10 +84,10 @@ export type GroupVerdict =
   | { readonly result: 'full'; readonly what: 'groups' | 'consumers' }
   /** Nothing was changed, because the command is for another generation, or from a member that has left. */
   | { readonly result: 'stale'; readonly generation: number }
-  /** Nothing was changed in the refused partitions. */
+  /** The reports were applied, except for the partitions in `refused`, which are unchanged. */
   | { readonly result: 'settled'; readonly generation: number; readonly refused: readonly number[] }
 
-/** The name of a key: a part of its hash, in hexadecimal (partition-key.ts). */
+/** The name of an event's key. The name is a shortened hash of the key, in hexadecimal (partition-key.ts). */
 export const keyShape = hex(8)
 
 export const positionsShape = list(u53, 8)
@@ -123,7 +132,10 @@ export function encodeGroupCommand(command: GroupCommand): Bytes {
     .finish()
 }
 
-/** Reads a command to its end, starting after its kind (command-kinds.ts). Throws a MalformedError. */
+/**
+ * Decodes a command from the rest of the reader, which must be positioned after the kind (command-kinds.ts). Throws a
+ * MalformedError if the command is invalid.
+ */
 export function readGroupCommand(reader: ByteReader): GroupCommand {
   return commands.decode(reader.raw(reader.remaining))
 }

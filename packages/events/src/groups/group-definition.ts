@@ -27,8 +27,8 @@ export function definitionParts(definition: GroupDefinition): DefinitionParts {
 }
 
 /**
- * Puts the fields into a fixed order and leaves out those that exclude nothing, so that equivalent filters have the
- * same JSON.
+ * Normalises a filter, so that equivalent filters have the same JSON. Puts the fields into a fixed order, and leaves
+ * out empty lists, which do not restrict the filter.
  */
 function plain({ items = [], prefixes = [], categories = [] }: EventFilter): EventFilter {
   const fields: Required<EventFilter> = {
@@ -39,7 +39,7 @@ function plain({ items = [], prefixes = [], categories = [] }: EventFilter): Eve
   return Object.fromEntries(Object.entries(fields).filter(([, values]) => values.length > 0))
 }
 
-/** Throws a MalformedError if the fixed part is invalid. */
+/** Assembles a complete definition from its parts. Throws a MalformedError if the JSON text in `fixed` is invalid. */
 export function wholeDefinition({ fixed, ackDeadlineMs, attemptsMax, parkedMax }: DefinitionParts): Required<GroupDefinition> {
   return { ...readFixed(fixed), ackDeadlineMs, attemptsMax, parkedMax }
 }

@@ -3,10 +3,10 @@
  * node with consumers of the group has a dispatcher. The dispatchers do not talk to each other. Each follows the
  * replicated state.
  *
- * Only one command of the group is proposed at a time. Acknowledgements that arrive in the meantime go into the next
- * one. If the outcome of a command is unknown, it is proposed again, because applying it twice does no harm. The only
- * exception is a join that is applied after its consumer has left. `StoreGroups` removes the member that such a join
- * creates.
+ * A dispatcher proposes only one command at a time. Acknowledgements that arrive in the meantime go into the next
+ * command. If the outcome of a command is unknown, the command is proposed again, because applying it twice does no
+ * harm. There is one exception: a join that is applied after its consumer has left creates a member without a consumer.
+ * `StoreGroups` removes such members.
  */
 import type { Scheduler } from '@synod/scheduler'
 import type { EventLimits } from '../limits/event-limits.ts'
@@ -36,7 +36,7 @@ export interface GroupDispatcherOptions {
   readonly view: () => GroupView | undefined
   /** Returns a number other than 0 that has not been used since this store was opened. */
   readonly drawNumber: () => number
-  /** Rejects if the outcome is unknown, or if nothing was done. */
+  /** Rejects if the outcome is unknown, or if the command was not carried out. */
   readonly propose: (command: GroupCommand) => Promise<GroupVerdict>
   /** Returns how many groups have consumers on this node. These groups share `groupHeldBytesMax`. */
   readonly localGroupCount: () => number
@@ -48,19 +48,22 @@ export interface LocalPartition {
   readonly feed: PartitionFeed
   /** How many of the partition's events the consumer has received but not answered. */
   readonly inFlight: number
-  /** The oldest event that is not settled, if the consumer has it. */
+  /** The partition's oldest unsettled event, if it has been delivered to the consumer and not answered yet. */
   readonly oldest: DeliveredEvent | undefined
   /** True if the deadline of the oldest event has passed, and no further attempt has begun. */
   readonly isLate: boolean
 }
 
 /**
- * The maximum number of events of one group that this node holds. These are the events that were read for its consumers
- * here and are not settled yet. Each of the group's partitions here has an equal share. The node only reads more events
- * for a partition when that partition's share has room.
+ * The maximum number of events that this node holds for one group. An event is held from when it is read for a local
+ * consumer until it is settled. The limit is divided equally among the group's partitions on this node. The node stops
+ * reading events for a partition when the partition has reached its share.
  */
 const groupHeldEventsMax = 4096
-/** The maximum size of the events that all groups together hold on this node. A partition may always hold one event. */
+/**
+ * The maximum total size of the events held on this node, across all groups. Regardless of this limit, a partition may
+ * always hold one event.
+ */
 const groupHeldBytesMax = 64 * 1024 * 1024
 const joinMs = 5000
 
@@ -70,12 +73,12 @@ export class GroupDispatcher implements EventSource {
   readonly #scan: GroupScan
   readonly #deadlines: DeliveryDeadlines
   /**
-   * The group that the first consumer joined. If `view` returns another object, the group was deleted and then created
-   * again with the same name.
+   * The state of the group that the first consumer joined. If `options.view()` later returns a different object, the
+   * group was deleted and then created again with the same name.
    */
   #view: GroupView | undefined
   #local: LocalGroup | undefined
-  /** Must be called when there may be something to propose. */
+  /** Proposes the next command. Must be called whenever there may be something to propose. */
   readonly #pump: () => void
   #isLooking = false
   #isProgressDue = false
@@ -152,7 +155,8 @@ export class GroupDispatcher implements EventSource {
 
   reject(consumer: LocalConsumer, generation: number, position: number, rejection: Rejection, reason: string): void {
     if (rejection === 'skip') return this.acknowledge(consumer, generation, [position])
-    // The attempt has already failed because of its deadline, and the event will be delivered again.
+    // Ignore a request to retry that arrives after the deadline. The missed deadline has already counted as a failed
+    // attempt, and the event will be delivered again.
     if (rejection === 'retry' && generation === this.#local?.generation && consumer.late.has(position)) return
     const feed = this.#take(consumer, generation, position)
     const isTaken = feed?.reject(position, rejection === 'park', reason) === true
@@ -165,7 +169,7 @@ export class GroupDispatcher implements EventSource {
 
   #answered(consumer: LocalConsumer, generation: number, stale: readonly number[]): void {
     if (stale.length > 0) consumer.notify({ kind: 'stale', generation, positions: stale })
-    // The consumer's window has room again, and the next event of the same key may be delivered.
+    // The consumer has room for more events again, and the next event with the same key may now be delivered.
     consumer.wake()
     this.#scan.wake()
     this.#pump()
@@ -186,8 +190,8 @@ export class GroupDispatcher implements EventSource {
   }
 
   /**
-   * Called when a command has changed the group. The dispatcher looks at the group in a later turn of the event loop,
-   * so that it handles many changes together.
+   * Called when a command has changed the group. The dispatcher reads the group's new state in a later turn of the
+   * event loop, so that it can handle many changes together.
    */
   onApplied(): void {
     if (this.#isLooking) return
@@ -231,7 +235,7 @@ export class GroupDispatcher implements EventSource {
       this.#view = view
       return
     }
-    // This node was thought to be dead, so the consumer has to join again as a new member.
+    // The member was removed because this node was presumed dead. The consumer has to join again as a new member.
     consumer.state = 'joining'
     consumer.number = 0
     consumer.hasJoined = false
@@ -290,7 +294,8 @@ export class GroupDispatcher implements EventSource {
     const { group, instance } = this.#options
     const settlement = local && GroupSettlement.begin(local, group, instance, this.#isProgressDue)
     if (settlement === undefined) return undefined
-    // The flag stays set until there is something to report, because the scan may not have advanced yet.
+    // Clear the flag only when there is progress to report. If there is none, the scan may simply not have advanced
+    // yet, so the flag stays set.
     this.#isProgressDue = false
     return {
       command: settlement.command,
@@ -308,10 +313,12 @@ export class GroupDispatcher implements EventSource {
     }
     if (verdict.result === 'settled') settlement.onSettled()
     else settlement.onStale()
-    // Some parked events may have been hidden since. Settling them makes room to park other events.
+    // `isStopped` means that an event must be parked, but the group has reached `parkedMax`. Retention may have hidden
+    // some of the parked events by now, and settling those makes room.
     if (settlement.isStopped) this.#scan.settleHidden()
     else this.#scan.wake()
-    // If the settlement was stale, the newer generation has been applied here by now.
+    // A `stale` verdict means that this node has applied a newer generation in the meantime. In that case, the
+    // dispatcher has to switch to that generation.
     this.#look()
   }
 
@@ -380,8 +387,8 @@ export class GroupDispatcher implements EventSource {
 }
 
 /**
- * If an event's handler had started, that counts as an attempt, whatever happened to the consumer, because the event
- * may have crashed the consumer. Events that were still waiting do not count.
+ * Records a failed attempt for each event whose handler had started. It does not matter why the consumer went away,
+ * because the event itself may have crashed it. No attempt is counted for events that were still waiting.
  */
 function failBegun({ inFlight }: LocalConsumer): void {
   for (const [position, { feed, begunAt }] of inFlight)

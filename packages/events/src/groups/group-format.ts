@@ -1,6 +1,6 @@
 /**
- * The limits on consumer groups. They affect verdicts, so they are the same on every node, and change only together
- * with the version of the commands.
+ * The limits on consumer groups. They affect verdicts (the state machine's answers to commands), so they are the same
+ * on every node. Changing them requires a new command version.
  */
 export const groupFormat = {
   groupsMax: 1000,
@@ -16,7 +16,10 @@ export const groupFormat = {
    * the partition waits for the older event.
    */
   settledAboveMax: 1024,
-  /** The maximum size of a definition's fixed part, as JSON. */
+  /**
+   * The maximum size, as JSON, of the part of a group's definition that never changes: its filter, start and
+   * partitioning.
+   */
   definitionBytesMax: 64 * 1024,
   consumerBytesMax: 256,
   nodeBytesMax: 256,
@@ -25,7 +28,7 @@ export const groupFormat = {
   reasonBytesMax: 256,
 } as const
 
-/** A name must be valid, without escaping, as a metric label and in a cell's key. */
+/** The pattern for group names. A name must be usable without escaping, both as a metric label and in a cell's key. */
 const name = /^[A-Za-z0-9][A-Za-z0-9._:-]{0,127}$/
 
 export function isGroupName(text: string): boolean {

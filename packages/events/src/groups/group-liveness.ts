@@ -1,13 +1,13 @@
 /**
- * Finds out which nodes with consumers are alive. Each such node proposes a heartbeat every few seconds. A node
- * proposes to expire another node when it has applied no heartbeat from that node for `groupMemberSilenceMs`, measured
- * by its own monotonic clock. The proposal names the last known heartbeat. The machine refuses the proposal if a later
+ * Tracks which of the nodes that have consumers are alive. Each such node proposes a heartbeat every few seconds. If
+ * node A has applied no heartbeat from node B for `groupMemberSilenceMs`, measured on A's monotonic clock, A proposes
+ * to expire B. The proposal names the last heartbeat that A knows of. The state machine refuses the proposal if a later
  * heartbeat was decided. So a node that lags behind cannot expire a live node, and the verdict does not depend on any
  * clock.
  *
  * After a restart, a node immediately proposes to expire its earlier instance.
  *
- * A node whose own heartbeats are not answered ends its consumers with an error, so that they can move to another node.
+ * If a node's own heartbeats go unanswered, it ends its consumers with an error, so that they can move to another node.
  */
 import type { Scheduler } from '@synod/scheduler'
 import type { EventLimits } from '../limits/event-limits.ts'
@@ -16,16 +16,16 @@ import type { GroupsView } from './group-part.ts'
 
 export interface GroupLivenessOptions {
   readonly instance: string
-  /** The name of the node, which stays the same when it is restarted. Empty if it has none. */
+  /** The node's name, which stays the same across restarts. Empty if the node has no name. */
   readonly node: string
   readonly groups: GroupsView
   readonly scheduler: Scheduler
   readonly limits: Pick<EventLimits, 'groupHeartbeatMs' | 'groupMemberSilenceMs'>
-  /** Rejects if the outcome is unknown. */
+  /** Proposes a command to the log. Rejects if the outcome is unknown. */
   readonly propose: (command: GroupCommand) => Promise<unknown>
-  /** Called when no heartbeat of this node has been decided for too long. */
+  /** Called when too much time has passed since a heartbeat of this node was last decided. */
   readonly onSilent: () => void
-  /** Called whenever the other nodes are checked, as long as there are consumers anywhere. */
+  /** Called at each periodic check of the other nodes. These checks only run while some node has consumers. */
   readonly onLook: (now: number) => void
 }
 
@@ -52,7 +52,7 @@ export class GroupLiveness {
     this.#cancelTimer?.()
   }
 
-  /** While there are no consumers anywhere, a store needs no timer. */
+  /** Sets the timer for the next heartbeat and check. No timer is needed while no node has consumers. */
   #arm(): void {
     const { scheduler, groups, limits } = this.#options
     if (this.#isStopped || this.#cancelTimer !== undefined || groups.instances().size === 0) return
@@ -86,7 +86,8 @@ export class GroupLiveness {
       await propose({ kind: 'heartbeat', instance })
       this.#beatenAt = scheduler.now()
     } catch {
-      // The next heartbeat is due soon. If none succeeds for a long time, `onSilent` is called.
+      // Ignore the failure, because the next heartbeat is due soon. If no heartbeat succeeds for a long time,
+      // `onSilent` is called.
     } finally {
       this.#isBeating = false
     }
@@ -107,8 +108,8 @@ export class GroupLiveness {
       const isSilent = heard?.seen === seen && now - heard.at >= limits.groupMemberSilenceMs
       if (isSilent || wasThisNode) {
         this.#heard.set(instance, { seen, at: now })
-        // If there is no answer, the command is proposed again after another period of silence. The other nodes do the
-        // same.
+        // If the proposal gets no answer, this node repeats it after another `groupMemberSilenceMs`. The other nodes
+        // also propose to expire the instance.
         void propose({ kind: 'expire', instance, seen }).catch(() => {})
       }
     }

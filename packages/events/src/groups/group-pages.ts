@@ -22,8 +22,8 @@ export class GroupPages {
   }
 
   /**
-   * Returns the next events, starting at position `from`, that pass the filter. All events up to `considered` were
-   * looked at.
+   * Returns the next page of events that pass the filter, starting at position `from`. `considered` is the last
+   * position that was scanned.
    */
   async page(filter: EventFilter, from: number): Promise<{ readonly events: readonly RecordedEvent[]; readonly considered: number }> {
     const { subscriptionPageEventsMax: limit, subscriptionPageBytesMax: bytesMax, scanEventsMax: scanMax } = this.#limits
@@ -44,7 +44,7 @@ export class GroupPages {
     }
   }
 
-  /** Returns the positions of the events that retention hides now. */
+  /** Of the given events, returns the positions of those that retention has hidden. */
   async hidden(places: Iterable<EventPlace>): Promise<readonly number[]> {
     const { visibility } = this.#index
     if (visibility.hidesNothing) return []
@@ -57,7 +57,10 @@ export class GroupPages {
     return this.#index.tail.head
   }
 
-  /** The ticket fires when an event that passes the filter is applied. Without a filter, any event fires it. */
+  /**
+   * Returns a ticket that fires when an event that passes the filter is applied. Without a filter, it fires for any
+   * event.
+   */
   ticket(filter: EventFilter | undefined, onFired: () => void): Ticket {
     return this.#index.advance.ticket({ filter }, onFired)
   }

@@ -1,14 +1,15 @@
 /**
  * The part of the state machine that handles consumer groups. It holds all groups in memory and applies the commands
- * that change them. Each time a node opens its store, that is a new instance (group-command.ts). Changes are written as
- * cells, so that the cost of a flush depends only on what has changed:
+ * that change them. It also tracks instances: a node becomes a new instance each time it opens its store
+ * (group-command.ts). Changes are written as cells, so that the cost of a flush depends only on what has changed:
  *
  *   group/<name>                                 definition, members, owners, generation
  *   group/<name>/p/<partition>                   how far the partition has got
  *   group/<name>/parked/<partition>/<position>   one parked event
  *   group-instance/<instance>                    the name of its node, and the slot of its last heartbeat
  *
- * This part never reads events. The node that delivers an event applies the filter and finds its partition.
+ * This part never reads events. The node that delivers an event checks it against the group's filter and determines its
+ * partition.
  */
 import { record, u53, type ByteReader, text } from '@synod/codec'
 import type { CommandAt, Envelope } from '@synod/log'
@@ -25,20 +26,20 @@ import { parkedShape, PartitionState } from './partition-state.ts'
 export interface GroupInstance {
   readonly node: string
   /**
-   * The slot of the instance's last heartbeat or, before the first heartbeat, of its first join. It grows with every
-   * heartbeat.
+   * The slot of the instance's last heartbeat. Until the first heartbeat, it is the slot of the instance's first join.
+   * It grows with every heartbeat.
    */
   readonly seen: number
 }
 
-/** The groups as this node has applied them so far. */
+/** The state of all groups, as far as this node has applied the log. */
 export interface GroupsView {
   get(group: string): GroupView | undefined
   all(): Iterable<GroupView>
   instances(): ReadonlyMap<string, GroupInstance>
   /**
-   * Calls the listener while a command is being applied. The argument is the name of the group that changed, or
-   * undefined if only an instance changed. The listener must be quick and never throw.
+   * Registers a listener for changes. It is called while a command is being applied. Its argument is the name of the
+   * group that changed, or undefined if only an instance changed. The listener must be quick and never throw.
    */
   listen(listener: (group: string | undefined) => void): () => void
 }
@@ -53,7 +54,7 @@ export class GroupPart implements CommandPart<GroupCommand>, GroupsView {
   readonly #instances = new Map<string, { readonly node: string; seen: number; members: number }>()
   readonly #listeners = new Set<(group: string | undefined) => void>()
 
-  /** `head` returns the last position as of the command that is being judged. */
+  /** `head` returns the position of the last event as of the command that is being applied. */
   constructor(readSide: Pick<ReadSide, 'cells'>, builder: Pick<SlotBuilder, 'cell'>, head: () => number) {
     this.#readSide = readSide
     this.#builder = builder
@@ -176,7 +177,10 @@ export class GroupPart implements CommandPart<GroupCommand>, GroupsView {
     return { result: 'done', generation: 0, count: 0 }
   }
 
-  /** Refused if a later heartbeat is known, because the node that proposed the command was behind. */
+  /**
+   * Removes a silent instance's members from all groups. The command is refused if there has been a heartbeat after
+   * `seen`, which means that the proposing node had outdated information.
+   */
   #expire(instance: string, seen: number): GroupVerdict {
     const known = this.#instances.get(instance)
     if (known === undefined || known.seen !== seen) return { result: 'stale', generation: 0 }

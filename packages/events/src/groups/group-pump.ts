@@ -3,7 +3,7 @@ import type { Scheduler } from '@synod/scheduler'
 import { EventStoreError } from '../event-store-error.ts'
 import type { GroupCommand, GroupVerdict } from './group-command.ts'
 
-/** A command, and what to do when its outcome is known, or stays unknown. */
+/** A command, with two callbacks: one for its verdict, and one that is called if its outcome is unknown. */
 export interface Step {
   readonly command: GroupCommand
   readonly onVerdict: (verdict: GroupVerdict) => void
@@ -12,7 +12,7 @@ export interface Step {
 
 export interface GroupPumpOptions {
   readonly scheduler: Scheduler
-  /** Rejects if the outcome is unknown, or if nothing was done. */
+  /** Rejects if the outcome is unknown, or if the command was not carried out. */
   readonly propose: (command: GroupCommand) => Promise<GroupVerdict>
   /** Returns the next command, or undefined if there is nothing to propose. */
   readonly next: () => Step | undefined

@@ -1,7 +1,8 @@
 /**
  * Reads the events for all of a group's consumers on this node in one shared scan. Each partition remembers how far it
- * has been read. The scan skips a full partition until half of that partition's events are settled. The scan alternates
- * between the partition that is farthest behind and the one that is farthest ahead, so that neither has to wait long.
+ * has been read. Once a partition is full, the scan skips it until it is at most half full, in both events and bytes.
+ * The scan alternates between the partition that is farthest behind and the one that is farthest ahead, so that neither
+ * has to wait long.
  */
 import { pause, type Scheduler } from '@synod/scheduler'
 import type { GroupDefinition } from './consumer-groups.ts'
@@ -9,7 +10,7 @@ import type { GroupPages } from './group-pages.ts'
 import { keyOf } from './partition-key.ts'
 import type { FeedShare, PartitionFeed } from './partition-feed.ts'
 
-/** The partitions of one generation whose consumers are on this node. */
+/** The feeds of the partitions that are assigned to this node's consumers in one generation. */
 export interface FeedSet {
   readonly definition: Required<GroupDefinition>
   readonly feeds: ReadonlyMap<number, PartitionFeed>
@@ -19,7 +20,7 @@ export interface FeedSet {
 export interface GroupScanOptions {
   readonly pages: GroupPages
   readonly scheduler: Scheduler
-  /** Returns the FeedSet of the current generation. Each generation has its own object. */
+  /** Returns the FeedSet of the current generation. A new generation always has a new FeedSet object. */
   readonly feeds: () => FeedSet | undefined
   /** Called when something was read for these partitions. */
   readonly onRead: (feeds: Iterable<PartitionFeed>) => void
@@ -45,7 +46,7 @@ export class GroupScan {
     this.#wake()
   }
 
-  /** Makes the scan look for events that have been hidden since they were read or parked. */
+  /** Makes the scan find and settle the events that retention has hidden since they were read or parked. */
   settleHidden(): void {
     this.#isHiddenDue = true
     this.wake()
@@ -70,7 +71,8 @@ export class GroupScan {
         else await new Promise<void>((resolve) => scheduler.defer(resolve))
       } catch (error) {
         onFailure(error)
-        // The failure has ended all consumers here. The scan continues for consumers that join later.
+        // `onFailure` has ended all of the group's consumers on this node. Keep the scan running for consumers that
+        // join later.
         await pause(scheduler, failureMs)
       } finally {
         ticket.cancel()
@@ -78,7 +80,10 @@ export class GroupScan {
     }
   }
 
-  /** Returns false if there is nothing to read for any partition. */
+  /**
+   * Reads the next events for the partitions that have room. Returns false if there was nothing to read for any of
+   * them.
+   */
   async #read(): Promise<boolean> {
     const set = this.#options.feeds()
     if (set === undefined) return false
@@ -107,8 +112,8 @@ export class GroupScan {
   }
 
   /**
-   * An event that retention hides is settled, whatever stage it is in. Otherwise later events would wait for it
-   * forever, or be parked because of it.
+   * Settles the events that retention has hidden, whatever stage they are in. Otherwise, later events would wait
+   * forever for a hidden event, or be parked because of it.
    */
   async #settleHidden(set: FeedSet, feeds: Iterable<PartitionFeed>): Promise<void> {
     const settled: PartitionFeed[] = []
@@ -127,8 +132,8 @@ export class GroupScan {
     const { filter, partitionBy, partitions } = set.definition
     const { events, considered } = await this.#options.pages.page(filter, from)
     if (this.#options.feeds() !== set) return
-    // Leave out partitions that have not been read up to the beginning of this page yet. They would miss the events in
-    // between.
+    // Give this page only to the partitions whose read position lies within it. A partition that is further behind
+    // would miss the events before the page.
     const reading = new Map(feeds.filter(({ next }) => next >= from && next <= considered).map((feed) => [feed.partition, feed]))
     const read = [...reading.values()]
     const keys = events.map((event) => keyOf(event, partitionBy))
@@ -155,8 +160,8 @@ export class GroupScan {
 }
 
 /**
- * Once a partition is full, it counts as full until half of its share is free. This avoids reading a page again every
- * time one event is settled.
+ * Once a partition is full, it counts as full until it holds at most half of the events and bytes that `share` allows.
+ * This avoids rereading a page every time a single event is settled.
  */
 function hasRoom(feed: PartitionFeed, share: FeedShare): boolean {
   if (!feed.hasRoom(share)) return false

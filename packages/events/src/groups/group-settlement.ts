@@ -7,7 +7,7 @@ import type { LocalGroup } from './local-group.ts'
 import type { PartitionFeed } from './partition-feed.ts'
 
 /**
- * Reports are added to a settlement until it has at least this many positions. The remaining reports go into the next
+ * A settlement takes no more reports once it contains this many positions. The remaining reports go into the next
  * settlement.
  */
 const positionsMax = 4096
@@ -24,8 +24,8 @@ export class GroupSettlement {
   }
 
   /**
-   * With `isAll`, partitions that have nothing to settle also report how far they have got. Returns undefined if there
-   * is nothing to report.
+   * Collects the partitions' pending reports into a settlement. If `isAll` is true, partitions that have nothing to
+   * settle also report their progress. Returns undefined if there is nothing to report.
    */
   static begin(local: LocalGroup, group: string, instance: string, isAll: boolean): GroupSettlement | undefined {
     const feeds: PartitionFeed[] = []
@@ -43,7 +43,7 @@ export class GroupSettlement {
     return new GroupSettlement(local, feeds, { kind: 'settle', group, instance, generation: local.generation, parts })
   }
 
-  /** True if one of the settlement's partitions has to park an event, but the group's limit is reached. */
+  /** True if one of the settlement's partitions has to park an event, but the group has reached `parkedMax`. */
   get isStopped(): boolean {
     return this.#feeds.some((feed) => feed.isStopped)
   }
@@ -60,9 +60,9 @@ export class GroupSettlement {
   }
 
   /**
-   * Called when it is unknown whether the command was applied. If the generation is still the same, everything is
-   * reported again. Otherwise the report can no longer take effect, and the replicated state shows whether it has
-   * already been applied.
+   * Called when it is unknown whether the command was applied. If the generation has not changed, everything is
+   * reported again. If the generation has changed, the command has either been applied already or never will be, and
+   * the replicated state shows which.
    */
   onUnknown(present: LocalGroup | undefined): void {
     for (const feed of this.#feeds) {

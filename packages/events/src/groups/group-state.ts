@@ -1,9 +1,9 @@
 /**
  * The replicated state of one group, as a pure state machine. Its generation goes up whenever a partition gets a new
- * owner, or events are replayed. A report about an earlier generation, or from a member that does not own the
- * partition, changes nothing.
+ * owner, or events are replayed. A progress report is ignored if it is for an earlier generation, or if it comes from a
+ * member that does not own the partition.
  *
- * A partition without any report is settled up to the group's `start`.
+ * Until its first report, a partition counts as settled up to the group's `start`.
  */
 import { list, record, u53, type Bytes, text } from '@synod/codec'
 import { decodeCell, encodeCell } from '../read-side/cells.ts'
@@ -35,7 +35,7 @@ export interface GroupView {
   readonly generation: number
   /** The members by id, in the order in which they joined. */
   readonly members: ReadonlyMap<string, GroupMember>
-  /** The id of the member that has each partition, indexed by partition. */
+  /** The owner of each partition, as a member id, indexed by partition. */
   readonly owners: readonly (string | undefined)[]
   /** How many events are parked, or were replayed and have not been settled since. `parkedMax` limits this number. */
   readonly setAside: number
@@ -115,7 +115,10 @@ export class GroupState implements GroupView {
     return gone
   }
 
-  /** Returns the partitions whose reports were refused. A refused report changes nothing. */
+  /**
+   * Applies the progress reports from an instance. Returns the partitions whose reports were refused. A refused report
+   * changes nothing.
+   */
   settle(instance: string, parts: readonly PartitionReport[]): readonly number[] {
     const { attemptsMax, parkedMax } = this.#definition
     const refused: number[] = []
@@ -134,7 +137,10 @@ export class GroupState implements GroupView {
     return refused
   }
 
-  /** Returns how many events were replayed. */
+  /**
+   * Replays the parked events at `positions`, or all parked events if `positions` is undefined. Returns how many events
+   * were replayed.
+   */
   replay(positions: readonly number[] | undefined): number {
     const wanted = positions === undefined ? undefined : new Set(positions)
     let replayed = 0
@@ -160,7 +166,8 @@ export class GroupState implements GroupView {
   #newGeneration(): void {
     this.generation++
     this.isChanged = true
-    // Events that could not be parked are delivered again, and may be acknowledged this time.
+    // Resume the stopped partitions. A partition stops at an event if there is no room to park that event. The event is
+    // delivered again in the new generation, and may be acknowledged this time.
     for (const [partition, state] of this.partitions()) {
       if (state.stoppedAt === 0) continue
       state.stoppedAt = 0
@@ -184,7 +191,7 @@ export class GroupState implements GroupView {
     })
   }
 
-  /** Throws a ReadSideError. */
+  /** Throws a ReadSideError if the bytes cannot be decoded. */
   static decode(name: string, bytes: Bytes): GroupState {
     return decodeCell(`group/${name}`, bytes, (reader) => {
       const state = new GroupState(name, definitionShape.read(reader), reader.u53())
@@ -197,7 +204,7 @@ export class GroupState implements GroupView {
     })
   }
 
-  /** Called when the node starts. */
+  /** Restores the saved state of a partition. Called when the node starts. */
   loadPartition(partition: number, state: PartitionState): void {
     this.#partitions[partition] = state
     this.setAside += state.setAside

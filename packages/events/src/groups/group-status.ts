@@ -6,15 +6,20 @@ import type { GroupView } from './group-state.ts'
 import type { DeliveredEvent } from './local-consumer.ts'
 
 export interface StatusAt {
-  /** The last position. */
+  /** The position of the last applied event. */
   readonly head: number
   /** The monotonic clock, in milliseconds. */
   readonly now: number
   readonly instances: ReadonlyMap<string, GroupInstance>
   readonly progress: Pick<ProgressWatch, 'since'>
-  /** A partition whose consumer is on another node is reported as stuck when it has made no progress for this long. */
+  /**
+   * If a partition's consumer is on another node, the partition is reported as stuck after this long without progress.
+   */
   readonly stillMs: number
-  /** Events that retention has hidden since they were parked. Nobody can see them, so they are not counted. */
+  /**
+   * The positions of parked events that retention has since hidden. They can no longer be read, so the status does not
+   * count them as parked.
+   */
   readonly hidden: ReadonlySet<number>
 }
 
@@ -34,7 +39,8 @@ export function groupStatus(view: GroupView, local: Pick<GroupDispatcher, 'local
       partitions: counts.get(id) ?? 0,
     })),
     settled,
-    // The machine accepts a group that begins beyond the head, although the API does not.
+    // The difference can be negative: the state machine accepts a group that starts beyond the head, although the API
+    // does not.
     lag: Math.max(0, at.head - settled),
     parked: partitions.reduce((sum, { parked }) => sum + parked, 0),
     ...(why !== undefined && { why }),
@@ -55,8 +61,8 @@ function partitionStatus(
   const consumer = owner === undefined ? undefined : view.members.get(owner)?.consumer
   const known = local?.localPartition(partition)
   const held = known?.feed.oldest
-  // If the partition is delivered by another node, this node only knows the events that were replayed or have failed
-  // before.
+  // If another node delivers this partition's events, this node only knows about the events that were replayed or that
+  // have failed before.
   const position = held?.event.position ?? least(reopened.keys()) ?? least(attempts.keys())
   const why = whyStuck(view, partition, known, at)
   return {
@@ -119,14 +125,14 @@ function least(positions: Iterable<number>): number | undefined {
 
 interface Seen {
   readonly settled: number
-  /** When this value was first seen. */
+  /** When this value of `settled` was first seen. */
   readonly since: number
 }
 
 /**
- * Tracks how long each partition has gone without progress. If the consumer of a partition is on another node, the
- * partition's status can say no more than that, because only the other node knows the reason. Progress is only checked
- * now and then, so it costs nothing in between.
+ * Tracks how long each partition has gone without progress. If a partition's consumer is on another node, this duration
+ * is all that the status can report, because only the other node knows why the partition is stuck. Progress is only
+ * sampled periodically, so the tracking costs nothing between samples.
  */
 export class ProgressWatch {
   #groups = new Map<string, readonly Seen[]>()

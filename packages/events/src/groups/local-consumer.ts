@@ -1,18 +1,18 @@
 /**
- * A consumer on this node, with its queued notices and the events that it has received but not answered. Events are
- * only taken from the dispatcher when the consumer asks for them and has room, so only notices are queued here. The
- * number of notices is limited by the number of delivered events.
+ * A consumer on this node, with its queued notices and the events that it has received but not answered. Only notices
+ * are queued here. Events stay in the dispatcher until the consumer asks for them and has room. The number of notices
+ * is bounded by the number of delivered events.
  */
 import type { GroupNotice } from '@synod/event-record'
 import type { EventStoreError } from '../event-store-error.ts'
 import type { ConsumeOptions, GroupEvent, GroupMessage } from './consumer-groups.ts'
 import type { PartitionFeed } from './partition-feed.ts'
 
-/** An event that the consumer has. Times are those of the node's monotonic clock. */
+/** An event that has been delivered to the consumer. Times come from the node's monotonic clock. */
 export interface DeliveredEvent {
   readonly feed: PartitionFeed
   readonly at: number
-  /** When its handler began; undefined while it waits in the consumer's process. */
+  /** When the event's handler started. Undefined while the event is still waiting in the consumer's process. */
   begunAt: number | undefined
 }
 
@@ -22,14 +22,17 @@ const windowFirst = 8
 /** The part of the dispatcher that a consumer uses. */
 export interface EventSource {
   hasEvents(consumer: LocalConsumer): boolean
-  /** Returns events with a total size of up to this many bytes. Returns at least one event if there are any. */
+  /**
+   * Returns events with a total size of up to `bytesMax`. If any events are waiting, returns at least one, even if it
+   * is larger than `bytesMax`.
+   */
   takeEvents(consumer: LocalConsumer, bytesMax: number): readonly GroupEvent[]
 }
 
 export class LocalConsumer {
   readonly name: string
   /**
-   * Identifies the consumer's membership, and changes if the consumer has to join again. 0 if it is not a member yet.
+   * The consumer's member number. It changes if the consumer has to join again. 0 if the consumer is not a member yet.
    */
   number = 0
   state: 'joining' | 'member' | 'leaving' = 'joining'
@@ -42,7 +45,9 @@ export class LocalConsumer {
    * former member keeps trying to rejoin.
    */
   joinBy: number
-  /** The events that the consumer has in the current generation, by position. */
+  /**
+   * The events of the current generation that were delivered to the consumer and are awaiting an answer, by position.
+   */
   readonly inFlight = new Map<number, DeliveredEvent>()
   /**
    * The events of the current generation that the consumer did not answer before their deadline, by position. A late
@@ -80,7 +85,7 @@ export class LocalConsumer {
     return this.#ended !== undefined && this.#ended.error === undefined
   }
 
-  /** Takes back all events that the consumer has. */
+  /** Forgets all events that were delivered to the consumer and have not been answered. */
   clear(): void {
     this.inFlight.clear()
     this.late.clear()
@@ -95,7 +100,7 @@ export class LocalConsumer {
       this.#notices[this.#notices.length - 1] = { ...notice, positions: [...last.positions, ...notice.positions] }
       return
     }
-    // An assignment that was never read is out of date now.
+    // The new assignment supersedes any earlier one that is still queued.
     if (notice.kind === 'assigned') this.#notices = this.#notices.filter(({ kind }) => kind !== 'assigned')
     this.#notices.push(notice)
     this.wake()
@@ -120,7 +125,8 @@ export class LocalConsumer {
   }
 
   /**
-   * Takes back an event that was answered. Returns its partition, or undefined if the consumer does not have the event.
+   * Called when the consumer answers an event. Stops tracking the event and returns its partition's feed. Returns
+   * undefined if no answer was outstanding for the event.
    */
   answer(position: number): PartitionFeed | undefined {
     const feed = this.inFlight.get(position)?.feed ?? this.late.get(position)
@@ -132,8 +138,8 @@ export class LocalConsumer {
   }
 
   /**
-   * Takes back an event that was not answered before its deadline, and halves the window. If several events are late
-   * together, the window is halved only once.
+   * Moves an event that has missed its deadline from `inFlight` to `late`, and halves the window. If several events are
+   * late at the same time, the window is halved only once.
    */
   expire(position: number, now: number): PartitionFeed | undefined {
     const feed = this.inFlight.get(position)?.feed
@@ -146,7 +152,8 @@ export class LocalConsumer {
   }
 
   /**
-   * Ends the consumer with an error, or without one if its reader wants no more messages. Only the first call counts.
+   * Ends the consumer. `error` is omitted if the code that reads the messages simply wants no more of them. Only the
+   * first call has any effect.
    */
   end(error?: EventStoreError): void {
     this.#ended ??= { error }
@@ -171,7 +178,7 @@ export class LocalConsumer {
     if (!source.hasEvents(this)) return undefined
     if (this.#credit === undefined) {
       this.#ask()
-      // Check again, because `#ask` sets the credit at once if the reader answers synchronously.
+      // Check again, because `#ask` has already set the credit if `#room` returned a number rather than a promise.
       if (this.#credit === undefined) return undefined
     }
     const bytesMax: number = this.#credit
@@ -181,7 +188,10 @@ export class LocalConsumer {
     return { kind: 'events', generation: this.assignedGeneration ?? 0, events }
   }
 
-  /** Asks the reader how many bytes it accepts. Notices are still delivered while the answer is pending. */
+  /**
+   * Asks the code that reads the messages how many bytes it can accept. Notices are still delivered while the answer is
+   * pending.
+   */
   #ask(): void {
     if (this.#isAsking) return
     const room = this.#room()

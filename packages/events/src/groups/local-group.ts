@@ -1,6 +1,6 @@
 /**
- * This node's part of one generation of a group: the partitions of its local consumers, and the events that these
- * consumers are given.
+ * The local state of a group during one generation: the partitions assigned to this node's consumers, and the events to
+ * deliver to those consumers.
  */
 import type { GroupEvent } from './consumer-groups.ts'
 import type { FeedSet } from './group-scan.ts'
@@ -23,8 +23,9 @@ export class LocalGroup implements FeedSet {
   #turn = 0
 
   /**
-   * Only consumers that are members get partitions. `shareOf` takes the number of partitions on this node, and returns
-   * how much each of them may hold.
+   * Creates a feed for each partition that is assigned to a local consumer. Consumers that are still joining or are
+   * leaving get no partitions. `shareOf` takes the number of partitions on this node, and returns how many events and
+   * bytes each partition may hold.
    */
   constructor(view: GroupView, consumers: Iterable<LocalConsumer>, instance: string, shareOf: (partitions: number) => FeedShare) {
     this.definition = view.definition
@@ -58,7 +59,10 @@ export class LocalGroup implements FeedSet {
     return this.#members.get(number)?.consumer
   }
 
-  /** Gives the consumer events with a total size of up to this many bytes, and at least one event if there are any. */
+  /**
+   * Takes the next events for the consumer, up to a total of `bytesMax` bytes. The first event is exempt from this
+   * limit, so it is taken regardless of its size.
+   */
   takeEvents(consumer: LocalConsumer, bytesMax: number, now: number): readonly GroupEvent[] {
     const feeds = this.feedsOf(consumer).filter((feed) => feed.hasReady)
     const events: GroupEvent[] = []
@@ -80,8 +84,8 @@ export class LocalGroup implements FeedSet {
   }
 
   /**
-   * Ends the generation on this node. Answers that have not been proposed yet no longer have any effect, and the consumers
-   * are notified.
+   * Ends the generation on this node. Consumers' answers (such as acknowledgements) that have not been proposed yet are
+   * discarded, and those consumers get a `stale` notice.
    */
   end(): void {
     for (const feed of this.feeds.values()) {

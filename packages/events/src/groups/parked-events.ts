@@ -4,16 +4,16 @@ import type { GroupView } from './group-state.ts'
 import type { EventPlace } from '../event-store.ts'
 
 export interface ParkedPage {
-  /** The page begins above this position. */
+  /** The page only contains events after this position. */
   readonly after: number
   readonly limit: number
-  /** The maximum size of the page, unless its first event alone is larger. */
+  /** The maximum size of the page. The page only exceeds it if its first event alone is larger. */
   readonly bytesMax: number
 }
 
 /**
- * Returns parked events in the order of their positions. Events that have been hidden since are left out, because
- * nobody can see them any more.
+ * Returns parked events in the order of their positions. Leaves out events that retention has hidden since they were
+ * parked, because they can no longer be read.
  */
 export async function parkedEvents(view: GroupView, pages: GroupPages, page: ParkedPage): Promise<readonly ParkedEvent[]> {
   const found: ParkedEvent[] = []
@@ -32,7 +32,10 @@ export async function parkedEvents(view: GroupView, pages: GroupPages, page: Par
 
 interface ParkedPlace extends EventPlace, Pick<ParkedEvent, 'partition' | 'attempts' | 'reason'> {}
 
-/** Returns the places of the group's parked events, in no particular order. */
+/**
+ * Yields the location (stream, revision and position) and the details of each parked event in the group, in no
+ * particular order.
+ */
 export function* parkedPlaces(view: GroupView): Iterable<ParkedPlace> {
   for (let partition = 0; partition < view.owners.length; partition++) {
     for (const [position, { stream, revision, attempts, reason }] of view.partition(partition).parked)

@@ -4,16 +4,16 @@
  *
  * Order: the consumer has at most one event of each key at a time. The key's next event is only delivered when the
  * current one has been acknowledged, skipped or parked. So a retry comes before any later event of its key. Meanwhile,
- * events with other keys are delivered, as far as the limits allow. An acknowledgement takes effect here at once, and
- * in the log with the next settlement. If the log refuses the settlement, the event is delivered again in the next
- * generation.
+ * events with other keys are delivered, as far as the limits allow. An acknowledgement takes effect in the feed
+ * immediately, and is recorded in the log by the next `settle` command (a settlement). If the log refuses the
+ * settlement, the event is delivered again in the next generation.
  *
  *   read → waiting → at the consumer → acknowledged ──────────────→ settled
  *                        ↑    └─ rejected, or late → failing ─┬─→ parked
  *                        └────────────────────────────────────┘
  *
- * An event that is acknowledged, or that retention hides, is settled from any stage, even after it was parked: a
- * handler may finish long after its deadline.
+ * If an event is acknowledged, or hidden by retention, it is settled whatever stage it is in. This applies even to a
+ * parked event, because a handler may finish long after its deadline.
  */
 import type { EventPlace, RecordedEvent } from '../event-store.ts'
 import type { Failure, PartitionReport } from './group-command.ts'
@@ -23,9 +23,9 @@ import type { PartitionView } from './partition-state.ts'
 
 export interface HeldEvent {
   readonly event: RecordedEvent
-  /** The name of its key. */
+  /** The name of the event's key (partition-key.ts). */
   readonly key: string
-  /** The generation that began when the event was replayed. Undefined if it was not replayed. */
+  /** If the event was replayed, the generation that the replay started. Otherwise undefined. */
   readonly reopened: number | undefined
   stage: 'waiting' | 'atConsumer' | 'failing'
   /** How many deliveries have failed. */
@@ -47,7 +47,7 @@ const empty = (): Pending => ({ acknowledged: new Set(), failures: new Map() })
 
 export interface PartitionFeedOptions {
   readonly partition: number
-  /** The number of the member that has the partition. */
+  /** The member number of the partition's owner. */
   readonly number: number
   readonly group: Pick<GroupView, 'partition' | 'definition'>
 }
@@ -58,17 +58,21 @@ export class PartitionFeed {
   /** The first position that has not been read for the partition yet. */
   next: number
   /**
-   * True if the partition had no room at `next`. Reading for it resumes when half of the events that it held are gone.
+   * True if the scan stopped at `next` because the partition was full. Reading resumes once the partition holds at most
+   * half of its `FeedShare`.
    */
   isFrozen = false
   readonly #group: PartitionFeedOptions['group']
   readonly #held = new Map<number, HeldEvent>()
   #bytes = 0
-  /** Events by key, in order. Only the first of each key may be delivered. */
+  /** The events of each key, in order. Only the first event of each key may be delivered. */
   readonly #keys = new Map<string, HeldEvent[]>()
   /** The events that may be delivered, ascending. */
   readonly #ready: HeldEvent[] = []
-  /** The events that had been replayed when the generation began. `#reopened` has those that have not been read yet. */
+  /**
+   * The positions of the replayed events that were not settled yet when the generation began. `#reopened` lists the
+   * ones that have not been read yet.
+   */
   readonly #replayed: ReadonlySet<number>
   readonly #reopened: number[]
   #pending = empty()
@@ -119,7 +123,7 @@ export class PartitionFeed {
     return first
   }
 
-  /** The next replayed event that has not been read yet. These are read before all others. */
+  /** The position of the next replayed event that has not been read yet. Replayed events are read before all others. */
   get nextReopened(): number | undefined {
     return this.#reopened[0]
   }
@@ -135,8 +139,8 @@ export class PartitionFeed {
   }
 
   /**
-   * True if there is something to report to the log. A report that would only advance the partition's `settled`
-   * position is put off until many events above that position are settled.
+   * True if there is something to report to the log. Merely advancing the partition's `settled` position is not worth a
+   * report until the replicated state lists many settled events above that position.
    */
   get hasPending(): boolean {
     const { acknowledged, failures } = this.#pending
@@ -150,9 +154,10 @@ export class PartitionFeed {
   }
 
   /**
-   * Called when every event up to this position has been scanned, and the partition has taken its own events. If the
-   * replicated state lists an event as failed, but the scan did not find it this time, retention must have hidden it.
-   * Such an event is settled here, because otherwise the partition would wait for it forever.
+   * Called when the scan has reached `through`. By then, `take` has been called for all of this partition's events up
+   * to that position. If the replicated state lists an event as failed, but the scan did not find it this time,
+   * retention must have hidden it. Such an event is settled here, because otherwise the partition would wait for it
+   * forever.
    */
   passed(through: number): void {
     const { attempts, stoppedAt } = this.view
@@ -163,19 +168,25 @@ export class PartitionFeed {
     this.next = through + 1
   }
 
-  /** Takes an event of the partition. Events must come in the order of their positions. */
+  /**
+   * Adds an event of the partition to the feed, unless it is already settled or is being replayed. Events must be added
+   * in the order of their positions.
+   */
   take(event: RecordedEvent, key: string): void {
     if (!this.#replayed.has(event.position) && this.view.isOpen(event.position)) this.#take(event, key)
   }
 
-  /** Takes the event at `nextReopened`. If `event` is undefined, the event is hidden by now, and is settled. */
+  /**
+   * Adds the replayed event at `nextReopened` to the feed. `event` is undefined if retention has hidden the event. In
+   * that case, the event is settled instead.
+   */
   takeReopened(event: RecordedEvent | undefined, key: string): void {
     const position = this.#reopened.shift()
     if (event !== undefined) this.#take(event, key)
     else if (position !== undefined) this.#pending.acknowledged.add(position)
   }
 
-  /** Returns the next event to deliver. From now on, it counts as being at the consumer. */
+  /** Takes the next event that is ready for delivery, marks it as `atConsumer`, and returns it. */
   deliver(): HeldEvent | undefined {
     const held = this.isStopped ? undefined : this.#ready.shift()
     if (held !== undefined) held.stage = 'atConsumer'
@@ -186,7 +197,7 @@ export class PartitionFeed {
     return this.isStopped ? undefined : this.#ready[0]
   }
 
-  /** The places of all events that are not settled, and of all parked events. */
+  /** Yields the location (stream, revision and position) of every unsettled event and every parked event. */
   *places(): Iterable<EventPlace> {
     for (const { event } of this.#held.values()) yield event
     for (const [position, { stream, revision }] of this.view.parked) yield { stream, revision, position }
@@ -231,8 +242,8 @@ export class PartitionFeed {
     const { acknowledged, failures } = (this.#inFlight = this.#pending)
     this.#pending = empty()
     const { through, partition, number } = this
-    // Even if `through` covers a position, report it explicitly if the replicated state tracks it individually, or may
-    // do so.
+    // The report already covers all positions up to `through`, so `settled` normally lists only later positions. An
+    // earlier position is listed too if the replicated state tracks it individually, or might do so.
     const { reopened, attempts, parked, stoppedAt } = this.view
     const known = [reopened, attempts, parked, this.#uncertain]
     const settled = [...acknowledged].filter(
@@ -242,7 +253,7 @@ export class PartitionFeed {
   }
 
   /**
-   * Called when the last report was applied, so that the view includes it. Returns the positions that the report has
+   * Called once the last report has been applied and is reflected in `view`. Returns the positions that the report has
    * settled.
    */
   applied(): readonly number[] {
@@ -252,7 +263,7 @@ export class PartitionFeed {
     if (failures.size > 0) this.#readParkedKeys()
     for (const failure of failures.values()) {
       const held = this.#held.get(failure.position)
-      // The event was acknowledged, or rejected again, in the meantime.
+      // Skip the event if it was acknowledged, or rejected again, while the report was in flight.
       if (held === undefined || this.#pending.failures.has(failure.position)) continue
       if (!this.view.isOpen(failure.position)) {
         if (failure.attempt > held.attempts) settled.push(failure.position)
@@ -265,8 +276,8 @@ export class PartitionFeed {
   }
 
   /**
-   * Called when the last report was not applied, or when its outcome is unknown. The report is sent again, which
-   * changes nothing if it was applied.
+   * Called when the last report was not applied, or when its outcome is unknown. Its contents go into the next report.
+   * This is safe, because applying them twice has no further effect.
    */
   returned(): void {
     const { acknowledged, failures } = this.#inFlight ?? empty()
@@ -284,13 +295,16 @@ export class PartitionFeed {
     this.#stopped = new Map()
   }
 
-  /** The consumer's answers that have not been proposed to the log yet. */
+  /**
+   * Returns the positions of the events that the consumer has answered, but whose answers have not been proposed to the
+   * log yet.
+   */
   unsettled(): readonly number[] {
     const said = [...this.#pending.failures.values()].filter(({ attempt, position }) => attempt > (this.#held.get(position)?.attempts ?? 0))
     return [...this.#pending.acknowledged, ...said.map(({ position }) => position)]
   }
 
-  /** The answers that are on their way to the log. */
+  /** Returns the positions of the acknowledgements and failures in the report that is currently being proposed. */
   proposed(): readonly number[] {
     const { acknowledged, failures } = this.#inFlight ?? empty()
     return [...acknowledged, ...failures.keys()]
@@ -330,7 +344,7 @@ export class PartitionFeed {
     this.#pending.failures.set(position, { position, attempt, key: held.key, stream, revision, parks, reason })
   }
 
-  /** Makes sure that the event is neither delivered nor reported as failed any more. */
+  /** Removes the event from the delivery queue, and discards any failure that is waiting to be reported for it. */
   #withdraw(held: HeldEvent): void {
     const { position } = held.event
     if (held.stage === 'waiting') this.#unready(held)
@@ -352,9 +366,9 @@ export class PartitionFeed {
   }
 
   /**
-   * Returns true if the event has to be parked because an earlier one with its key is parked. For a replayed event,
-   * only events that were parked after the replay count: the operator chose to replay it even though other events were
-   * already parked.
+   * Returns true if the event has to be parked because an earlier event with the same key is parked. If the event was
+   * replayed, only the events that were parked after the replay count. Those parked before the replay are ignored,
+   * because the operator chose to replay this event in spite of them.
    */
   #follows({ event, key, reopened }: HeldEvent): boolean {
     const parked = this.#parkedKeys.get(key)
@@ -374,8 +388,8 @@ export class PartitionFeed {
   }
 
   /**
-   * Called when a parked event is about to be settled, so that it is no longer a reason to park later events with its
-   * key.
+   * Called when a parked event is about to be settled. Removes the event from `#parkedKeys`, so that it no longer
+   * causes later events with the same key to be parked.
    */
   #forgetParked(position: number): void {
     const key = this.view.parked.get(position)?.key ?? ''

@@ -10,18 +10,19 @@ import type { GroupDefinition } from './consumer-groups.ts'
 import type { RecordedEvent } from '../event-store.ts'
 
 export interface PartitionKey {
-  /** This number modulo the number of partitions is the partition. */
+  /** A number taken from the key's hash. The key's partition is this number modulo the number of partitions. */
   readonly spread: number
   /**
-   * Eight bytes as 16 hexadecimal digits. If two keys of a partition had the same name, they would be parked together.
-   * The chance that two given keys have the same name is 1 in 2^64.
+   * Identifies the key: eight bytes of its hash, as 16 hexadecimal digits. If two keys in a partition had the same
+   * name, parking an event of one key would also park later events of the other. The chance that two given keys have
+   * the same name is 1 in 2^64.
    */
   readonly name: string
 }
 
 /**
- * The maximum number of keys in the cache, and of characters in a cached key. The cache is emptied when it is full.
- * Longer keys are hashed each time.
+ * The cache holds up to `cachedMax` keys, and is emptied when it is full. Keys with more than `cachedLengthMax`
+ * characters are not cached, and are hashed each time.
  */
 const cachedMax = 16_384
 const cachedLengthMax = 256

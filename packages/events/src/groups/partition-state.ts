@@ -1,6 +1,7 @@
 /**
- * The replicated state of one partition of a group. Events that still have to be delivered are open. An event is open
- * if it was replayed and has not been settled since, or if it is above `settled` and was not settled individually.
+ * The replicated state of one partition of a group. An event is called "open" if it still has to be delivered. There
+ * are two kinds of open events: replayed events that have not been settled since the replay, and events after the
+ * position `settled` that have not been settled individually.
  */
 import { list, record, u53, type Bytes, text } from '@synod/codec'
 import { decodeCell, encodeCell } from '../read-side/cells.ts'
@@ -9,7 +10,7 @@ import { groupFormat } from './group-format.ts'
 
 export interface Parked {
   readonly attempts: number
-  /** The name of its key. Later events with the same key are parked too. */
+  /** The name of the event's key (partition-key.ts). Later events with the same key are parked too. */
   readonly key: string
   readonly stream: string
   readonly revision: number
@@ -27,13 +28,13 @@ export const parkedShape = record<Parked>({
   reason: text(),
 })
 
-/** The entries of a map from positions to numbers. */
+/** The encoding of a map from positions to numbers, as a list of pairs. */
 const entriesShape = list<readonly [number, number]>(
   { write: (writer, [position, value]) => writer.u53(position).u53(value), read: (reader) => [reader.u53(), reader.u53()] },
   16,
 )
 
-/** The group's settings that its partitions need. */
+/** The group settings that a partition needs in order to apply a report. */
 export interface SettleRules {
   readonly generation: number
   readonly attemptsMax: number
@@ -45,13 +46,13 @@ export interface SettleRules {
 export interface PartitionView {
   /** Every event up to this position is settled, except for those in `reopened`. */
   readonly settled: number
-  /** The events above `settled` that are settled. */
+  /** The positions after `settled` whose events have been settled individually. */
   readonly above: ReadonlySet<number>
   /** How many deliveries of an open event have failed, by position. */
   readonly attempts: ReadonlyMap<number, number>
   /**
-   * The events that were replayed and are open, in the order of their positions, each with the
-   * generation that began with the replay.
+   * The replayed events that are still open, sorted by position. Each replay starts a new generation, and each position
+   * maps to the generation of its replay.
    */
   readonly reopened: ReadonlyMap<number, number>
   /** The parked events by position, in no particular order. */
@@ -76,8 +77,8 @@ export class PartitionState implements PartitionView {
   }
 
   /**
-   * How many events count towards the group's `parkedMax`. A replayed event still counts until it is settled, so that
-   * it can be parked again.
+   * How many events count towards the group's `parkedMax`. A replayed event still counts until it is settled. This
+   * reserves room in case it has to be parked again.
    */
   get setAside(): number {
     return this.parked.size + this.reopened.size
@@ -104,7 +105,7 @@ export class PartitionState implements PartitionView {
     return true
   }
 
-  /** Opens a parked event again, ahead of the other events of its key. */
+  /** Reopens a parked event. It is delivered before the other events with the same key. */
   reopen(position: number, generation: number): void {
     this.parked.delete(position)
     this.changed.add(position)
@@ -126,7 +127,7 @@ export class PartitionState implements PartitionView {
     })
   }
 
-  /** Throws a ReadSideError. */
+  /** Throws a ReadSideError if the bytes cannot be decoded. */
   static decode(key: string, bytes: Bytes): PartitionState {
     return decodeCell(key, bytes, (reader) => {
       const state = new PartitionState(reader.u53())
@@ -139,7 +140,7 @@ export class PartitionState implements PartitionView {
   }
 
   #settle(position: number): void {
-    // A parked event is also settled if its consumer acknowledges it after all, or if retention hides it.
+    // Even a parked event can be settled: its consumer may acknowledge it late, or retention may hide it.
     if (this.parked.delete(position)) this.changed.add(position)
     if (!this.isOpen(position)) return
     this.attempts.delete(position)
@@ -147,7 +148,7 @@ export class PartitionState implements PartitionView {
   }
 
   #fail({ position, attempt, key, stream, revision, parks, reason }: Failure, { generation, attemptsMax, hasRoom }: SettleRules): void {
-    // The event was acknowledged or parked before, so this is a repetition.
+    // The event has already been acknowledged or parked, so this failure report is a duplicate.
     if (!this.isOpen(position)) return
     const attempts = Math.max(attempt, this.attempts.get(position) ?? 0)
     if (!parks && attempts < attemptsMax) {

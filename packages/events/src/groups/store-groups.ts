@@ -34,15 +34,20 @@ import type { LocalConsumer } from './local-consumer.ts'
 import { parkedEvents, parkedPlaces } from './parked-events.ts'
 
 interface StoreGroupsOptions extends StoreParts {
-  /** Names this node in the status. */
+  /** This node's name, as shown in a group's status. */
   readonly node: string
-  /** A unique name, which is new each time the store is opened. It consists of letters, digits and `-`. */
+  /**
+   * The unique name of this instance. A new name is generated each time the store is opened. It consists of letters,
+   * digits and `-`.
+   */
   readonly instance: string
 }
 
 /** How long a call waits for the log to answer. */
 const answerMs = 3000
-/** A partition whose consumer is on another node is reported as stuck when it has made no progress for this long. */
+/**
+ * If a partition's consumer is on another node, the partition is reported as stuck after this long without progress.
+ */
 const stillMs = 10_000
 /** How long a closing store waits for its consumers to leave. */
 const leaveMs = 1000
@@ -92,7 +97,8 @@ export class StoreGroups implements ConsumerGroups {
     this.#check(group, principal)
     const checked = checkDefinition(definition, this.#options.limits)
     const { from } = definition
-    // The head only grows, so a position that exists now will exist when the group begins.
+    // It is safe to check the start position before proposing: the log only grows, so a position that exists now will
+    // still exist when the group is created.
     if (typeof from === 'number') await this.#requirePosition(from - 1)
     const verdict = await this.#propose({ kind: 'put', group, definition: checked }, principal)
     if (verdict.result === 'exists')
@@ -172,7 +178,7 @@ export class StoreGroups implements ConsumerGroups {
     }
   }
 
-  /** The names of the counters become metric labels. */
+  /** Returns the counters. Their names are used as metric labels. */
   counters(): Readonly<Record<string, number>> {
     let groups = 0
     for (const _group of this.#index.groups.all()) groups++
@@ -184,7 +190,7 @@ export class StoreGroups implements ConsumerGroups {
     return this.#dispatchers.size === 0
   }
 
-  /** Lets the consumers settle what they have acknowledged, and then leave. */
+  /** Ends all consumers. Gives them time to get their acknowledged events settled and to leave their groups. */
   async close(): Promise<void> {
     if (this.#closed) return
     this.#closed = true
@@ -252,9 +258,9 @@ export class StoreGroups implements ConsumerGroups {
   }
 
   /**
-   * Removes members of this instance that have no consumer here. If the outcome of a join is unknown, the join is
-   * proposed again, and the log may still decide the first proposal after the consumer has left. The resulting member
-   * would keep its partitions and never answer.
+   * Removes group members that belong to this instance but have no consumer here. They would keep their partitions and
+   * never answer. Such a member can appear when a join is retried because its outcome was unknown: the first proposal
+   * may still be decided after the consumer has left.
    */
   #removeStrays(): void {
     const { instance } = this.#options
@@ -262,7 +268,7 @@ export class StoreGroups implements ConsumerGroups {
       const dispatcher = this.#dispatchers.get(group)
       const own = [...members.values()].filter((member) => member.instance === instance)
       const numbers = own.map(({ number }) => number).filter((number) => dispatcher?.hasConsumer(number) !== true)
-      // If there is no answer, the members are still there at the next check.
+      // Errors are ignored: if the members were not removed, the next check finds them and tries again.
       if (numbers.length > 0) void this.#propose({ kind: 'leave', group, instance, numbers }).catch(() => {})
     }
   }

@@ -19,11 +19,11 @@ const cell = 'limits'
 
 export type ClusterLimits = Readonly<Record<keyof typeof clusterLimitsMax, number>>
 
-/** Every method rejects with an EventStoreError. */
+/** When a method fails, it rejects with an EventStoreError. */
 export interface ClusterLimitsControl {
   /** Returns all limits, including every change that was acknowledged before this call. */
   get(options?: Pick<ChangeOptions, 'signal'>): Promise<ClusterLimits>
-  /** Replaces what was set before. An absent limit gets its default. */
+  /** Replaces all limits that were set before. Any limit that is omitted returns to its default. */
   set(limits: Partial<ClusterLimits>, options?: ChangeOptions): Promise<ClusterLimits>
 }
 
@@ -35,8 +35,8 @@ export function writeLimits(writer: ByteWriter, limits: Partial<ClusterLimits>):
 }
 
 /**
- * Throws a MalformedError. Does not check names and values: the proposing node has checked them, and a build that knows
- * other limits must come to the same verdict.
+ * Decodes the limits, or throws a MalformedError. Names and values are not validated here, because the proposing node
+ * has already done that. Also, every build must reach the same verdict, even if it knows a different set of limits.
  */
 export function readLimits(reader: ByteReader): Partial<ClusterLimits> {
   const limits: Record<string, number> = {}
@@ -57,8 +57,8 @@ export class LimitsPart implements CommandPart<Partial<ClusterLimits>> {
   }
 
   /**
-   * Returns the limits that apply at a node: the cluster's limits take precedence over the node's own. The object is
-   * updated after every change.
+   * Returns the limits that apply at a node: the cluster's limits take precedence over the node's own. The returned
+   * object is updated in place whenever the cluster's limits change.
    */
   effective(own: EventLimits): EventLimits {
     const limits = { ...own }

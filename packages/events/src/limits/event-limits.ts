@@ -2,7 +2,8 @@ import { EventStoreError } from '../event-store-error.ts'
 
 /**
  * The limits and intervals of a node's API. A request that exceeds a limit on events, requests or names is refused with
- * an EventStoreError `too_large`. These limits can also be set for the whole cluster (cluster-limits.ts).
+ * an EventStoreError `too_large`. The limits on events, requests and names can also be set for the whole cluster
+ * (cluster-limits.ts).
  */
 export interface EventLimits {
   /** The maximum size of one event in bytes: its data, metadata, type and tags together. */
@@ -19,19 +20,19 @@ export interface EventLimits {
   readonly idempotencyKeyBytesMax: number
   /** The maximum number of writes and checks in an append, counted together. */
   readonly requestStreamsMax: number
-  /** The maximum number of items in a condition, and of types and tags in all its items together. */
+  /** The maximum number of items in a condition, and the maximum total number of types and tags in those items. */
   readonly conditionItemsMax: number
   readonly conditionTermsMax: number
-  /** How many events an append may require to still be visible. */
+  /** An append can require that certain events are still visible. This is the maximum number of such events. */
   readonly requestVisibleMax: number
   /** The maximum size of the custom part of a stream's metadata, as JSON text. */
   readonly customMetadataBytesMax: number
-  /** The maximum size of a page, unless its first event alone is larger. */
+  /** The maximum size of a page. A page only exceeds it if its first event alone is larger. */
   readonly pageBytesMax: number
   /**
-   * The maximum number of steps that one page of a filtered read, or the lookup of a condition, may take before it
-   * ends. Each lookup in the postings of one term is a step, and fetching postings of a term from the read side counts
-   * as 32 steps. If the filter only has prefixes of stream names, each position is a step.
+   * Limits the work for one page of a filtered read, or for the lookup of a condition. The work stops after this many
+   * steps. A lookup in a term's postings is one step. Fetching a term's postings from the read side counts as 32 steps.
+   * If the filter only has prefixes of stream names, each scanned position is one step.
    */
   readonly scanEventsMax: number
   /**
@@ -46,20 +47,20 @@ export interface EventLimits {
   readonly subscriptionPageEventsMax: number
   readonly subscriptionPageBytesMax: number
   /**
-   * The memory that the pages of all subscriptions of this node may take together. Above this limit, the page of the
-   * slowest reader is dropped, and read again when that reader wants more. Events that readers are working on cannot be
-   * dropped: if these alone exceed the limit, further subscriptions wait before they read.
+   * The maximum total memory for the pages of all subscriptions on this node. Above this limit, the slowest reader's
+   * page is dropped, and read again when that reader wants more. Events that readers are working on cannot be dropped.
+   * If those events alone exceed the limit, other subscriptions have to wait before they read.
    */
   readonly subscriptionBytesMax: number
   /** The maximum number of open subscriptions on this node. Further subscriptions are refused as `busy`. */
   readonly subscriptionsMax: number
   /** A subscription that has caught up reports `fellBehind` when more events than this are waiting for it. */
   readonly fellBehindEvents: number
-  /** A subscription that has advanced sends a checkpoint at least this often. */
+  /** A subscription sends a checkpoint at least this often, provided that its position has advanced. */
   readonly checkpointIntervalMs: number
   /**
-   * A subscription also sends a checkpoint after considering this many events, but while it has nothing to deliver, it
-   * sends at most eight per interval.
+   * A subscription also sends a checkpoint after scanning this many events. While it has nothing to deliver, it sends
+   * at most eight such checkpoints per `checkpointIntervalMs`.
    */
   readonly checkpointEventsMax: number
   /**
@@ -73,7 +74,7 @@ export interface EventLimits {
    */
   readonly groupHeartbeatMs: number
   readonly groupMemberSilenceMs: number
-  /** How often partitions that have nothing to settle report how far they have got. */
+  /** How often a partition reports its progress when it has no events to settle. */
   readonly groupProgressMs: number
 }
 
@@ -108,10 +109,7 @@ export const eventLimits: EventLimits = {
   groupProgressMs: 2000,
 }
 
-/**
- * The limits of the command format. They are the same on every node, and change only together with the version of the
- * commands.
- */
+/** The limits of the command format. They are the same on every node. Changing them requires a new command version. */
 export const formatLimits = {
   streamNameBytesMax: 2048,
   idempotencyKeyBytesMax: 2048,
@@ -124,13 +122,13 @@ export const formatLimits = {
   conditionTermsMax: 4096,
   /** The longest type or tag in a condition. */
   termBytesMax: 65_536,
-  /** The longest subject whose data can be forgotten. */
+  /** The maximum length of a subject (the person that an event's data is about, whose data can be forgotten). */
   subjectBytesMax: 2048,
 } as const
 
 /**
- * The limits on events, requests and names, each with the highest value that a cluster may set
- * (limits/cluster-limits.ts). A slot of the log has room for a request of 8 MiB.
+ * The highest value that a cluster may set for each limit on events, requests and names (limits/cluster-limits.ts). A
+ * slot of the log has room for a request of 8 MiB.
  */
 export const clusterLimitsMax = {
   eventBytesMax: 8 * 1024 * 1024,

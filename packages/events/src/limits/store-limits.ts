@@ -38,7 +38,7 @@ export class StoreLimits implements ClusterLimitsControl {
   }
 }
 
-/** Returns what is wrong with the limits, or undefined. */
+/** Returns a description of what is wrong with the limits, or undefined if they are valid. */
 function problemWith(limits: Readonly<Record<string, unknown>>): string | undefined {
   for (const [name, value] of Object.entries(limits)) {
     if (!isClusterLimit(name)) return `there is no limit ${JSON.stringify(name.slice(0, 64))} for a cluster`

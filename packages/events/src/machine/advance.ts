@@ -1,13 +1,14 @@
 /**
- * Wakes readers when new events are applied: any event, events of one stream, or events that pass a filter. A reader
- * takes a ticket before it reads. As long as the ticket has not fired, no event for this reader has been applied since,
- * so the reader cannot miss one. Readers are woken together, once per turn of the event loop.
+ * Wakes readers when new events are applied. A reader can wait for any event, for events of one stream, or for events
+ * that pass a filter. It takes a ticket before it reads. The ticket fires if a matching event is applied at any time
+ * after that, so the reader cannot miss an event. Readers are woken together, once per turn of the event loop.
  *
- * Readers with filters are found by the type, tags and stream of an event. So readers that are not interested in an
- * append do not make it slower. A filter is registered under keys, chosen so that every event that passes the filter
- * has at least one of these keys. If the filter has items, each item adds one of its tags or, if it has no tags, all
- * its types. Otherwise the keys are the filter's categories or, if it has none, its prefixes. An event's keys lead to
- * the filters that it may pass. Each of these filters is then checked exactly.
+ * Readers with filters are kept in an index, and looked up by an event's type, tags and stream. So an append is not
+ * slowed down by readers that are not interested in it. A filter is registered under keys, chosen so that every event
+ * that passes the filter has at least one of these keys. Each item of the filter contributes one of its tags as a key.
+ * An item without tags contributes all its types. A filter without items uses its categories as keys or, failing that,
+ * its prefixes. Looking up an event's keys gives the candidate filters, and the event is then checked against each
+ * candidate in full.
  */
 import { categoryOf, contentMatches, streamMatches, type TypeAndTags } from '@synod/event-record'
 import type { Scheduler } from '@synod/scheduler'
@@ -22,11 +23,11 @@ export interface Interest {
   readonly filter?: EventFilter | undefined
 }
 
-/** Says whether an event for a reader has been applied since the ticket was taken. */
+/** Tells a reader whether an event that it is waiting for has been applied since the ticket was taken. */
 export interface Ticket {
-  /** The position of the first such event; undefined while there is none. */
+  /** The position of the first matching event since the ticket was taken, or undefined if there has been none yet. */
   readonly position: number | undefined
-  /** Must always be called, whether or not the ticket has fired. */
+  /** Releases the ticket. Must always be called, whether or not the ticket has fired. */
   cancel(): void
 }
 
@@ -64,9 +65,9 @@ export class Advance {
   readonly #scheduler: Scheduler
   #all: Group = new Set()
   readonly #streams = new Map<string, Group>()
-  /** Readers with filters, by key. */
+  /** Readers with filters, indexed by the keys that `keysOf` derives from each filter. */
   readonly #keyed = new Map<string, Group>()
-  /** How many of the registered prefixes have each length. */
+  /** The number of registered prefixes, by prefix length. */
   readonly #prefixLengths = new Map<number, number>()
   /** Readers whose tickets have fired, but who have not been woken yet. */
   #due: Iterable<Waiting>[] = []
@@ -76,7 +77,10 @@ export class Advance {
     this.#scheduler = scheduler
   }
 
-  /** Calls `onFired` once, in a later turn, if the ticket fires and has not been cancelled by then. */
+  /**
+   * Creates a ticket. If it fires, `onFired` is called once, in a later turn of the event loop, unless the ticket has
+   * been cancelled by then.
+   */
   ticket(interest: Interest, onFired: () => void): Ticket {
     const waiting = new Waiting(interest, onFired, this.#leaving)
     const { keys } = waiting
@@ -98,7 +102,10 @@ export class Advance {
     if (this.#keyed.size > 0) this.#fireKeyed(record)
   }
 
-  /** Wakes the readers of a tombstoned stream without firing their tickets, because no event will ever follow. */
+  /**
+   * Wakes the readers of a tombstoned stream, because no event will ever follow. Their tickets do not fire: `position`
+   * stays undefined.
+   */
   onTombstoned(stream: string): void {
     const group = this.#streams.get(stream)
     if (group !== undefined) this.#fire([...group])
@@ -131,7 +138,7 @@ export class Advance {
     if (fired.length > 0) this.#fire(fired)
   }
 
-  /** The keys under which readers for an event may be registered. */
+  /** Yields every key under which a reader that is interested in this event could be registered. */
   *#keysOf(stream: string, content: TypeAndTags | undefined): Generator<string> {
     if (content !== undefined) {
       yield typeKey(content.type)
@@ -180,8 +187,8 @@ const prefixKey = (prefix: string): string => `p${prefix}`
 const prefixLength = (key: string): number => (key.startsWith('p') ? key.length - 1 : 0)
 
 /**
- * Returns the filter's keys. Every event that passes the filter has at least one of them. If there are no keys, any
- * event may pass.
+ * Returns the keys under which the filter is registered. Every event that passes the filter has at least one of these
+ * keys. If the result is empty, any event may pass.
  */
 function keysOf({ items = [], categories = [], prefixes = [] }: EventFilter): readonly string[] {
   if (items.length > 0) {

@@ -1,7 +1,7 @@
 /**
- * The machine's commands. The body of each begins with its kind, as a u8; the rest is defined by the part of the
- * machine for this kind (command-part.ts). A version or a kind that this build does not know stops the node: a command
- * is never skipped.
+ * The state machine's commands. Each command's body begins with its kind, as a u8. The rest of the body is defined by
+ * the `CommandPart` that handles this kind (command-part.ts). If this build does not know a command's version or kind,
+ * the node stops: a command is never skipped.
  */
 import { ByteReader, ByteWriter, MalformedError } from '@synod/codec'
 import type { Envelope } from '@synod/log'
@@ -9,16 +9,18 @@ import type { Envelope } from '@synod/log'
 /** The version in the envelope of every command. */
 export const commandVersion = 1
 
-/** These numbers are stored in logs, so they never change their meaning. */
+/**
+ * The number that identifies each kind of command. The numbers are stored in logs, so their meaning must never change.
+ */
 export const commandKinds = {
   append: 1,
-  /** Changes the metadata of a stream, or deletes it. */
+  /** Changes a stream's metadata, or deletes the stream. */
   retention: 2,
   /** Reports a node's clocks and progress. */
   tick: 3,
-  /** Consumer groups. */
+  /** Changes the state of a consumer group. */
   group: 4,
-  /** The limits on events, requests and names. */
+  /** Sets the limits on events, requests and names. */
   limits: 5,
   /** Chooses the keys for personal data, and forgets subjects. */
   subject: 6,
@@ -28,7 +30,7 @@ export type CommandKind = keyof typeof commandKinds
 
 const names = new Map<number, CommandKind>(Object.entries(commandKinds).map(([name, kind]) => [kind, name as CommandKind]))
 
-/** Returns a writer that has begun the body of a command of this kind. */
+/** Returns a writer for a command's body, with the kind already written. */
 export function kindWriter(kind: CommandKind, bytes = 64): ByteWriter {
   return new ByteWriter(bytes).u8(commandKinds[kind])
 }

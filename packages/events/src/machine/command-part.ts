@@ -1,7 +1,7 @@
 /**
- * A part of the machine: the commands of one kind, the state that they change, and the rules for changing it. Parts
- * share the streams and the slot's builder, and nothing else. As for the whole machine, a verdict depends on the
- * commands applied before, in log order, and on nothing else.
+ * A part of the state machine. It consists of the commands of one kind, the state that they change, and the rules for
+ * changing it. The only things that parts share are the `StreamTable` and the `SlotBuilder`. As in the machine as a
+ * whole, a verdict depends only on the commands that were applied before it, in log order.
  */
 import type { ByteReader } from '@synod/codec'
 import type { CommandAt, Envelope } from '@synod/log'
@@ -9,15 +9,19 @@ import type { ReadSideMark } from '../read-side/read-side.ts'
 import type { Verdict } from './verdict.ts'
 
 export interface CommandPart<C> {
-  /** Loads what was flushed up to the mark. The commands after it will be applied next. */
+  /**
+   * Loads this part's state from the read side, which has been flushed up to `mark`. The commands after the mark will
+   * be applied next.
+   */
   open?(mark: ReadSideMark): Promise<void>
   /**
-   * Decodes a body, starting after its kind. Throws a MalformedError, and does so for the same bytes on every node.
+   * Decodes a command's body, starting after the kind. Throws a MalformedError if the body is invalid. Every node must
+   * reject exactly the same bodies.
    */
   decode(reader: ByteReader, blobs: number): C
   /**
-   * The streams whose state the verdict needs, whether or not it is in memory. Absent if this part's verdicts never
-   * need a stream.
+   * Returns the names of all streams whose state is needed to apply the command, including streams that are already in
+   * memory. A part that never needs a stream's state omits this method.
    */
   streamsOf?(command: C): Iterable<string>
   /**
@@ -25,11 +29,11 @@ export interface CommandPart<C> {
    * undefined if there is nothing to wait for.
    */
   prepare?(command: C): Promise<void> | undefined
-  /** Synchronous, and gives every command a verdict. */
+  /** Applies a command and returns its verdict. Must be synchronous, and must return a verdict for every command. */
   judge(envelope: Envelope, command: C, at: CommandAt): Verdict
   /**
-   * Everything up to the mark is now in the read side, so data that was kept in memory only until this flush may be
-   * dropped.
+   * Called after a flush. Everything up to `mark` is now in the read side, so the part can drop any data that it kept
+   * in memory only because the data was unflushed.
    */
   flushed?(mark: ReadSideMark): void
 }

@@ -1,20 +1,20 @@
 /**
- * The limits of the machine. `idWindow`, `keysMax` and `conditionWindow` affect verdicts, so they are the same on every
- * node of a cluster and never change: the read side remembers them and refuses to open with different ones. The other
- * limits may differ from node to node.
+ * The limits of the state machine. `idWindow`, `keysMax` and `conditionWindow` affect the results of commands, so they
+ * are the same on every node of a cluster and never change. The read side stores them, and refuses to open with
+ * different values. The other limits may differ from node to node.
  */
 export interface EventMachineLimits {
   /**
-   * An event id is recognised in its stream if and only if the event's position is above head - idWindow. Each id takes
-   * about 46 bytes of memory.
+   * How many of the newest events have their ids remembered. An event id is recognised in its stream if and only if the
+   * event's position is above `head - idWindow`. Each id takes about 46 bytes of memory.
    */
   readonly idWindow: number
   /** The maximum number of idempotency keys that are remembered. The oldest, in log order, is forgotten first. */
   readonly keysMax: number
   /**
-   * How many of the newest positions a condition can be compared with when its append is applied. If more events have
-   * been appended since the condition was looked up, it is looked up again. Each position takes about 20 bytes of
-   * memory.
+   * How many of the newest events are kept in memory for checking an append's condition when the append is applied. If
+   * more events than this have been appended since the condition was looked up, the lookup is repeated. Each position
+   * takes about 20 bytes of memory.
    */
   readonly conditionWindow: number
   /**
@@ -23,26 +23,29 @@ export interface EventMachineLimits {
    */
   readonly knownStreamsMax: number
   /**
-   * How many streams are cached in addition to those that have events in the tail. Temporarily, there may be twice as
-   * many. The least recently used are dropped.
+   * How many streams are cached in addition to those that have events in the tail. The cache may temporarily hold twice
+   * as many. The least recently used streams are dropped.
    */
   readonly streamCacheMax: number
   /**
-   * How many bytes of the newest applied events are kept in memory for readers at the head. Events that are not
-   * flushed yet are kept in any case.
+   * How many bytes of the newest applied events are kept in memory for readers that have caught up. Unflushed events
+   * are always kept, even beyond this limit.
    */
   readonly tailBytesMax: number
   /**
    * The maximum number of events that may be applied but not flushed yet. An event with more than two new terms counts
-   * as more than one event (flusher.ts). Above three quarters of the limit, new commands are refused as `busy`. Above
-   * the limit, applying waits.
+   * as more than one event (flusher.ts). Above three quarters of the limit, new commands are refused as `busy`. At the
+   * limit, applying further commands has to wait for a flush.
    */
   readonly unflushedEventsMax: number
-  /** A flush begins at once when this many events are waiting, and one transaction writes about this many events. */
+  /**
+   * A flush starts immediately when this many events are waiting. This is also roughly the maximum that one transaction
+   * writes.
+   */
   readonly flushEventsMax: number
   /**
-   * How long a smaller flush waits for more events. This does not delay reads, because unflushed events are read from
-   * the tail.
+   * How long a flush is delayed to collect more events, when fewer than `flushEventsMax` are waiting. This does not
+   * delay reads, because unflushed events are read from the tail.
    */
   readonly flushDelayMs: number
 }
@@ -59,7 +62,7 @@ export const eventMachineLimits: EventMachineLimits = {
   flushDelayMs: 500,
 }
 
-/** Throws a RangeError that names the limit. */
+/** Throws a RangeError if a limit is invalid. The message names the limit. */
 export function checkEventMachineLimits(limits: EventMachineLimits): EventMachineLimits {
   for (const [name, value] of Object.entries(limits)) {
     if (!Number.isSafeInteger(value) || value < (name === 'flushDelayMs' ? 0 : 1))

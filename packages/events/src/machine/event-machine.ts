@@ -1,12 +1,12 @@
 /**
- * The replicated state machine of the event store. Its answer to a command is a verdict. A verdict depends on the
- * commands applied before, in log order, and on nothing else: neither on when something was flushed nor on what is
- * cached.
+ * The replicated state machine of the event store. Its answer to a command is a verdict. A verdict depends only on the
+ * commands that were applied before it, in log order. In particular, it does not depend on the timing of flushes or on
+ * what is cached.
  *
- * Positions number all events without a gap, and revisions number the events of a stream without a gap. A refused
- * command changes nothing, except that its idempotency key is remembered. When a command is applied, everything that
- * its verdict needs is in memory: event ids, idempotency keys and the terms of the newest events are always kept there,
- * and `prefetch` has loaded the streams.
+ * All events are numbered by position, and the events of each stream are numbered by revision. Neither sequence has
+ * gaps. A refused command changes nothing, except that its idempotency key is remembered. When a command is applied,
+ * everything needed for its verdict is in memory: event ids, idempotency keys and the terms of the newest events are
+ * always kept there, and `prefetch` has loaded the streams.
  */
 import { MalformedError, type Bytes } from '@synod/codec'
 import type { CommandAt, Envelope, MachinePeers, MachineSnapshots, Slot, StateMachine } from '@synod/log'
@@ -50,7 +50,8 @@ export interface EventMachineOptions {
   readonly limits?: Partial<EventMachineLimits>
   readonly scheduler?: Scheduler
   /**
-   * Returns random bytes for keys and encryption. Only simulations set this. By default, they come from `node:crypto`.
+   * Returns random bytes for keys and encryption. Only simulations set this. By default, the bytes come from
+   * `node:crypto`.
    */
   readonly drawBytes?: ((length: number) => Bytes) | undefined
   /**
@@ -76,26 +77,26 @@ export interface EventIndex {
 }
 
 export interface EventMachine extends Required<StateMachine<Verdict>> {
-  /** Used by `openEventStore` of this package. */
+  /** Used by `openEventStore` in this package. */
   readonly index: EventIndex
   /** The results of ticks: retention time, and how far each voter has flushed. */
   readonly ticks: RetentionProgress
-  /** Says whether, and how often, this node has to tick. Used by `startTicking` of this package. */
+  /** Says whether, and how often, this node has to propose ticks. Used by `startTicking` in this package. */
   readonly retention: RetentionNeeds
   /** The last applied position. */
   position(): number
-  /** The names of the counters become metric labels. */
+  /** Returns the machine's counters. Their names become metric labels. */
   counters(): Readonly<Record<string, number>>
   /** Flushes everything that has been applied so far. Tests and a clean shutdown need this. */
   flush(): Promise<void>
 }
 
-/** Throws a RangeError for a limit that makes no sense. */
+/** Creates the event store's state machine. Throws a RangeError if a limit is invalid. */
 export function createEventMachine(options: EventMachineOptions): EventMachine {
   return new Machine(options)
 }
 
-/** A command as `prefetch` decoded it. */
+/** A command that `prefetch` has decoded, or the error if the command is malformed. */
 type Decoded = { readonly part: CommandPart<unknown>; readonly command: unknown } | MalformedError
 
 class Machine implements EventMachine {
@@ -110,13 +111,13 @@ class Machine implements EventMachine {
   readonly #nodeKeys: NodeKeys
   readonly #flusher: Flusher
   readonly #builder: SlotBuilder
-  /** The newest events. Conditions are compared with them. */
+  /** The newest events, against which the conditions of appends are checked. */
   readonly #window: ConditionWindow
   readonly #appends: AppendJudge
   readonly #parts: Readonly<Partial<Record<CommandKind, CommandPart<unknown>>>>
   /**
-   * The commands that `prefetch` decoded, in the order in which they will be applied. The first `#passed` of them were
-   * applied, or left out by the log.
+   * The commands that `prefetch` decoded, in the order in which they will be applied. `#passed` counts how many of them
+   * have already been applied, or skipped by the log.
    */
   #prefetched: readonly Envelope[] = []
   readonly #decoded: (Decoded | undefined)[] = []
@@ -229,7 +230,7 @@ class Machine implements EventMachine {
     let missing: Set<string> | undefined
     const waits: Promise<void>[] = []
     for (const command of commands) {
-      // `apply` halts at commands that this build does not know.
+      // An unknown command is skipped here. `apply` halts when it reaches that command.
       const decoded = this.#decode(command)
       this.#decoded.push(decoded)
       if (decoded === undefined || decoded instanceof MalformedError) continue
@@ -287,13 +288,16 @@ class Machine implements EventMachine {
     }
   }
 
-  /** The limits that verdicts depend on, which are the same on every node and never change. */
+  /** Returns the limits that affect verdicts, as text. These limits are the same on every node and never change. */
   #settings(): string {
     const { idWindow, keysMax, conditionWindow } = this.#limits
     return `idWindow=${idWindow} keysMax=${keysMax} conditionWindow=${conditionWindow}`
   }
 
-  /** Commands are applied in the order in which they were prefetched, but the log may leave some out. */
+  /**
+   * Returns the command as `prefetch` decoded it, or undefined if it was not prefetched. Commands are applied in the
+   * order in which they were prefetched, but the log may skip some.
+   */
   #takeDecoded(command: Envelope): Decoded | undefined {
     const at = this.#prefetched.indexOf(command, this.#passed)
     if (at < 0) return undefined
@@ -301,7 +305,7 @@ class Machine implements EventMachine {
     return this.#decoded[at]
   }
 
-  /** Returns undefined for a command that this build does not know. */
+  /** Decodes a command. Returns undefined if this build does not know the command. */
   #decode(command: Envelope): Decoded | undefined {
     const kind = commandKind(command)
     const part = kind === undefined ? undefined : this.#parts[kind]

@@ -1,10 +1,10 @@
 /**
  * Writes applied slots to the read side, after their commands have been acknowledged. Only one transaction runs at a
- * time, while the next batch is collected. The number of waiting events is limited: above three quarters of the limit,
- * `accepting` returns false, and at the limit, applying has to wait.
+ * time, and the next batch is collected in the meantime. The number of unflushed events is limited. Above three
+ * quarters of the limit, `accepting` returns false. At the limit, applying further slots has to wait.
  *
- * A failed flush is not tried again, because nobody knows whether it took effect. The node stops. At its next start,
- * the mark in the read side says which slots have to be applied again.
+ * A failed flush is not retried, because it is unknown whether it took effect. Instead, the node stops. The read side
+ * stores a mark that records how far it has been flushed. After a restart, the slots after that mark are applied again.
  */
 import type { Slot } from '@synod/log'
 import type { Scheduler } from '@synod/scheduler'
@@ -14,8 +14,8 @@ import type { EndedSlot } from './slot-builder.ts'
 import { recordBytes, type Tail } from './tail.ts'
 
 /**
- * If the applied slots change nothing, the mark is only advanced after this many slots. Applying such slots again after
- * a restart costs next to nothing.
+ * While the applied slots contain nothing to flush, the read side's mark is advanced only once per this many slots. It
+ * costs next to nothing to apply these slots again after a restart.
  */
 const idleSlots = 4096
 
@@ -27,15 +27,15 @@ export interface AppliedSlot extends EndedSlot {
    */
   readonly terms: number
   /**
-   * By the end of the slot, the idempotency keys up to this sequence number had been forgotten. If the read side
-   * deleted any later keys, the verdicts after a restart would differ.
+   * Idempotency keys up to this sequence number had been forgotten by the end of the slot. The read side must not
+   * delete any later keys, or commands would get different verdicts when they are applied again after a restart.
    */
   readonly keysForgotten: number
 }
 
 /**
- * A second limit besides `unflushedEventsMax`, with the same effects: the maximum number of bytes of events that may be
- * applied but not flushed yet.
+ * The maximum total size of the events that are applied but not flushed yet. This limit is enforced in the same way as
+ * `unflushedEventsMax`.
  */
 const unflushedBytesMax = 48 * 1024 * 1024
 
@@ -55,7 +55,7 @@ export class Flusher {
   #mark: ReadSideMark = { slot: 0, position: 0, streams: 0 }
   #applied: Slot = 0
   #waiting: AppliedSlot[] = []
-  /** Rows to write and bytes held, including those of the running flush. */
+  /** The number of unflushed rows and bytes, including those that the running flush is writing. */
   #rows = 0
   #bytes = 0
   #rowsWaiting = 0
@@ -91,8 +91,8 @@ export class Flusher {
   }
 
   /**
-   * Returns undefined if there is room, and otherwise a promise that resolves once there is.
-   * Rejects if flushing has failed.
+   * Returns undefined if there is room for more unflushed events. Otherwise returns a promise that resolves once there
+   * is room. The promise rejects if flushing has failed.
    */
   room(): Promise<void> | undefined {
     if (this.#failure !== undefined) return Promise.reject(this.#failure)
@@ -209,8 +209,8 @@ export class Flusher {
 }
 
 /**
- * Returns roughly how many rows a slot adds to a transaction. The events count as the larger of two numbers: the number
- * of events, and the number of new terms minus the number of events.
+ * Estimates how many rows a slot adds to a transaction. Each event, idempotency key and cell counts as one row. The row
+ * of each event also covers two of the slot's new terms. Any new terms that are left over count as one row each.
  */
 function rowsOf({ record, terms, keys, cells }: AppliedSlot): number {
   const events = record.offsets.length

@@ -24,7 +24,10 @@ export class IdempotencyKeys {
     return this.#sequence - this.#rows.size
   }
 
-  /** Returns `other` if the key was used for another request. */
+  /**
+   * Returns the answer stored for the key, or undefined if there is none. Returns `'other'` if the key was used for a
+   * different request.
+   */
   answer(principal: string, key: string, digest: Bytes): Bytes | 'other' | undefined {
     const row = this.#rows.get(name(principal, key))
     if (row === undefined) return undefined

@@ -1,9 +1,9 @@
 /**
- * Remembers the newest streams and their last revisions in a compact form. So an append needs no lookup in the read
- * side, even if its stream is new or has not been used for a while.
+ * Remembers the newest streams and their last revisions in a compact form. As a result, an append needs no lookup in
+ * the read side, even if its stream is new or has not been used for a while.
  *
- * A stream is found by a hash of its name: 16 bytes of SHA-256. Each process hashes with a salt of its own, so nobody can
- * look for two names with the same hash.
+ * A stream is found by a hash of its name: 16 bytes of SHA-256. Each process uses its own random salt, so an attacker
+ * cannot search for two names with the same hash.
  */
 import { hash } from 'node:crypto'
 import { RecentKeys } from './recent-keys.ts'
@@ -23,7 +23,7 @@ export class KnownStreams {
     return this.#names.bytes
   }
 
-  /** True if every stream is known, so that an unknown name means that the stream does not exist. */
+  /** True if all existing streams are remembered here. In that case, a stream that is not found does not exist. */
   get hasAll(): boolean {
     return this.#names.first === 1
   }
@@ -33,12 +33,12 @@ export class KnownStreams {
     this.#names.restart(count + 1)
   }
 
-  /** Adds the next stream. */
+  /** Adds a newly created stream, which gets the next stream number. */
   add(name: string): void {
     this.#names.add(this.#keyOf(name), 0, 0, unknown)
   }
 
-  /** Adds the stream before the oldest one that is known. Returns false if there is no room for it. */
+  /** Adds the stream that was created just before the oldest known stream. Returns false if there is no room for it. */
   addBefore(name: string): boolean {
     return this.#names.addBefore(this.#keyOf(name), 0, 0, unknown)
   }

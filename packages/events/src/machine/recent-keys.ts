@@ -1,11 +1,12 @@
 /**
  * Maps 16-byte keys to consecutive numbers: event ids to positions, and hashes of stream names to stream numbers
- * (known-streams.ts). Only the keys of the last `window` numbers are remembered, each with a revision. An event id
- * identifies an event in its stream, so it is looked up together with the stream's number.
+ * (known-streams.ts). Only the `window` keys with the highest numbers are remembered, each with a revision. An event id
+ * is only unique within its stream, so it is looked up together with the stream's number.
  *
  * A ring buffer holds the keys in the order of their numbers, and an open-addressing hash table maps each key to its
- * place in the ring. Both consist of typed arrays, which take 44 bytes per key and grow by doubling. The answers depend
- * on the added keys alone. The hash seed, which each process chooses at random, does not affect them.
+ * place in the ring. Both consist of typed arrays, which take 44 bytes per key and grow by doubling. Each process
+ * chooses its hash seed at random, but this does not affect the results of lookups. They depend only on the keys that
+ * were added.
  */
 import type { Bytes } from '@synod/codec'
 
@@ -20,9 +21,9 @@ export class RecentKeys {
   #streams = new Uint32Array(initialCapacity)
   #revisions = new Float64Array(initialCapacity)
   /**
-   * A bucket has two words. The first is the key's place in the ring plus 1, or 0 if the bucket is empty. The second is
-   * the key's hash, so keys with a different hash need not be read. There are twice as many buckets as places, and
-   * collisions are resolved by linear probing.
+   * The hash table. Each bucket has two 32-bit words. The first is the key's place in the ring plus 1, or 0 if the
+   * bucket is empty. The second is the key's hash, which lets a lookup skip keys with a different hash without reading
+   * them. There are twice as many buckets as places in the ring, and collisions are resolved by linear probing.
    */
   #index = new Uint32Array(initialCapacity * 4)
   /** The ring holds the numbers from `first` to `head`. */
@@ -45,12 +46,15 @@ export class RecentKeys {
     return this.#capacity * 44
   }
 
-  /** The lowest number whose key is remembered. If there is none, the number of the next key. */
+  /** The number of the oldest remembered key. If no key is remembered, the number that the next key will get. */
   get first(): number {
     return this.#first
   }
 
-  /** Returns the number of the key at `offset`, or 0 if the stream has no such key in the window. */
+  /**
+   * Looks up the key that starts at `offset` in `bytes`. Returns the number that the key maps to, or 0 if the stream
+   * has no such key in the window.
+   */
   find(bytes: Bytes, offset: number, streamNumber: number): number {
     load(this.#probe, 0, bytes, offset)
     const at = this.#find(this.#hash(this.#probe, 0, streamNumber), this.#probe, 0, streamNumber)
@@ -62,13 +66,14 @@ export class RecentKeys {
     return this.#revisions[number % this.#capacity] ?? 0
   }
 
-  /** The number must be in the ring. */
+  /** Updates the revision stored with a key. `number` must be between `first` and `head`, inclusive. */
   setRevision(number: number, revision: number): void {
     this.#revisions[number % this.#capacity] = revision
   }
 
   /**
-   * Adds a key with the number head + 1. The stream must not have this key yet. Forgets the key that leaves the window.
+   * Adds a key with the number `head + 1`. The stream must not have this key yet. If the window is full, the oldest key
+   * is forgotten.
    */
   add(bytes: Bytes, offset: number, streamNumber: number, revision: number): void {
     const position = this.#head + 1
@@ -78,7 +83,10 @@ export class RecentKeys {
     this.#head = position
   }
 
-  /** Adds a key with the number first - 1. Returns false if there is no room for it in the window. */
+  /**
+   * Adds a key before the oldest one, with the number `first - 1`. Returns false if there is no room for it in the
+   * window.
+   */
   addBefore(bytes: Bytes, offset: number, streamNumber: number, revision: number): boolean {
     const count = this.#head - this.#first + 1
     if (this.#first === 1 || count >= this.#window) return false
@@ -107,7 +115,10 @@ export class RecentKeys {
     return this.#head - ((headPlace - place + this.#capacity) % this.#capacity)
   }
 
-  /** Returns the bucket of the index that holds the stream's key, or the empty bucket where it belongs. */
+  /**
+   * Returns the bucket in `#index` that holds the stream's key. If the key is absent, returns the empty bucket where it
+   * would be inserted.
+   */
   #find(hash: number, words: Uint32Array, from: number, stream: number): number {
     const index = this.#index
     for (let at = this.#home(hash); ; at = (at + 2) & (index.length - 1)) {
@@ -118,7 +129,10 @@ export class RecentKeys {
     }
   }
 
-  /** Backward-shift deletion leaves no markers for deleted keys, so probes stay short. */
+  /**
+   * Removes a key from the hash table. Uses backward-shift deletion, which leaves no markers for deleted keys, so probe
+   * sequences stay short.
+   */
   #forget(position: number): void {
     const index = this.#index
     const mask = index.length - 1

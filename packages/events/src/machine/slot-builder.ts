@@ -9,7 +9,10 @@ import type { StreamState } from './stream-state.ts'
 const nothing = new Uint8Array(0)
 const noCells: Map<string, Cell> = new Map()
 
-/** The events of one applied slot in memory. The arrays are indexed by event, so that no event needs an object. */
+/**
+ * The events of one applied slot, in memory. They are stored in parallel arrays, with one element per event, to avoid
+ * allocating an object for each event.
+ */
 export interface SlotRecord {
   readonly slot: Slot
   readonly firstPosition: number
@@ -22,7 +25,10 @@ export interface SlotRecord {
 
 export interface EndedSlot {
   readonly record: SlotRecord
-  /** The content of the slot's row (slot-index.ts). Empty if the slot has no events, because then it has no row. */
+  /**
+   * The content of the slot's row in the read side (slot-index.ts). Empty if the slot has no events, because such a
+   * slot gets no row.
+   */
   readonly index: Bytes
   readonly keys: readonly KeyRow[]
   /** The cells as they are at the end of the slot, by key. */
@@ -55,7 +61,10 @@ export class SlotBuilder {
     this.#firstPosition = firstPosition
   }
 
-  /** Adds an event. It must be the newest one in the condition window (condition-window.ts). */
+  /**
+   * Adds an event to the slot. The event must already be in the condition window (condition-window.ts), as the newest
+   * one.
+   */
   event(stream: StreamState, revision: number, blob: Bytes): void {
     const at = this.#streams.length
     if (at === this.#offsets.length) this.#grow()
@@ -74,8 +83,8 @@ export class SlotBuilder {
   }
 
   /**
-   * Sets the value of a cell (read-side.ts), or removes the cell if `value` is null. The value is not copied, so it
-   * must not be a view of a larger buffer.
+   * Sets the value of a cell (read-side.ts), or removes the cell if `value` is null. The value is stored without
+   * copying. It must not be a view of a larger buffer, because that buffer would stay in memory.
    */
   cell(key: string, value: Bytes | null): void {
     if (this.#cells === noCells) this.#cells = new Map()
@@ -118,7 +127,10 @@ export class SlotBuilder {
   }
 }
 
-/** Copies an entry that is a small view of a large buffer, because the tail would keep the whole buffer in memory. */
+/**
+ * Copies the entry if it is a small view of a large buffer. Otherwise the in-memory tail (tail.ts) would keep the whole
+ * buffer alive.
+ */
 function compact(entry: Bytes): Bytes {
   return entry.buffer.byteLength > entry.length * 2 + 4096 ? entry.slice() : entry
 }

@@ -9,17 +9,27 @@ const none: number[] = []
  */
 export class StreamState {
   readonly name: string
-  /** Streams are numbered from 1, in the order of their first appends. 0 if nothing has been appended yet. */
+  /**
+   * The stream's numeric id. Streams are numbered from 1, in the order of their first appends. 0 if nothing has been
+   * appended yet.
+   */
   number: number
   /** The last revision; -1 if there is no such stream. */
   revision: number
   /**
-   * Decides which of its events are hidden (visibility.ts). It can also be set for a stream that does not exist yet.
+   * Determines which of the stream's events are hidden (visibility.ts). Retention can also be set for a stream that
+   * does not exist yet.
    */
   retention: RetentionState
-  /** A cached reference to the object that last collected the postings of the stream's category (postings-index.ts). */
+  /**
+   * The object to which postings for the stream's category were last added (postings-index.ts). It is cached here to
+   * save a lookup.
+   */
   category: RecentTerm | undefined = undefined
-  /** The positions of the stream's newest events. Those from the index `#dropped` on are in the tail. */
+  /**
+   * The positions of the stream's newest events. The first `#dropped` of them have left the tail, and the rest are
+   * still in it.
+   */
   #recent = none
   #dropped = 0
 
@@ -34,7 +44,7 @@ export class StreamState {
     return this.#recent.length - this.#dropped
   }
 
-  /** The first revision in the tail; `revision + 1` if there is none. */
+  /** The revision of the stream's oldest event in the tail, or `revision + 1` if the stream has no events there. */
   get firstRecentRevision(): number {
     return this.revision - this.recentCount + 1
   }
@@ -52,7 +62,7 @@ export class StreamState {
     this.#recent.push(position)
   }
 
-  /** Called when the oldest of the stream's events in the tail is dropped from the tail. */
+  /** Called when this stream's oldest event in the tail is evicted. */
   dropRecent(): void {
     this.#dropped++
     if (this.#dropped === this.#recent.length) {

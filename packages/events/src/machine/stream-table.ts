@@ -1,12 +1,12 @@
 /**
  * Finds streams by name. Streams with events in the tail (tail.ts) are called hot, and are always in memory. A bounded
  * cache contains some of the other streams, and the names of streams that do not exist. The cache has two generations:
- * when the young one is full, it becomes the old one, and the previous old one is dropped. Many more streams are known
- * by their numbers and last revisions alone (known-streams.ts). All others are only in the read side. A stream whose
- * retention was changed also stays in memory until the change is flushed.
+ * when the young one is full, it becomes the old one, and the previous old one is dropped. For many more streams, only
+ * the number and the last revision are kept in memory (known-streams.ts). All remaining streams are only in the read
+ * side. A stream whose retention was changed also stays in memory until the change is flushed.
  *
- * Streams that `prefetch` has loaded must still be there at `apply`, however small the cache is. So generations only
- * change in `beginBatch`, when nothing that was prefetched is waiting.
+ * Streams that `prefetch` has loaded must still be in memory when `apply` runs, however small the cache is. So the
+ * cache only starts a new generation in `beginBatch`, when no prefetched command is waiting to be applied.
  */
 import type { Slot } from '@synod/log'
 import type { ReadSide, ReadSideMark, StreamName } from '../read-side/read-side.ts'
@@ -22,31 +22,32 @@ export class StreamTable {
   readonly #cacheMax: number
   readonly #hot = new Map<string, StreamState>()
   /**
-   * A revision stored here is only valid if the stream is in none of the other maps. No revision is stored for a stream
-   * whose retention has ever been changed.
+   * A compact record of the newest streams and their last revisions. A revision stored here is only valid if the stream
+   * is not in `#hot`, `#young`, `#old` or `#pinned`. No revision is stored for a stream whose retention has ever been
+   * changed.
    */
   readonly #known: KnownStreams
   #young = new Map<string, StreamState>()
   #old = new Map<string, StreamState>()
   /** Streams whose retention was changed and not flushed yet, with the slot of the last change. */
   readonly #pinned = new Map<string, { readonly state: StreamState; readonly slot: Slot }>()
-  /** True if any stream has a retention cell. Until then, there is no need to look for one. */
+  /** True if any stream has a retention cell. While this is false, retention cells need not be looked up. */
   #hasRetention = false
   /** How many times retention has been changed since the node started. */
   #changes = 0
   /**
-   * The names of streams that have no retention cell. Reads of all events use this set. It has the same size limit as
-   * the cache, and is emptied when full.
+   * The names of streams that are known to have no retention cell. This set is used when reading across all streams. It
+   * has the same size limit as the cache, and is emptied when full.
    */
   #keepAll = new Set<string>()
   #generation = 0
   #count = 0
   #flushedCount = 0
-  /** Streams that have been created, but not yet taken by a flush. */
+  /** New streams that no flush has picked up yet. */
   #created: StreamName[] = []
   /**
-   * The names of streams by number. Reads of all events use this map. It has the same size limit as the cache, and is
-   * emptied when full.
+   * The names of streams by number. This map is used when reading across all streams. It has the same size limit as the
+   * cache, and is emptied when full.
    */
   #names = new Map<number, string>()
   #loads = 0
@@ -69,9 +70,9 @@ export class StreamTable {
   }
 
   /**
-   * Learns the names of the streams that existed before the node started, newest first. Verdicts do not depend on this,
-   * because unknown streams are loaded on demand. So this method may run in the background, and ends early if the read
-   * side is closed or fails.
+   * Fills `#known` with the names of the streams that existed before the node started, newest first. This method can
+   * safely run in the background: unknown streams are loaded on demand, so it does not affect the result of any
+   * command. It ends early if the read side is closed or fails.
    */
   async learnNames(): Promise<void> {
     for (let last = this.#count; last > 0; last -= namesMax) {
@@ -104,18 +105,22 @@ export class StreamTable {
   }
 
   /**
-   * Builds a new state object for a stream that `get` does not have, provided that `#known` has enough information
-   * about the stream.
+   * Rebuilds a stream's state from `#known`, for a stream that is not available through `get`. Returns undefined if
+   * `#known` does not have enough information.
    */
   #recall(name: string): StreamState | undefined {
     const number = this.#known.find(name)
-    // The retention of a stream can be set before its first event.
+    // The name is not in `#known`. If `#known` contains every stream, this stream does not exist. But it may still have
+    // a retention cell, because retention can be set before a stream's first event.
     if (number === 0) return this.#known.hasAll && !this.#hasRetention ? new StreamState(name) : undefined
     const revision = this.#known.revision(number)
     return revision === undefined ? undefined : new StreamState(name, number, revision)
   }
 
-  /** Makes the stream available through `get`, unless it has to be loaded. Returns whether it is now available. */
+  /**
+   * Makes the stream available through `get`, if that is possible without loading it from the read side. Returns true
+   * if the stream is now available.
+   */
   prepare(name: string): boolean {
     if (this.get(name) !== undefined) return true
     const state = this.#recall(name)
@@ -123,7 +128,10 @@ export class StreamTable {
     return state !== undefined
   }
 
-  /** Returns a state for readers, who change nothing. It may be an object that the table does not keep. */
+  /**
+   * Returns the stream's state if it is available without loading. The result is only for reading, because it may be a
+   * temporary object that the table does not keep.
+   */
   #inMemory(name: string): StreamState | undefined {
     return this.get(name) ?? this.#recall(name)
   }
@@ -135,9 +143,13 @@ export class StreamTable {
     this.#generation++
   }
 
-  /** Loads the streams that `get` does not know. After that, `get` also knows which of these streams do not exist. */
+  /**
+   * Loads streams that are not available through `get` into the cache. Afterwards, `get` returns a state for each of
+   * them, even for those that do not exist.
+   */
   async load(names: readonly string[]): Promise<void> {
-    // If an earlier command or another reader has loaded a stream in the meantime, its state is newer.
+    // If an earlier command or another reader has loaded a stream in the meantime, keep the state that is in memory,
+    // because it is newer.
     for (const state of await this.#read(names)) if (this.get(state.name) === undefined) this.#young.set(state.name, state)
   }
 
@@ -152,7 +164,7 @@ export class StreamTable {
 
   /**
    * Like `find`, but also returns a state if there is no such stream, because retention can be set before the first
-   * append. This state may be an object that the table does not keep.
+   * append. The returned state may be a temporary object that the table does not keep.
    */
   async findAny(name: string): Promise<StreamState> {
     return this.#inMemory(name) ?? (await this.findAll([name])).get(name)!
@@ -165,20 +177,20 @@ export class StreamTable {
       const missing = wanted.filter((name) => this.#inMemory(name) === undefined)
       const generation = this.#generation
       const read = missing.length === 0 ? [] : await this.#read(missing)
-      // The cache has turned over twice in the meantime, so a newer state of one of these streams may have been
-      // dropped.
+      // If the cache has started two new generations during the read, it may have dropped a state that is newer than
+      // the one just read. So read again.
       if (this.#generation - generation > 1) continue
       const found = new Map(read.map((state) => [state.name, this.#keep(state)]))
       for (const name of wanted) {
         const state = this.#inMemory(name)
         if (state !== undefined) found.set(name, state)
       }
-      // A stream that was in memory at first may have been dropped in the meantime.
+      // A stream that was in memory before the read may have been evicted in the meantime. If so, try again.
       if (wanted.every((name) => found.has(name))) return found
     }
   }
 
-  /** Returns the streams whose retention has ever been changed. */
+  /** Of the named streams, returns those whose retention has ever been changed. */
   async findRetained(names: ReadonlySet<string>): Promise<Map<string, StreamState>> {
     if (!this.#hasRetention) return new Map()
     for (;;) {
@@ -187,7 +199,7 @@ export class StreamTable {
       const cells = missing.length === 0 ? [] : await this.#readSide.cellsNamed(missing.map(retentionCell))
       if (this.#generation - generation > 1) continue
       const keys = new Set(cells.map(({ key }) => key))
-      // If retention was changed in the meantime, the cells may be from before the change.
+      // Only cache the result if retention was not changed during the read. Otherwise, the cells may be out of date.
       if (changes === this.#changes) this.#rememberKeepAll(missing.filter((name) => !keys.has(retentionCell(name))))
       const isRetained = (name: string): boolean =>
         (this.get(name)?.retention ?? keepsEverything) !== keepsEverything || keys.has(retentionCell(name))
@@ -205,7 +217,7 @@ export class StreamTable {
     this.#pinned.set(state.name, { state, slot })
   }
 
-  /** Called when the node starts, if the retention of any stream was ever changed. */
+  /** Called at startup if any stream's retention has ever been changed. */
   restoreRetention(): void {
     this.#hasRetention = true
   }
@@ -215,7 +227,7 @@ export class StreamTable {
     for (const [name, pinned] of this.#pinned) if (pinned.slot <= slot) this.#pinned.delete(name)
   }
 
-  /** Called at the stream's first append. */
+  /** Registers a new stream and assigns its number. Called at the stream's first append. */
   create(state: StreamState): void {
     state.number = ++this.#count
     this.#created.push({ number: state.number, name: state.name })
@@ -225,7 +237,8 @@ export class StreamTable {
   /** Returns the streams that are not in the read side yet. */
   *unflushed(): Generator<StreamName> {
     if (this.#count === this.#flushedCount) return
-    // The events of an unflushed stream are not flushed either, so all of these streams are hot.
+    // If a stream has not been flushed, neither have its events. They are still in the tail, so the stream is in
+    // `#hot`.
     for (const state of this.#hot.values()) if (state.number > this.#flushedCount) yield state
   }
 
@@ -242,14 +255,14 @@ export class StreamTable {
     this.#hot.set(state.name, state)
   }
 
-  /** Called when the stream's last event has left the tail. */
+  /** Moves a stream from the hot streams to the cache. Called when the stream's last event has left the tail. */
   cool(state: StreamState): void {
     this.#hot.delete(state.name)
     if (state.retention === keepsEverything) this.#known.update(state.number, state.revision)
     this.#young.set(state.name, state)
   }
 
-  /** Returns the names of streams by their numbers. */
+  /** Looks up the names of the streams that have these numbers. */
   async namesOf(numbers: ReadonlySet<number>): Promise<ReadonlyMap<number, string>> {
     const names = new Map<number, string>()
     const missing: number[] = []
@@ -269,8 +282,8 @@ export class StreamTable {
   }
 
   /**
-   * Reads streams as they are in the read side, and also returns a state for each stream that does not exist. Does not
-   * keep the states.
+   * Reads the states of the streams from the read side, without caching them. Returns a state for every name, even if
+   * the stream does not exist.
    */
   async #read(names: readonly string[]): Promise<StreamState[]> {
     this.#loads += names.length
@@ -294,8 +307,8 @@ export class StreamTable {
   }
 
   /**
-   * Caches a state that a reader has loaded, if there is room. A reader must not evict states that verdicts need, nor
-   * fill the cache with streams that do not exist.
+   * Caches a state that a reader has loaded, if there is room. A reader must not evict the states that are needed to
+   * apply commands, nor fill the cache with streams that do not exist.
    */
   #keep(state: StreamState): StreamState {
     const known = this.get(state.name)

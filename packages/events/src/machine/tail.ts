@@ -1,7 +1,7 @@
 /**
- * The newest applied events in memory: all that are not flushed, and as many of the others as fit into `bytesMax`.
- * This is all that readers at the head need. The tail's first position is the boundary to the read side, since
- * everything below it is flushed.
+ * Keeps the newest applied events in memory: all unflushed events, and as many flushed ones as fit into `bytesMax`.
+ * Readers at the head of the log need nothing else. Every event before the tail's first position is flushed, and can be
+ * found in the read side.
  */
 import { firstWhere, type Bytes } from '@synod/codec'
 import type { Slot } from '@synod/log'
@@ -15,7 +15,7 @@ export interface RecentEvent extends EventPlace {
   readonly slot: Slot
   readonly offset: number
   readonly length: number
-  /** A view of the slot's entry. */
+  /** The event's record, as a view into the slot's entry. */
   readonly record: Bytes
 }
 
@@ -23,8 +23,8 @@ export class Tail {
   readonly #streams: StreamTable
   readonly #bytesMax: number
   /**
-   * The records begin at the index `#start`, ascending and without a gap. The array elements before that index are
-   * cleared, so that evicted slots do not stay in memory.
+   * The slots in the tail, in ascending order and without gaps. They begin at the array index `#start`. Earlier
+   * elements are cleared, so that evicted slots do not stay in memory.
    */
   #records: (SlotRecord | undefined)[] = []
   #start = 0

@@ -1,6 +1,6 @@
 /**
- * The machine's answers to commands. An answer to an append refers to streams by the order of the command's writes,
- * which the caller knows. Answers to appends with an idempotency key are stored, so they have to be small.
+ * The machine's answers to commands. An answer to an append identifies each stream by its index in the command's list
+ * of writes, which the caller knows. Answers to appends with an idempotency key are stored, so they have to be small.
  */
 import { bytes, list, messages, record, u53, type Bytes, type Shape } from '@synod/codec'
 import type { GroupVerdict } from '../groups/group-command.ts'
@@ -8,29 +8,35 @@ import type { RetentionVerdict } from '../retention/retention-command.ts'
 
 /** The answers that are stored under an idempotency key. */
 export type AppendVerdict =
-  /** `position` is that of the last event. `revisions` has the last revision of each write. */
+  /**
+   * The append succeeded. `position` is the position of its last event. `revisions` has the last revision of each
+   * write.
+   */
   | { readonly kind: 'appended'; readonly position: number; readonly revisions: readonly number[] }
-  /** All requirements of the append that were not met. */
+  /** Some requirements of the append were not met. The verdict lists all of them. */
   | {
       readonly kind: 'violated'
       /**
-       * `place` is an index into the writes followed by the checks. `actual` is the last revision, or -1 if there is no
-       * such stream.
+       * The streams that did not have the expected revision. `place` is an index into a combined list: the append's
+       * writes, followed by its checks. `actual` is the stream's last revision, or -1 if there is no such stream.
        */
       readonly revisions: readonly { readonly place: number; readonly actual: number }[]
-      /** The position of the newest event that was found to match the condition; 0 if the condition held. */
+      /**
+       * The position of the newest event that was found to match the condition's query, or 0 if the condition was not
+       * violated.
+       */
       readonly position: number
     }
   /**
-   * The event's stream already has this id, but the request is not a retry: other events of the request are missing, or
-   * are in another order.
+   * An event's id already exists in its stream, but the request is not a retry: other events of the request are not in
+   * the store, or are stored in a different order.
    */
   | { readonly kind: 'eventIdConflict'; readonly id: Bytes }
-  /** The lookup of the condition ended at its limit, before it had found a match or considered all events. */
+  /** The lookup of the condition reached its limit before it had found a match or considered all events. */
   | { readonly kind: 'conditionTooBroad' }
   /** The append refers to a position that the log did not have yet. The caller must have read it from another log. */
   | { readonly kind: 'unknownPosition'; readonly position: number; readonly head: number }
-  /** `place` is the index in `visible` of the first event that is hidden. */
+  /** An event in the append's `visible` list is hidden. `place` is the index of the first such event in that list. */
   | { readonly kind: 'eventHidden'; readonly place: number }
   /** `write` is the index of the first write whose stream is tombstoned. */
   | { readonly kind: 'streamTombstoned'; readonly write: number }
@@ -38,16 +44,16 @@ export type AppendVerdict =
 export type Verdict =
   | AppendVerdict
   | { readonly kind: 'keyReused' }
-  /** The node that proposed the command has a bug. */
+  /** The command is invalid, which means that the node that proposed it has a bug. */
   | { readonly kind: 'malformed'; readonly why: string }
   /**
-   * The condition has to be looked up again: an event that was appended since may match, or the event that was found is
-   * hidden by now.
+   * The condition has to be looked up again. Either an event that was appended since the lookup may match, or the event
+   * that the lookup found has since been hidden.
    */
   | { readonly kind: 'conditionOutdated' }
   /** A subject was forgotten while the append was under way, so the data has to be encrypted again. */
   | { readonly kind: 'keyOutdated' }
-  /** The answer to a command about subjects, with the last position before that command. */
+  /** The answer to a command about subjects. `position` is the position of the last event before that command. */
   | { readonly kind: 'subjects'; readonly position: number }
   | RetentionVerdict
   /** The answer to a group command. */

@@ -34,7 +34,7 @@ export interface MemoryReadSideStorage {
   readonly events: Map<number, EventRow[]>
   readonly slots: SlotRow[]
   keys: KeyRow[]
-  /** Ascending. */
+  /** The positions of the events that have each term, in ascending order. */
   readonly postings: Map<Term, number[]>
   readonly cells: Map<string, Cell>
   /** The pages of a snapshot that have arrived so far. Undefined once the restored read side has been opened. */
@@ -276,14 +276,17 @@ class MemoryReadSide implements ReadSide {
     })
   }
 
-  /** Makes sure that, as with a database, no answer is synchronous. */
+  /** Makes every answer asynchronous, as it would be with a database. */
   async #turn(): Promise<void> {
     if (this.#closed) throw new ReadSideError('closed', 'the read side was closed')
     await Promise.resolve()
   }
 }
 
-/** Returns the first items whose name begins with the prefix and comes after `after`, in the order of UTF-8 bytes. */
+/**
+ * Returns the first `limit` items whose names begin with `prefix` and sort after `after`. Names are compared by their
+ * UTF-8 bytes.
+ */
 function pageOfNames<T>(items: readonly T[], nameOf: (item: T) => string, prefix: string, after: string, limit: number): readonly T[] {
   const [first, from] = [Buffer.from(prefix), Buffer.from(after)]
   return items

@@ -1,4 +1,4 @@
-/** Turns the content of a read side in memory into pages, and back. */
+/** Converts the contents of an in-memory read side to snapshot pages, and back. */
 import type { Bytes } from '@synod/codec'
 import type { Cell, EventRow, KeyRow, ReadSideMark, SlotRow } from '../read-side/read-side.ts'
 import type { Term } from '../read-side/terms.ts'
@@ -15,7 +15,7 @@ type Row =
   | readonly ['postings', Term, readonly number[]]
   | readonly ['cell', Cell]
 
-/** Returns the content as it is now. */
+/** Returns the current contents of the storage as snapshot pages. */
 export function pagesOf({ names, events, slots, keys, postings, cells }: MemoryReadSideStorage): Bytes[] {
   const rows: Row[] = [
     ...Array.from(events, ([number, own]): Row => ['stream', number, names[number] ?? '', own]),
@@ -30,8 +30,8 @@ export function pagesOf({ names, events, slots, keys, postings, cells }: MemoryR
 }
 
 /**
- * Writes bytes as text, so that equal rows make equal pages. The original value is needed because a Buffer's own
- * `toJSON` has already turned it into an object.
+ * A JSON replacer that writes bytes as text, so that equal rows produce equal pages. It reads the original value from
+ * `this`, because a Buffer's own `toJSON` has already turned `value` into an object.
  */
 function bytesToText(this: unknown, key: string, value: unknown): unknown {
   const own = (this as Record<string, unknown>)[key]
@@ -47,7 +47,7 @@ export function rowsOf(page: Bytes): readonly Row[] {
   return JSON.parse(Buffer.from(page).toString(), textToBytes) as readonly Row[]
 }
 
-/** Replaces everything that the storage held. */
+/** Replaces the contents of the storage with the contents of the snapshot pages. */
 export function fill(storage: MemoryReadSideStorage, pages: readonly Bytes[], mark: ReadSideMark, settings: string): void {
   const { names, numbers, events, slots, postings, cells } = storage
   names.length = slots.length = 0

@@ -1,6 +1,6 @@
 /**
- * Encodes the cells of the machine's parts, and reads them when the node starts. A value begins with its version (u8,
- * 1).
+ * Encodes the cells in which the parts of the state machine store their state, and reads the cells back when the node
+ * starts. Each value begins with a version byte, which is currently 1.
  */
 import { ByteReader, ByteWriter, MalformedError, type Bytes } from '@synod/codec'
 import { rebuildHint, ReadSideError, type ReadSide } from './read-side.ts'
@@ -15,7 +15,10 @@ export function encodeCell(write: (writer: ByteWriter) => void): Bytes {
   return writer.finish().slice()
 }
 
-/** `read` must read everything after the version. Throws a ReadSideError that names the cell. */
+/**
+ * Decodes a cell's value with `read`, which must consume everything after the version byte. If decoding fails, throws a
+ * ReadSideError that names the cell.
+ */
 export function decodeCell<T>(key: string, value: Bytes, read: (reader: ByteReader) => T): T {
   const reader = new ByteReader(value)
   try {

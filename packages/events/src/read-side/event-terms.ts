@@ -1,8 +1,9 @@
 /**
- * A cache of the terms of types, categories and tags. A term is found by the bytes of its text as they are in a record,
- * without decoding them or computing their SHA-256 again. The cache is direct-mapped: each text maps to exactly one
- * cache entry, and replaces any text that is already there. The replaced text is hashed again the next time it occurs.
- * The cache is therefore bounded, and affects only speed. It starts small and grows with the number of cache misses.
+ * A cache that maps the text of a type, category or tag to its term (an id computed by hashing the text). The cache key
+ * is the raw bytes of the text in a record, so a hit needs neither decoding nor another SHA-256 computation. The cache
+ * is direct-mapped: each text maps to exactly one cache entry, and replaces any text that is already there. The
+ * replaced text is hashed again the next time it occurs. The cache is therefore bounded, and affects only speed. It
+ * starts small and grows with the number of cache misses.
  */
 import type { Bytes } from '@synod/codec'
 import { markOf } from '../append/condition-window.ts'
@@ -11,23 +12,26 @@ import type { Term, TermKind } from './terms.ts'
 /** The minimum and the maximum number of entries in the cache. Both are powers of two. */
 const termsCachedMin = 256
 const termsCachedMax = 16_384
-/** Longer texts are hashed each time. */
+/** The maximum length of a cached text. Longer texts are hashed every time. */
 const bytesMax = 64
 
 const kindNumbers: Readonly<Record<TermKind, number>> = { type: 0, category: 1, tag: 2 }
-/** The initial value of a text's hash, by the number of the text's kind. */
+/** The initial hash value for each kind of text, indexed by the numbers in `kindNumbers`. */
 const bases = [0x811c_9dc5, 0x2f0b_4c47, 0x4c95_7f2d]
 
 /**
- * The postings of one term that have been applied but not flushed. When no positions are left, the object is kept and
- * reused for later ones.
+ * The postings of one term that have been applied but not flushed. When all of them have been flushed, the object is
+ * kept and reused for the term's later postings.
  */
 export class RecentTerm {
   readonly term: Term
   readonly mark: number
   /** Ascending. */
   positions: number[] = []
-  /** True as long as the index lists this term (postings-index.ts). A term is listed while it has positions. */
+  /**
+   * True while this term is listed in the PostingsIndex (postings-index.ts). A term is listed while it has unflushed
+   * positions.
+   */
   isListed = false
 
   constructor(term: Term) {
@@ -37,7 +41,7 @@ export class RecentTerm {
 }
 
 export class EventTerms {
-  /** Called for a text that is not cached. */
+  /** Looks up the term for a text that is not in the cache. */
   readonly #find: (kind: TermKind, bytes: Bytes, from: number, length: number) => RecentTerm
   #places = 0
   #misses = 0
@@ -51,10 +55,10 @@ export class EventTerms {
     this.#begin(termsCachedMin)
   }
 
-  /** Returns the term of the text of `length` bytes at `from`. */
+  /** Returns the term for the text that starts at offset `from` in `bytes` and is `length` bytes long. */
   get(kind: TermKind, bytes: Bytes, from: number, length: number): RecentTerm {
     if (length > bytesMax) return this.#find(kind, bytes, from, length)
-    // FNV-1a. An attacker who chooses colliding texts only causes them to be hashed again.
+    // The hash is FNV-1a. An attacker who chooses colliding texts only causes cache misses.
     const kindNumber = kindNumbers[kind]
     let hash = bases[kindNumber]!
     for (let at = from, end = from + length; at < end; at++) hash = Math.imul(hash ^ bytes[at]!, 0x0100_0193)

@@ -1,12 +1,12 @@
 /**
- * Finds the events with a term, across the boundary between memory and the read side. Postings that have been applied
- * but not flushed are here in memory, by term; the others are in the read side. Every question first fixes the
- * boundary, which is the last flushed position: positions up to the boundary come from the read side, and later ones
- * from memory. So a flush in the meantime causes neither a gap nor a duplicate.
+ * Finds the events that have a given term, whether they are in memory or in the read side. Postings that have been
+ * applied but not flushed are kept here in memory, by term. All others are in the read side. Every lookup first notes
+ * the last flushed position. Positions up to that one come from the read side, and later ones from memory. So a
+ * concurrent flush causes neither a gap nor a duplicate.
  *
  * Postings are collected while commands are applied. This has to be fast, so each posting costs only a lookup and a
  * push. A flush only visits the terms that have something to flush: these terms are queued in the order of their first
- * positions. A term that still has positions after a flush is carried over to the next one.
+ * positions. A term that still has positions after a flush is carried over to the next flush.
  */
 import { firstWhere, type Bytes, u32At } from '@synod/codec'
 import { categoryOf, recordTypeAt } from '@synod/event-record'
@@ -20,12 +20,12 @@ const none: readonly number[] = []
 /** The maximum number of questions that the read side answers in one call. */
 const questionsMax = 1024
 /**
- * The maximum number of calls that run at the same time. Further questions wait and share the next call, because on
- * Postgres a call takes about as much processor time as 30 questions.
+ * The maximum number of concurrent calls to the read side. Further questions wait and are batched into the next call.
+ * Batching pays off, because on Postgres the overhead of a call takes about as much processor time as 30 questions.
  */
 const callsMax = 2
 const encoder = new TextEncoder()
-/** A text is encoded into this buffer before it is looked up in the cache. */
+/** A type, category or tag is encoded into this buffer before it is looked up in the cache. */
 const scratch = new Uint8Array(192)
 
 type Answers = readonly (readonly number[])[]
@@ -39,15 +39,15 @@ interface Asked {
 export class PostingsIndex {
   readonly #readSide: ReadSide
   readonly #window: ConditionWindow
-  /** Questions that wait for the next call to the read side. */
+  /** The lookups (`PostingsQuestion`) that are waiting for the next call to the read side. */
   readonly #asked: Asked[] = []
   #calls = 0
-  /** The terms that have positions. */
+  /** The terms that have unflushed positions. */
   readonly #recent = new Map<Term, RecentTerm>()
   readonly #terms = new EventTerms((kind, bytes, from, length) => this.#term(termOfBytes(kind, bytes, from, length)))
   /**
-   * Terms that still had positions after the last flush. All others are in the queue, which begins at the index
-   * `#queueStart`, in the order of their first positions.
+   * The terms that still had unflushed positions after the last flush. Every other term with unflushed positions is in
+   * `#queue`. The queue starts at index `#queueStart`, and is ordered by each term's first position.
    */
   #carried: RecentTerm[] = []
   #queue: RecentTerm[] = []
@@ -70,14 +70,14 @@ export class PostingsIndex {
     this.#queueStart = 0
   }
 
-  /** Positions above this one are in memory. */
+  /** The last flushed position. The postings above it are in memory. */
   get flushedPosition(): number {
     return this.#flushed
   }
 
   /**
-   * Returns how many terms were added since the last call, including those that came back after a flush had emptied
-   * them. A flush writes about one row for each of them.
+   * Returns how many terms were added since the last call. A term counts again if it gets a new position after all its
+   * earlier ones were flushed. A flush writes about one row for each counted term.
    */
   takeListed(): number {
     const listed = this.#listed
@@ -100,7 +100,7 @@ export class PostingsIndex {
     this.#window.endEvent()
   }
 
-  /** Returns the term of a text, and caches it, because later events may have the same text. */
+  /** Returns the term for a type, category or tag. Caches the term, because later events may have the same text. */
   termOf(kind: TermKind, text: string): Term {
     return this.#termOf(kind, text).term
   }
@@ -157,7 +157,7 @@ export class PostingsIndex {
     })
   }
 
-  /** Asks the read side at most `questionsMax` questions. */
+  /** Queues questions for the next call to the read side. The caller may pass at most `questionsMax`. */
   #ask(questions: readonly PostingsQuestion[]): Promise<Answers> {
     const { promise, resolve, reject } = Promise.withResolvers<Answers>()
     this.#asked.push({ questions, resolve, reject })
@@ -190,8 +190,8 @@ export class PostingsIndex {
   }
 
   /**
-   * Adds a position to a term, and returns the object that now has the term's positions. The result differs from
-   * `given` if a flush has emptied `given` and the term has since been assigned a new object.
+   * Adds a position to a term, and returns the RecentTerm that now holds the term's positions. That is `given`, unless
+   * a flush has emptied `given` and another RecentTerm has since taken its place.
    */
   #push(given: RecentTerm, position: number): RecentTerm {
     if (!given.isListed) return this.#list(given, position)
@@ -216,7 +216,8 @@ export class PostingsIndex {
   }
 
   /**
-   * Returns all terms that have an unflushed position at or below this one. The result may include some other terms.
+   * Returns all terms that have an unflushed position at or below `position`. The result may include some other terms
+   * too.
    */
   #due(position: number): RecentTerm[] {
     let end = this.#queueStart

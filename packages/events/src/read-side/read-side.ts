@@ -1,8 +1,8 @@
 /**
  * The interface of a read side, which is a node's index of applied events. It is updated after the events have been
  * acknowledged. It contains no payloads, only the slot, the offset and the length of each record in the log. Since it
- * can be rebuilt from the log, a flush need not be durable when it resolves. But flushes must take effect as a whole
- * and in order, each together with its mark.
+ * can be rebuilt from the log, a flush need not be durable when it resolves. But flushes must take effect in order, and
+ * each must update the data and the mark (ReadSideMark) atomically.
  *
  * Nothing is ever updated except the mark and the cells. For example, no field holds the last revision of a stream,
  * because that revision can be read from the stream's last event.
@@ -17,9 +17,9 @@ import type { Term } from './terms.ts'
  */
 export interface ReadSideMark {
   readonly slot: Slot
-  /** The last position. */
+  /** The position of the last flushed event. */
   readonly position: number
-  /** Streams are numbered from 1 to this number, in the order of their first events. */
+  /** The number of streams. They are numbered from 1, in the order of their first events. */
   readonly streams: number
 }
 
@@ -45,22 +45,22 @@ export interface EventRow {
 
 export interface LastEventQuestion {
   readonly streamNumber: number
-  /** Later events are ignored. */
+  /** Events with a higher revision are ignored. */
   readonly revisionMax: number
 }
 
 /** A slot with events. */
 export interface SlotRow {
   readonly slot: Slot
-  /** The position of its first event. */
+  /** The position of the slot's first event. */
   readonly firstPosition: number
-  /** How many events it has. */
+  /** The number of events in the slot. */
   readonly count: number
-  /** Opaque to the read side, with a checksum of its own (slot-index.ts). */
+  /** The encoded SlotIndex (slot-index.ts). It is opaque to the read side, and has its own checksum. */
   readonly index: Bytes
 }
 
-/** A slot to flush. The arrays are indexed by event. */
+/** A slot to flush. Each array has one element per event in the slot. */
 export interface SlotToFlush extends SlotRow {
   readonly streamNumbers: Uint32Array
   readonly revisions: Float64Array
@@ -69,7 +69,7 @@ export interface SlotToFlush extends SlotRow {
 }
 
 export interface KeyRow {
-  /** Counted from 1, in log order. */
+  /** The sequence number of this idempotency key. Keys are numbered from 1, in log order. */
   readonly sequence: number
   readonly principal: string
   readonly key: string
@@ -77,16 +77,16 @@ export interface KeyRow {
   readonly answer: Bytes
 }
 
-/** The positions of events with a term (terms.ts). A flush has one of these for each different term. */
+/** The positions of the events that have a given term (terms.ts). A flush has one Postings for each distinct term. */
 export interface Postings {
   readonly term: Term
-  /** Ascending. There is at least one. */
+  /** The positions, in ascending order. Never empty. */
   readonly positions: readonly number[]
 }
 
 export interface PostingsQuestion {
   readonly term: Term
-  /** Both are inclusive. */
+  /** The range of positions to search. Both ends are inclusive. */
   readonly from: number
   readonly to: number
   readonly backward: boolean
@@ -101,7 +101,7 @@ export interface PostingsQuestion {
  * the cell.
  */
 export interface Cell {
-  /** Text of at most `cellKeyBytesMax` bytes as UTF-8. */
+  /** At most `cellKeyBytesMax` bytes long when encoded as UTF-8. */
   readonly key: string
   readonly value: Bytes | null
 }
@@ -112,27 +112,31 @@ export const cellKeyBytesMax = 2100
 export const slotsAtMax = 256
 
 export interface Flush {
-  /** The mark that the read side must have. Otherwise the flush is refused as `fenced`. */
+  /**
+   * The mark that the read side must be at before this flush. If it is at another mark, the flush rejects with
+   * `fenced`.
+   */
   readonly from: ReadSideMark
   readonly to: ReadSideMark
-  /** The streams numbered from.streams + 1 to to.streams, ascending. */
+  /** The new streams, in ascending order. Their numbers run from `from.streams + 1` to `to.streams`. */
   readonly streams: readonly StreamName[]
-  /** Ascending. Their events have the positions from.position + 1 to to.position. */
+  /** The slots, in ascending order. The positions of their events run from `from.position + 1` to `to.position`. */
   readonly slots: readonly SlotToFlush[]
-  /** Ascending. */
+  /** The new idempotency keys, in ascending order of their sequence numbers. */
   readonly keys: readonly KeyRow[]
   /** Idempotency keys up to this sequence number are forgotten; 0 forgets none. */
   readonly keysForgotten: number
-  /** The postings of the positions from.position + 1 to to.position, each term once. */
+  /** The postings for the positions from `from.position + 1` to `to.position`. Each term appears once. */
   readonly postings: readonly Postings[]
-  /** Each key may appear only once. */
+  /** The cells to write. Each key may appear only once. */
   readonly cells: readonly Cell[]
 }
 
 export interface ReadSide {
   /**
-   * Takes over the read side: any other process that has it open fails at its next flush. The first opening remembers
-   * `settings`, and every later one must pass the same settings. Rejects with a ReadSideError.
+   * Opens the read side and takes ownership of it. Any other process that has it open will fail at its next flush. The
+   * first call to `open` stores `settings`, and every later call must pass the same settings. Rejects with a
+   * ReadSideError on failure.
    */
   open(settings: string): Promise<ReadSideMark>
   /**
@@ -142,63 +146,70 @@ export interface ReadSide {
   flush(batch: Flush): Promise<void>
   /** Makes all flushes that finished before this call durable. Absent if a flush is durable when it resolves. */
   sync?(): Promise<void>
-  /** Returns those of the named streams that exist, in any order. */
+  /** Looks up streams by name, and returns them in any order. Streams that do not exist are left out. */
   streamsNamed(names: readonly string[]): Promise<readonly StreamRow[]>
-  /** Returns the names in any order. Rejects with `damaged` if one is missing. */
+  /**
+   * Looks up the names of streams by their numbers, and returns them in any order. Rejects with `damaged` if a stream
+   * is missing.
+   */
   streamsNumbered(numbers: readonly number[]): Promise<readonly StreamName[]>
   /**
-   * Returns the streams whose name begins with the prefix and comes after `after` in the order of UTF-8 bytes,
-   * ascending, but at most `limit`.
+   * Returns up to `limit` streams whose names begin with `prefix` and sort after `after`. Names are compared by their
+   * UTF-8 bytes, and returned in ascending order.
    */
   streamsWith(prefix: string, after: string, limit: number): Promise<readonly StreamName[]>
   /**
-   * For each question, returns the stream's last event up to `revisionMax`. The answers are in the order of the
-   * questions, and take one round trip. Rejects with `damaged` if a stream has none.
+   * For each question, returns the stream's last event up to `revisionMax`. All questions are answered in one round
+   * trip, in the order given. Rejects with `damaged` if a stream has no such event.
    */
   lastEvents(questions: readonly LastEventQuestion[]): Promise<readonly EventRow[]>
   /**
-   * Returns the revisions from `from` to `to`, inclusive and ascending. Rejects with `damaged`
-   * unless all of them are there.
+   * Returns the stream's events with the revisions from `from` to `to` (inclusive), in ascending order. Rejects with
+   * `damaged` if any of them is missing.
    */
   streamEvents(streamNumber: number, from: number, to: number): Promise<readonly EventRow[]>
   /**
-   * Returns the slots from the one that holds position `from` to the one that holds `to`, ascending.
-   * Rejects with `damaged` unless they cover everything in between.
+   * Returns the slots that hold the positions from `from` to `to`, in ascending order. Rejects with `damaged` if the
+   * slots do not cover that whole range.
    */
   slotsHolding(from: number, to: number): Promise<readonly SlotRow[]>
   /**
-   * Returns the slots that hold these positions, each slot once, ascending, in one round trip. The positions must
-   * ascend, and there may be at most `slotsAtMax`. Rejects with `damaged` unless all are there.
+   * Returns the slots that hold these positions, in ascending order and without duplicates. Takes one round trip. The
+   * positions must ascend, and there may be at most `slotsAtMax` of them. Rejects with `damaged` if any slot is
+   * missing.
    */
   slotsAt(positions: readonly number[]): Promise<readonly SlotRow[]>
-  /** Returns the slots from `from` to `to` (inclusive) that have events, in ascending order, but at most `limit`. */
+  /**
+   * Returns up to `limit` slots in the range from `from` to `to` (inclusive), in ascending order. Slots without events
+   * are skipped.
+   */
   slots(from: Slot, to: Slot, limit: number): Promise<readonly SlotRow[]>
-  /** Returns the idempotency keys above this sequence number, ascending, but at most `limit`. */
+  /** Returns up to `limit` idempotency keys whose sequence numbers are greater than `above`, in ascending order. */
   keys(above: number, limit: number): Promise<readonly KeyRow[]>
   /**
-   * Answers up to 1,024 questions in one round trip, in the order of the questions. An answer lists positions of a term
-   * within a range: in ascending order or, if `backward` is set, in descending order from the end of the range. It
-   * lists at least `limit` positions, or all if there are fewer.
+   * Answers up to 1,024 questions in one round trip, in the order given. Each answer lists a term's positions within a
+   * range, in ascending order. If `backward` is set, they are in descending order from the end of the range. An answer
+   * has at least `limit` positions, or all of them if there are fewer.
    */
   postingsOf(questions: readonly PostingsQuestion[]): Promise<readonly (readonly number[])[]>
-  /** Returns those of the named cells that exist, in any order. */
+  /** Looks up cells by key, and returns them in any order. Cells that do not exist are left out. */
   cellsNamed(keys: readonly string[]): Promise<readonly Cell[]>
   /**
-   * Returns the cells whose key begins with the prefix and comes after `after` in the order of UTF-8 bytes,
-   * ascending, but at most `limit`.
+   * Returns up to `limit` cells whose keys begin with `prefix` and sort after `after`. Keys are compared by their UTF-8
+   * bytes, and returned in ascending order.
    */
   cells(prefix: string, after: string, limit: number): Promise<readonly Cell[]>
   /**
    * Like `take` of MachineSnapshots in @synod/log. Saves the state as of the last flush, in pages that only the same
    * kind of read side understands. Flushes and reads continue in the meantime. The header must be made by
-   * `snapshotHeader` (snapshot-header.ts). No page may begin with the byte 255, which marks the pages with keys
-   * (subjects/node-keys.ts).
+   * `snapshotHeader` (snapshot-header.ts). No page may begin with the byte 255, because that byte marks the pages that
+   * hold encryption keys (subjects/node-keys.ts).
    */
   takeSnapshot(onPage: (page: Bytes) => Promise<void>): Promise<MachineSnapshot>
   /**
-   * Like `restore` of MachineSnapshots. Must come before `open`, which is refused as `incomplete` until the
-   * restoration is finished. Rejects with `other_settings`, and changes nothing, if the snapshot is from a
-   * read side with other settings.
+   * Restores a snapshot, like `restore` of MachineSnapshots. Must be called before `open`. Until the restoration is
+   * finished, `open` rejects with `incomplete`. If the snapshot is from a read side with different settings, this
+   * method rejects with `other_settings` and changes nothing.
    */
   restore(name: string, header: Bytes, settings: string): Promise<MachineRestoration>
   /**
@@ -206,9 +217,9 @@ export interface ReadSide {
    * storage.
    */
   slotsIn(page: Bytes): readonly SlotRow[]
-  /** The names of the counters become metric labels. */
+  /** Returns the read side's counters. Their names become metric labels. */
   counters(): Readonly<Record<string, number>>
-  /** Lets a running flush finish. Idempotent. */
+  /** Closes the read side, but lets a running flush finish. Idempotent. */
   close(): Promise<void>
 }
 
@@ -216,13 +227,13 @@ export interface ReadSide {
 export interface ReadSideFactory {
   readonly name: string
   /**
-   * `options` are those from the config file. Throws a ReadSideError `invalid_options`. The storage is not touched
-   * before `open`.
+   * Creates a read side with the `options` from the config file. Throws a ReadSideError `invalid_options` if they are
+   * invalid. The storage is not touched before `open`.
    */
   create(options: { readonly options?: unknown }): ReadSide
 }
 
-/** Says what an operator can do about damage. Error messages end with it. */
+/** Tells an operator what to do about a damaged read side. This text is appended to error messages. */
 export const rebuildHint =
   "drop this node's read side: it is rebuilt from the log, as long as no part of the log was reclaimed (docs/reclaiming.md)"
 

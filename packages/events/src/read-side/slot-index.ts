@@ -1,7 +1,8 @@
 /**
- * The content of a slot's row: for each event its stream, revision, place in the slot's entry, id, and the marks of its
- * terms (condition-window.ts). When a node starts, it loads ids and marks from these rows. Reads of all events use them
- * too. A row takes about 25 bytes per event, and 4 more for each tag.
+ * The content of a slot's row in the read side. For each event, it holds the stream, the revision, the location in the
+ * slot's entry, the id, and the marks of the event's terms. A mark is a 32-bit hash of a term (condition-window.ts).
+ * When a node starts, it loads ids and marks from these rows. Reads of all events use them too. A row takes about 25
+ * bytes per event, and 4 more for each tag.
  *
  *   index = version u8 (1) · run… · marks of each event, in order · crc32 u32
  *   run   = stream varint · first revision varint · events varint · event…
@@ -18,10 +19,10 @@ import { rebuildHint, ReadSideError, type SlotRow } from './read-side.ts'
 import type { ConditionWindow } from '../append/condition-window.ts'
 
 const version = 1
-/** A buffer that has grown larger than this is not kept for the next slot. This is enough for about 10,000 events. */
+/** The size of the largest buffer that is reused for the next slot. It is enough for about 10,000 events. */
 const keptBytesMax = 256 * 1024
 
-/** Indexed by event, as in a SlotRecord. */
+/** The decoded index of a slot. The arrays have one element per event, as in a SlotRecord. */
 export interface SlotIndex {
   readonly streamNumbers: Uint32Array
   readonly revisions: Float64Array
@@ -47,7 +48,10 @@ export class SlotIndexWriter {
     for (let at = 0; at < count; at++) this.#marks.u32(window.newestMark(at))
   }
 
-  /** Returns the encoded SlotIndex of the slot whose marks were added, as a new array, and begins the next slot. */
+  /**
+   * Finishes the current slot and returns its encoded SlotIndex as a new array. The index includes the marks that were
+   * added for the slot. The writer is then ready for the next slot.
+   */
   finish({ entry, streams, revisions, offsets, lengths }: SlotRecord): Bytes {
     const body = this.#body
     body.raw(version)
@@ -76,7 +80,7 @@ export class SlotIndexWriter {
   }
 }
 
-/** Throws a ReadSideError `damaged` that names the slot. */
+/** Decodes the index in a slot's row. If the row is damaged, throws a ReadSideError `damaged` that names the slot. */
 export function decodeSlotIndex(row: SlotRow): SlotIndex {
   const { index: bytes, slot, count } = row
   const damaged = (why: string): ReadSideError =>
@@ -119,7 +123,7 @@ export function decodeSlotIndex(row: SlotRow): SlotIndex {
   return index
 }
 
-/** Adds the marks of the slot's events to the window, beginning with the event number `first`. */
+/** Adds the marks of the slot's events to the window, starting with the event at index `first`. */
 export function loadMarks({ marks, revisions: { length } }: SlotIndex, first: number, window: ConditionWindow): void {
   const reader = new VarintReader(marks, 0)
   for (let event = 0; event < length; event++) {
@@ -128,7 +132,7 @@ export function loadMarks({ marks, revisions: { length } }: SlotIndex, first: nu
   }
 }
 
-/** Returns the parts, followed by their checksum, as a new array. */
+/** Returns a new array that contains `events`, `marks`, and a checksum of both. */
 function sealed(events: Bytes, marks: Bytes): Bytes {
   const bytes = new Uint8Array(events.length + marks.length + 4)
   bytes.set(events)
@@ -182,13 +186,13 @@ class IndexBuffer {
     this.#at = to
   }
 
-  /** Returns a view. */
+  /** Returns the bytes written so far, as a view of the buffer. */
   written(): Bytes {
     return this.#bytes.subarray(0, this.#at)
   }
 
   clear(): void {
-    // A single large slot must not take up memory forever.
+    // If a large slot has made the buffer grow, release that memory instead of keeping it forever.
     if (this.#bytes.length > keptBytesMax) this.#bytes = new Uint8Array(4096)
     this.#at = 0
   }

@@ -1,6 +1,6 @@
 /**
- * The header of a read side's snapshot says which read sides understand its pages, and with which settings it was
- * taken.
+ * The header of a read side's snapshot. It says which kind of read side can restore the pages, and which settings were
+ * in use when the snapshot was taken.
  */
 import { ByteReader, ByteWriter, MalformedError, type Bytes } from '@synod/codec'
 import { ReadSideError, type ReadSideMark } from './read-side.ts'
@@ -17,8 +17,8 @@ export function snapshotHeader({ form, settings, mark }: SnapshotHeader): Bytes 
 }
 
 /**
- * Checks that a read side of this form can restore the snapshot, and can then be opened with these settings. Returns
- * the snapshot's mark. Throws a ReadSideError.
+ * Checks that the snapshot's `form` (the kind of read side and its page version) and `settings` match those of this
+ * read side. Returns the snapshot's mark, or throws a ReadSideError.
  */
 export function checkSnapshotHeader(header: Bytes, form: string, settings: string): ReadSideMark {
   const found = readSnapshotHeader(header)
@@ -35,12 +35,12 @@ export function checkSnapshotHeader(header: Bytes, form: string, settings: strin
   return found.mark
 }
 
-/** The error of `open` when a snapshot was not restored completely. */
+/** Returns the error that `open` throws when a snapshot was not restored completely. */
 export function incomplete(name: string): ReadSideError {
   return new ReadSideError('incomplete', `snapshot ${name} was not restored completely: start this node again, and it will continue`)
 }
 
-/** Throws a ReadSideError `damaged`. */
+/** Decodes a snapshot header. Throws a ReadSideError `damaged` if it is malformed. */
 export function readSnapshotHeader(header: Bytes): SnapshotHeader {
   try {
     const reader = new ByteReader(header)

@@ -12,7 +12,10 @@ export type Term = string
 export type TermKind = 'type' | 'category' | 'tag'
 
 const kindBytes: Readonly<Record<TermKind, number>> = { type: 1, category: 2, tag: 3 }
-/** A buffer for the input of the hash, with the kind byte first. Longer texts get a buffer of their own. */
+/**
+ * A reusable buffer for the hash input: the kind byte, followed by the text. A text that does not fit gets a buffer of
+ * its own.
+ */
 const scratch = Buffer.alloc(4096)
 
 export function termOf(kind: TermKind, text: string): Term {

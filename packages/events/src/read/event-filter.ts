@@ -13,8 +13,8 @@ const filterItemsMax = 32
 const filterTermsMax = 256
 
 /**
- * Returns an equivalent copy of the filter, without repetitions and without parts that exclude nothing. A filter that
- * lets every event pass becomes `{}`. Throws an EventStoreError `invalid_argument` or `too_large`.
+ * Returns an equivalent copy of the filter, with duplicates removed. Parts that match every event are removed too. A
+ * filter that lets every event pass becomes `{}`. Throws an EventStoreError `invalid_argument` or `too_large`.
  */
 export function checkFilter(filter: EventFilter, limits: EventLimits): EventFilter {
   if (typeof filter !== 'object' || filter === null) throw invalid('filter must be an object')
@@ -28,7 +28,7 @@ export function checkFilter(filter: EventFilter, limits: EventLimits): EventFilt
   } satisfies Readonly<Record<keyof EventFilter, unknown>>
   const terms = checked.prefixes.length + checked.categories.length + termCount(checked.items)
   if (terms > filterTermsMax) throw tooLarge('types, tags, prefixes and categories of a filter', terms, filterTermsMax)
-  // An item without types and tags lets every event pass, which makes the other items irrelevant.
+  // An item that has neither types nor tags matches every event, which makes the other items irrelevant.
   const asks = checked.items.every(({ types, tags }) => types.length + tags.length > 0)
   return {
     ...(asks && checked.items.length > 0 && { items: checked.items }),

@@ -1,6 +1,6 @@
 /**
- * Adds the records to events that were found. Events that were found in memory already have their records. The other
- * records are read from the log.
+ * Loads the records (the encoded events) for the events that a read has found. Events that were found in memory already
+ * have their records. The other records are read from the log.
  */
 import type { Bytes } from '@synod/codec'
 import { isRecord } from '@synod/event-record'
@@ -14,7 +14,7 @@ import { rebuildHint, ReadSideError } from '../read-side/read-side.ts'
  */
 const sharedBytesMax = 64 * 1024
 
-/** An event that was found. It only has its record if it came from the tail. */
+/** An event that a read has found. `record` is set only if the event came from the in-memory tail. */
 export interface Found extends EventPlace {
   readonly slot: Slot
   readonly offset: number
@@ -37,8 +37,8 @@ export function withRecords(log: SlicedLog, found: readonly Found[]): RecordedEv
 async function fetchRecords(log: SlicedLog, found: readonly Found[], records: (Bytes | undefined)[]): Promise<void> {
   const { slices, sliceOf } = slicesOf(found)
   const parts: readonly (Bytes | undefined)[] = await log.slices(slices)
-  // If anything between the records of a slice was reclaimed, the whole slice is missing. So ask for each of its
-  // records separately.
+  // A slice can span several records. If any bytes between them were reclaimed, the log returns nothing for the whole
+  // slice. In that case, request each record separately.
   const again: number[] = []
   for (const [at, { offset, length, record }] of found.entries()) {
     if (record !== undefined) continue
@@ -52,7 +52,10 @@ async function fetchRecords(log: SlicedLog, found: readonly Found[], records: (B
   for (const [place, at] of again.entries()) records[at] = alone[place]
 }
 
-/** Events whose records were reclaimed are left out, because they have been hidden in the meantime. */
+/**
+ * Pairs each event with its record. Events whose records were reclaimed are left out, because they have been hidden in
+ * the meantime.
+ */
 function withPayloads(found: readonly Found[], records: readonly (Bytes | undefined)[]): RecordedEvent[] {
   // A slow reader may hold a page for a long time. The records are copied, so that they do not keep whole slots in
   // memory.
@@ -71,7 +74,7 @@ interface MergedSlices {
   readonly sliceOf: readonly number[]
 }
 
-/** Merges neighbouring records in a slot into one slice, so that a page of all events needs few slices. */
+/** Merges neighbouring records in a slot into one slice, so that reading consecutive events takes few slices. */
 function slicesOf(found: readonly Found[]): MergedSlices {
   const slices: { slot: Slot; offset: number; length: number }[] = []
   const sliceOf = found.map(({ slot, offset, length, record }) => {
@@ -95,9 +98,9 @@ function recorded({ stream, revision, position, slot, offset, length }: Found, r
 }
 
 /**
- * Returns the same records, but copies those that are small compared with the buffer that they are in (a slot's entry,
- * or the network frame in which the entry came). So a record that is kept takes at most twice its size in memory, or 64
- * KiB. The other records remain views.
+ * Returns the same records, but copies those that are much smaller than their underlying buffer (a slot's entry, or the
+ * network frame in which the entry arrived). The other records remain views. As a result, holding on to a record keeps
+ * at most twice its size in memory, or 64 KiB if that is more.
  */
 function copySmallRecords(records: readonly (Bytes | undefined)[]): readonly (Bytes | undefined)[] {
   let left = 0

@@ -1,12 +1,12 @@
 /**
  * Reads pages of events across the boundary between memory and the read side. A page covers a contiguous range of
  * revisions or positions, or the positions that pass a filter. The part that is in the tail (tail.ts) is taken from
- * memory first, synchronously. The part below the tail is in the read side, because events leave the tail only after
- * they are flushed. So a flush in the meantime causes neither a gap nor a duplicate. After that, hidden events are
- * removed, and the records of the events below the tail are read from the log.
+ * memory first, synchronously. Anything older than the tail is in the read side, because events leave the tail only
+ * after they are flushed. So a concurrent flush causes neither a gap nor a duplicate. Finally, hidden events are
+ * removed, and the records of the older events are read from the log.
  *
- * A page says up to which position or revision events were considered. It may hold fewer events than asked for, or
- * none, if many are hidden or few pass the filter.
+ * A page reports how far the read got, as a position or a revision. It may hold fewer events than asked for, or none,
+ * if many are hidden or few pass the filter.
  */
 import { streamMatches } from '@synod/event-record'
 import type { OrderedLog } from '@synod/log'
@@ -21,11 +21,11 @@ import type { StreamState } from '../machine/stream-state.ts'
 import { isShown } from '../machine/visibility.ts'
 
 export interface Page {
-  /** Both ends are inclusive, and the range is not empty. */
+  /** The range from `from` to `to` includes both ends, and is never empty. */
   readonly from: number
   readonly to: number
   readonly backward: boolean
-  /** The maximum size of the page, unless its first event alone is larger. */
+  /** The maximum size of the page. It is exceeded only if the first event alone is larger. */
   readonly bytesMax: number
 }
 
@@ -34,8 +34,8 @@ export interface ScanPage extends Page {
   /** The maximum number of events that the page may hold. */
   readonly limit: number
   /**
-   * The page ends after this many positions or, with a filter, after this many steps (filtered-positions.ts), even if
-   * it is empty.
+   * Limits the work done for one page. The page ends after this many positions have been scanned, even if it is still
+   * empty. With a filter, the limit counts the steps of the scan (filtered-positions.ts) instead of positions.
    */
   readonly scanMax: number
   /** Aborts the scan. The signal is checked between steps. */
@@ -51,7 +51,7 @@ export interface Scanned {
   readonly next: number
 }
 
-/** How many positions are looked at in one step. */
+/** The maximum number of positions that are scanned in one step. */
 const chunkEvents = 4096
 
 export class EventReader {
@@ -63,7 +63,10 @@ export class EventReader {
     this.#log = log
   }
 
-  /** Returns the visible events of a range of revisions, which must lie within the stream. `next` is a revision. */
+  /**
+   * Returns the visible events of a range of revisions, which must lie within the stream. In the result, `next` is a
+   * revision rather than a position.
+   */
   async stream(state: StreamState, page: Page): Promise<Scanned> {
     const { from, to, backward } = page
     const first = state.firstRecentRevision
@@ -87,12 +90,12 @@ export class EventReader {
   }
 
   /**
-   * Returns the first revision, starting at `low`, whose event is above the position, or one more than the last
-   * revision if there is none.
+   * Returns the first revision at or above `low` whose event comes after `position`. If there is none, returns the last
+   * revision plus one.
    */
   async revisionAfter(state: StreamState, position: number, low = 0): Promise<number> {
     let [first, end] = [low, state.revision + 1]
-    // Start with the first revision, because it is usually the answer.
+    // This is a binary search, except that it tries `low` first, because `low` is usually the answer.
     for (let middle = first; first < end; middle = Math.floor((first + end) / 2)) {
       if ((await this.#positionOf(state, middle)) > position) end = middle
       else first = middle + 1
@@ -141,7 +144,8 @@ export class EventReader {
       checkAborted(page)
       found = found.length === 0 ? shown : found.concat(shown)
       if (found.length >= limit || positions.isOver || fills(found, page)) return { found, next: positions.next }
-      // Few events pass the filter's prefixes, or many events are hidden, so take more at a time.
+      // The page is not full yet, because few events match the filter's prefixes or many are hidden. Take more
+      // positions at a time.
       wanted = Math.min(1024, Math.max(limit - found.length, wanted * 2, passes === undefined && visibility.hidesNothing ? 1 : 64))
     }
   }
@@ -178,8 +182,8 @@ export class EventReader {
   }
 
   /**
-   * Finds out where the events at these positions are, and keeps the order given: ascending or, for
-   * a backward page, descending.
+   * Locates the events at these positions. The result is in the same order as `positions`: ascending, or descending for
+   * a backward page.
    */
   async #places(positions: readonly number[], backward: boolean): Promise<Found[]> {
     const { first: firstRecent } = this.#index.tail
@@ -198,7 +202,7 @@ export class EventReader {
     return backward ? upper.concat(lower.reverse()) : lower.concat(upper)
   }
 
-  /** Removes the events that retention hides now. */
+  /** Removes the events that are currently hidden by retention. */
   async #visible(found: Found[]): Promise<Found[]> {
     const { visibility } = this.#index
     if (visibility.hidesNothing || found.length === 0) return found
@@ -208,8 +212,8 @@ export class EventReader {
   }
 
   /**
-   * Cuts the found events to the page's limit and size, and adds their records. `found` must be in the order of the
-   * page, and have all visible events before `next`.
+   * Truncates the found events to fit the page's `limit` and `bytesMax`, and adds their records. `found` must be sorted
+   * in the direction of the page. It must contain all visible events that the scan passed before it reached `next`.
    */
   #cut(found: Found[], next: number, page: Page & { readonly limit?: number }, placeOf = positionOf): Scanned | Promise<Scanned> {
     const { limit = Infinity, bytesMax, backward } = page
@@ -221,7 +225,10 @@ export class EventReader {
     return Array.isArray(events) ? { events, next: end } : this.#fetched(kept, events, end)
   }
 
-  /** Events whose records are gone from the log must be hidden by now; otherwise readers would see a gap. */
+  /**
+   * Waits for the records to be fetched. A record may be missing from the log only if its event is now hidden. Throws
+   * if a visible event has no record, because readers would see a gap.
+   */
   async #fetched(found: readonly Found[], fetching: Promise<RecordedEvent[]>, next: number): Promise<Scanned> {
     const events = await fetching
     if (events.length === found.length) return { events, next }
@@ -239,7 +246,10 @@ export class EventReader {
     return rows.map((row) => ({ ...row, stream: state.name }))
   }
 
-  /** Returns the flushed events of a page's range up to `to`, in ascending order, and stops when the page is full. */
+  /**
+   * Returns the flushed events from the page's `from` up to the argument `to`, in ascending order. Stops early if the
+   * page is full.
+   */
   async #positions({ from, backward, bytesMax }: Page, to: number): Promise<Found[]> {
     const rows = await this.#index.readSide.slotsHolding(from, to)
     return this.#named(placesBetween(rows, { from, to, backward, bytesMax }))
@@ -252,7 +262,7 @@ export class EventReader {
   }
 }
 
-/** An event whose stream is only known by its number so far. */
+/** An event whose stream name has not been looked up yet. Only the stream's number is known. */
 type Place = Omit<Found, 'stream'> & { readonly number: number; stream: string }
 
 /** Returns the events of a range in ascending order, and stops when the page is full. */
@@ -298,7 +308,7 @@ function placeOf({ slot, firstPosition }: SlotRow, { streamNumbers, revisions, o
 
 const positionOf = ({ position }: Found): number => position
 
-/** Throws an EventStoreError `aborted` if the reader is gone. */
+/** Throws an EventStoreError `aborted` if the read was aborted. */
 export function checkAborted({ signal }: Pick<ScanPage, 'signal'>): void {
   if (signal?.aborted === true) throw new EventStoreError('aborted', 'the read was aborted')
 }

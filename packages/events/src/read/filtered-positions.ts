@@ -6,7 +6,7 @@ import type { Scheduler } from '@synod/scheduler'
 import type { EventFilter } from '../event-store.ts'
 import { missing, seekOf, TermLists, type PostingsSource, type Reached, type ScanRange, type Seek } from './postings-scan.ts'
 
-/** How many steps a fetch from the read side counts as. */
+/** A fetch from the read side counts as this many steps. */
 const fetchSteps = 32
 /** The number of steps after which the scan yields to other work. */
 const turnSteps = 2048
@@ -50,8 +50,8 @@ export class FilteredPositions {
   }
 
   /**
-   * True if the whole range was scanned, or if the steps are used up. But the scan always advances by at least one
-   * position.
+   * True if the whole range was scanned, or if the scan has reached `stepsMax`. That limit only applies once the scan
+   * has advanced by at least one position.
    */
   get isOver(): boolean {
     return this.isEnd || (this.#steps >= this.#stepsMax && this.#key > this.#start)
@@ -62,7 +62,7 @@ export class FilteredPositions {
     return this.#key * this.#sign
   }
 
-  /** Returns the next `count` positions that pass, or fewer if the scan is over. */
+  /** Returns the next `count` positions that pass the filter, or fewer if the scan ends first (see `isOver`). */
   async take(count: number): Promise<number[]> {
     const found: number[] = []
     while (found.length < count && !this.isOver) {

@@ -1,12 +1,12 @@
 /**
- * Callers begin or resume at a place that they have saved: a position, or a revision of a stream. The place may be from
- * another log: it may belong to another cluster, or the cluster may have been re-created or restored from a backup
- * since. A reader that waited for such a place would silently miss every event up to it.
+ * Callers begin or resume at a place that they have saved: a position, or a revision of a stream. That place may not
+ * exist in this log: it may come from another cluster, or this cluster may have been re-created or restored from a
+ * backup since the place was saved. A reader that waited for such a place would silently miss every event up to it.
  *
- * If a node has not reached the place, it may just lag behind the node that returned the place. So the node first does
- * a linearizable read. After that, everything that was acknowledged before is applied here, and a place that is still
- * missing does not exist. Such a read is not possible if the node has no vote or there is no quorum. In that case, the
- * node waits until it reaches the place or the read succeeds.
+ * If this node has not reached the place, it may just be lagging behind the node that returned the place. So this node
+ * first does a linearizable read. After that read, everything that was acknowledged earlier has been applied here. If
+ * the place is still missing, it does not exist. Such a read is not possible if the node has no vote or there is no
+ * quorum. In that case, the node waits until it reaches the place or the read succeeds.
  */
 import { LogError, type OrderedLog } from '@synod/log'
 import { pause } from '@synod/scheduler'
@@ -20,7 +20,7 @@ const lookAgainMs = 1000
 
 interface Place {
   readonly number: number
-  /** Returns the last position or revision that is applied here. */
+  /** Returns the last position or revision that this node has applied. */
   last(): number | Promise<number>
   refusal(last: number): EventStoreError
 }
@@ -57,7 +57,10 @@ export class KnownPlaces {
     await this.#require({ number: position, last, refusal: (head) => unknownPosition(position, head) }, signal)
   }
 
-  /** Like `requirePosition`, but for a revision of a stream. Revision -1 exists even without a stream. */
+  /**
+   * Like `requirePosition`, but for a revision of a stream. Revision -1 is always valid, even if the stream does not
+   * exist.
+   */
   async requireRevision(stream: string, revision: number, signal: AbortSignal | undefined): Promise<void> {
     const last = async (): Promise<number> => (await this.#machine.index.streams.find(stream))?.revision ?? -1
     if (revision < 0 || (await last()) >= revision) return
@@ -65,8 +68,8 @@ export class KnownPlaces {
   }
 
   /**
-   * Resolves when everything that was acknowledged anywhere before this call is applied here, or when this node cannot
-   * find out because it reaches no quorum.
+   * Resolves once this node has applied everything that any node acknowledged before this call. Also resolves if this
+   * node cannot reach a quorum, and therefore cannot tell whether it is up to date.
    */
   async isCurrent(signal: AbortSignal): Promise<void> {
     const ending = AbortSignal.any([this.#closing.signal, signal])
@@ -117,7 +120,7 @@ export class KnownPlaces {
     return untilAborted(ending, () => looking, false)
   }
 
-  /** Waits until another event is applied, but only until the given time. */
+  /** Waits until another event is applied, or until the time `until`, whichever comes first. */
   async #advance(until: number, ending: AbortSignal): Promise<void> {
     const { advance, scheduler } = this.#machine.index
     const { promise, resolve } = Promise.withResolvers<void>()
@@ -137,7 +140,7 @@ export class KnownPlaces {
   }
 }
 
-/** Resolves with the result of the work, or with the value once the signal is aborted. */
+/** Resolves with the result of `work`, or with `value` as soon as the signal is aborted. */
 async function untilAborted<T>(signal: AbortSignal, work: () => Promise<T>, value: T): Promise<T> {
   if (signal.aborted) return value
   const { promise, resolve } = Promise.withResolvers<T>()

@@ -1,10 +1,11 @@
 /**
  * Walks the log backward and finds the last event of each stream, the newest first. No index has to be kept for this:
- * the first event of a stream that the walk meets is the stream's last one.
+ * the first time the walk sees a stream, it is at that stream's last event.
  *
- * A list of streams has several pages, and all of them describe the streams as of the same position, `head`. A later
- * page does not know which streams were on the earlier pages. So it looks up whether a stream has a later event, which
- * would have put the stream on an earlier page. No lookup is needed if that event would be in memory.
+ * A list of streams has several pages, and all of them describe the streams as of the same position, `head`. The walk
+ * for a later page does not know which streams were on the earlier pages. So for each stream that it finds, the walk
+ * checks whether the stream has a later event, up to `head`. If so, the stream was on an earlier page. The lookup is
+ * skipped if all later events are in memory, because the walk covers those anyway.
  */
 import type { EventIndex } from '../machine/event-machine.ts'
 import type { SlotRecord } from '../machine/slot-builder.ts'
@@ -13,30 +14,30 @@ import type { SlotRow } from '../read-side/read-side.ts'
 import { decodeSlotIndex } from '../read-side/slot-index.ts'
 import type { Found } from './event-payloads.ts'
 
-/** How many flushed positions are looked at together: few at first, and then more. */
+/** How many flushed positions are read in one chunk. Chunks start at `firstChunk` and grow to `lastChunk`. */
 const [firstChunk, lastChunk] = [512, 2048]
 /** The maximum number of events from memory that are returned together. */
 const recentMax = 512
 
 export interface LastChangesOptions {
-  /** Later events are ignored. */
+  /** Events after this position are ignored. */
   readonly head: number
   /** Streams whose last event is above this position are left out. */
   readonly through: number
   /**
-   * The walk ends after this many steps. Each flushed position is one step, and looking up a stream counts as
-   * `lookupSteps`.
+   * Limits the work of the walk, which ends after this many steps. Reading a flushed position costs one step, and
+   * looking up a stream costs `lookupSteps` steps.
    */
   readonly stepsMax: number
 }
 
-/** The cost of looking up the name or the next event of a stream, compared with walking over an event. */
+/** How many steps it costs to look up a stream's name or its next event. Walking over one event costs one step. */
 const lookupSteps = 8
 
 export interface LastChanges {
-  /** Last events of streams, in descending order. */
+  /** The last event of each stream that was found, newest first. */
   readonly events: readonly Found[]
-  /** The walk continues at this position. If it is 0, the walk is over. */
+  /** The position at which the walk continues, or 0 if the walk is finished. */
   readonly next: number
 }
 
@@ -44,7 +45,7 @@ export async function* lastChanges(
   { tail, streams, readSide }: Pick<EventIndex, 'tail' | 'streams' | 'readSide'>,
   { head, through, stepsMax }: LastChangesOptions,
 ): AsyncGenerator<LastChanges, void, undefined> {
-  /** The numbers of the streams that the walk has met. */
+  /** The numbers of the streams that the walk has already seen. */
   const met = new Set<number>()
   const [recent, firstRecent] = [tail.slots(), tail.first]
   yield* recentChanges(recent, head, through, met)
@@ -68,7 +69,8 @@ export async function* lastChanges(
 }
 
 /**
- * Walks over the events in memory. Streams whose last event is above `through` are added to `met`, but not returned.
+ * Walks backward over the events in memory, and yields the last event of each stream. If that event is above `through`,
+ * it is not yielded, but its stream is still added to `met`, the set of streams already seen.
  */
 function* recentChanges(slots: readonly SlotRecord[], head: number, through: number, met: Set<number>): Generator<LastChanges> {
   let events: Found[] = []
@@ -91,7 +93,7 @@ function* recentChanges(slots: readonly SlotRecord[], head: number, through: num
 
 type Numbered = Omit<Found, 'stream'> & { readonly number: number }
 
-/** Returns the newest event of each stream that the walk has not met yet. */
+/** Returns the newest event of each stream in the range, skipping streams that the walk has already seen. */
 function newestOf(rows: readonly SlotRow[], from: number, to: number, met: Set<number>): readonly Numbered[] {
   const found: Numbered[] = []
   for (const row of rows.toReversed()) {

@@ -3,7 +3,8 @@ import type { Consistency } from '../event-store.ts'
 import { EventStoreError } from '../event-store-error.ts'
 
 /**
- * Waits until everything that a read with this consistency has to see is applied here. Rejects with an EventStoreError.
+ * Waits until this node has applied everything that a read with this consistency must see. Rejects with an
+ * EventStoreError.
  */
 export async function linearize(
   log: Pick<OrderedLog<unknown>, 'read'>,

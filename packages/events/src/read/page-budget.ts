@@ -1,18 +1,18 @@
 /**
- * Limits the memory that all subscriptions of a node take together. A page is a copy of what the log has, so it can be
- * dropped and read again: above `subscriptionBytesMax`, the page whose reader has taken nothing for the longest time is
- * dropped. The events that a reader is working on cannot be dropped. If these alone exceed the budget, a subscription
- * has to wait before it reads a page, until another subscription moves on or ends. The more pages there are, the fewer
- * bytes are read into each, so that dropping stays rare.
+ * Limits the total memory of a node's subscriptions. A page is only a copy of data in the log, so it can be dropped and
+ * read again. When the total exceeds `subscriptionBytesMax`, the page whose reader has gone longest without taking
+ * events is dropped. The events that a reader is working on cannot be dropped. If those events alone exceed the budget,
+ * a subscription has to wait for its next page until another one finishes its events or ends. The more pages there are,
+ * the fewer bytes are read into each, so that pages rarely have to be dropped.
  *
  * Pages that are still being read are not counted yet. At most `storeReadsMax` pages are read from storage at a time,
- * and others wait their turn. Pages from memory are available at once, so they do not wait.
+ * and further reads wait their turn. Pages from memory are available immediately, so they do not wait.
  */
 import type { RecordedEvent } from '../event-store.ts'
 
 /**
- * The maximum number of pages that are read from storage at the same time. More reads would only keep their rows in
- * memory while they wait for a connection of the read side.
+ * The maximum number of pages that are read from storage at the same time. Additional reads would not help: they would
+ * only hold their rows in memory while waiting for a connection to the read side.
  */
 const storeReadsMax = 16
 /** The approximate memory that an event takes in addition to its record. */
@@ -23,7 +23,7 @@ export type PageSource = 'memory' | 'store'
 export class PageBudget {
   readonly #bytesMax: number
   readonly #pages = new Set<HeldPage>()
-  /** The pages that can be dropped. The one whose reader has taken nothing for the longest time comes first. */
+  /** The pages that can be dropped. The first is the page whose reader has gone longest without taking events. */
   readonly #evictable = new Set<HeldPage>()
   readonly #waiting = { memory: new Set<() => void>(), store: new Set<() => void>() }
   #bytes = 0
@@ -35,8 +35,8 @@ export class PageBudget {
   }
 
   /**
-   * Resolves with a page to fill when it is this reader's turn. The reader must release the page in any case. Resolves
-   * with undefined if aborted.
+   * Waits for this reader's turn, and then resolves with an empty page to fill. The reader must always release the
+   * page. Resolves with undefined if aborted.
    */
   async take(source: PageSource, signal: AbortSignal): Promise<HeldPage | undefined> {
     if (signal.aborted) return undefined
@@ -56,8 +56,8 @@ export class PageBudget {
   }
 
   /**
-   * Returns a page to read from storage before its reader needs it. Returns undefined unless at least half of the
-   * memory budget is free and fewer than half of the allowed storage reads are running.
+   * Returns a page for reading ahead from storage, but only if there is spare capacity: at least half of the memory
+   * budget must be free, and fewer than half of the allowed storage reads may be running. Otherwise returns undefined.
    */
   takeAhead(): HeldPage | undefined {
     return this.#bytes * 2 <= this.#bytesMax && this.#storeReads * 2 < storeReadsMax ? this.#begin('store') : undefined
@@ -68,7 +68,7 @@ export class PageBudget {
     return { pages: this.#pages.size, pagesWaiting, pageBytes: this.#bytes, pageBytesMax: this.#bytesMax, pagesLetGo: this.#evicted }
   }
 
-  /** How many bytes one page may have at the moment. */
+  /** The current size limit for one page, in bytes: an equal share of the budget. */
   get share(): number {
     return Math.max(1, Math.floor(this.#bytesMax / Math.max(1, this.#pages.size)))
   }
@@ -112,7 +112,10 @@ export class PageBudget {
 
 /** A page that belongs to one reader. */
 export class HeldPage {
-  /** Called with the change in bytes when the page is filled, whenever events are taken, and when it is released. */
+  /**
+   * Called when the page is filled, whenever events are taken, and when the page is released. The argument is the
+   * change in the page's size, in bytes.
+   */
   readonly #onChange: (bytes: number) => void
   #events: readonly RecordedEvent[] = []
   #taken = 0
@@ -134,8 +137,8 @@ export class HeldPage {
   }
 
   /**
-   * Fills the page with what was read, and takes the first events, as `take` does. The reader gets these events even if
-   * the budget is exceeded, so that it always makes progress.
+   * Fills the page with the events that were read, and returns the first batch of them. `bytesMax` limits the batch, as
+   * in `take`. The reader gets this batch even if the budget is exceeded, so it always makes progress.
    */
   fill(events: readonly RecordedEvent[], bytesMax: number): readonly RecordedEvent[] {
     this.#events = events
@@ -146,7 +149,9 @@ export class HeldPage {
     return first
   }
 
-  /** Fills the page with what was read ahead. It can be dropped before its reader takes anything. */
+  /**
+   * Fills the page with events that were read ahead. The page may be dropped before its reader has taken any of them.
+   */
   keep(events: readonly RecordedEvent[]): void {
     this.#events = events
     this.#bytes = bytesOf(events)
@@ -164,10 +169,10 @@ export class HeldPage {
     return events
   }
 
-  /** Called when the reader has finished the events that it took, but does not take more yet. */
+  /** Called when the reader has finished processing the events that it took, but is not yet taking more. */
   finishTaken(): void {
     this.#inHand = []
-    // All bytes of the page count until none of its events are left, because the events share memory.
+    // The page's events share memory, so the whole page counts against the budget until none of its events are left.
     if (this.#events.length > 0) return
     this.#onChange(-this.#bytes)
     this.#bytes = 0

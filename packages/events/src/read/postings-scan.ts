@@ -1,6 +1,6 @@
 /**
- * Finds the positions that have a filter's types, tags and categories. In this file, a *key* is a position or, in a
- * backward scan, its negative. So keys always ascend.
+ * Finds the positions of the events that match a filter's types, tags and categories. In this file, a *key* is a
+ * position or, in a backward scan, its negative. So keys always ascend.
  *
  * Each type, tag and category has a list of postings. A list can seek its first key at or after a given one, and so can
  * unions and intersections of lists. The lists of an intersection skip ahead to each other's keys, so the work depends
@@ -8,31 +8,32 @@
  *
  * A seek is synchronous. If the postings that it needs are not in memory, the answer is `missing`. Then all missing
  * postings are fetched together, and the seek is repeated. The end of a scan is fixed, and the events up to it never
- * change. So neither a flush nor an append in the meantime matters. Usually a stretch of successive postings is
- * fetched. But if another list has few keys, only these keys are looked up.
+ * change. So concurrent flushes and appends do not affect the scan. Usually a list fetches a run of consecutive
+ * postings. But if it is intersected with a list that has few keys, it looks up only those keys.
  */
 import { firstWhere } from '@synod/codec'
 import type { EventFilter } from '../event-store.ts'
 import type { PostingsQuestion } from '../read-side/read-side.ts'
 import type { Term, TermKind } from '../read-side/terms.ts'
 
-/** How many postings to fetch at once: few at first, and more each time they are used up. */
+/** How many postings to fetch at a time: few at first, and more each time the scan has consumed the previous batch. */
 const [firstFetch, lastFetch] = [64, 1024]
 /** The maximum number of individual keys to look up at once. */
 const pointsMax = 64
 /**
- * The upcoming keys are looked up individually if they span more than this many times the range of the last stretch of
- * postings. Otherwise, another stretch is fetched.
+ * Decides whether to fetch another run of consecutive postings, or to look up the upcoming keys one by one. The unit is
+ * the range of keys that the last run covered. If the upcoming keys span more than this many such ranges, they are
+ * looked up one by one.
  */
 const pointsStretches = 4
-/** The maximum number of questions that the read side answers in one call. */
+/** The maximum number of postings lookups (`PostingsQuestion`) in one call to the read side. */
 const questionsMax = 1024
 
 export const missing = 'missing'
 
 /**
- * The result of seeking a key. No key passes the filter between the requested key (inclusive) and `at` (exclusive). If
- * `isHit` is true, `at` passes. Otherwise `at` is the next key to seek.
+ * The result of seeking a key. No key from the requested key (inclusive) to `at` (exclusive) passes the filter. If
+ * `isHit` is true, `at` passes the filter. If it is false, `at` is the next key to seek.
  */
 export interface Reached {
   readonly at: number
@@ -41,15 +42,15 @@ export interface Reached {
 
 const nowhere: Reached = { at: Infinity, isHit: false }
 
-/** Returns keys that will be asked for next, beginning with the current one. It need not return all of them. */
+/** Returns the keys that the caller will seek next, beginning with the current one. The list may be incomplete. */
 type UpcomingKeys = () => readonly number[]
 
 export interface Seek {
-  /** The keys that are asked for must not descend. */
+  /** Seeks the first match at or after `key`. `key` must not decrease from one call to the next. */
   seek(key: number, upcoming?: UpcomingKeys): Reached | typeof missing
-  /** Returns this list's next keys, as far as they are known. Some of them may turn out not to pass. */
+  /** Returns this list's next keys, as far as they are known. Some of them may turn out not to pass the filter. */
   upcoming(): readonly number[]
-  /** How many lists a seek looks into. This is its cost. */
+  /** The number of posting lists that a seek has to consult. It serves as a measure of the seek's cost. */
   readonly lists: number
 }
 
@@ -59,13 +60,13 @@ export interface PostingsSource {
 }
 
 export interface ScanRange {
-  /** Positions, both inclusive. */
+  /** The range of positions to scan. Both `from` and `to` are inclusive. */
   readonly from: number
   readonly to: number
   readonly backward: boolean
 }
 
-/** Returns undefined if types, tags and categories let everything pass. */
+/** Builds the Seek for a filter's types, tags and categories. Returns undefined if they match every event. */
 export function seekOf({ items = [], categories = [] }: EventFilter, lists: TermLists): Seek | undefined {
   const parts: Seek[] = []
   if (items.length > 0) {
@@ -83,7 +84,10 @@ export function seekOf({ items = [], categories = [] }: EventFilter, lists: Term
   return parts.length === 0 ? undefined : intersection(parts)
 }
 
-/** The posting lists that one scan uses, one for each term. The postings that they are missing are fetched together. */
+/**
+ * The posting lists that one scan uses, one for each term. Postings that are not in memory yet are fetched for all
+ * lists in one batch.
+ */
 export class TermLists {
   readonly #source: PostingsSource
   readonly #range: ScanRange
@@ -123,18 +127,21 @@ export class TermLists {
   }
 }
 
-/** The postings of one term. Memory holds either a stretch of them, or the results of looking up individual keys. */
+/**
+ * The postings of one term. The list keeps in memory either a run of consecutive postings, or the results of looking up
+ * individual keys.
+ */
 class TermList implements Seek {
   readonly lists = 1
   readonly #range: ScanRange
   readonly #term: Term
   readonly #onLacking: () => void
-  /** All keys from `#first` to `#last`, both inclusive, that have the term. */
+  /** All keys that have the term, in the range from `#first` to `#last` (inclusive). */
   #keys: readonly number[] = []
   #at = 0
   #first = Infinity
   #last = -Infinity
-  /** Single keys, and whether they have the term. */
+  /** The results of looking up individual keys: true if the event at that key has the term. */
   #points: ReadonlyMap<number, boolean> = new Map()
   #wanted: readonly number[] = []
   #limit = firstFetch
@@ -185,8 +192,8 @@ class TermList implements Seek {
 
   #lack(key: number, upcoming: UpcomingKeys | undefined): typeof missing {
     const length = this.#last - this.#first
-    // Fetch a longer stretch if the scan continues near the end of the last one, and a short one if it has jumped far
-    // ahead.
+    // If the scan continues near the end of the last run of postings, fetch a longer run. If it has jumped far ahead,
+    // fetch a short one.
     this.#limit = key - this.#last <= length ? Math.min(lastFetch, this.#limit * 4) : firstFetch
     this.#wanted = [key]
     if (length > 0 && upcoming !== undefined) {
@@ -218,7 +225,7 @@ function union(parts: readonly Seek[]): Seek {
 
 function intersection(given: readonly Seek[]): Seek {
   if (given.length === 1) return given[0]!
-  // The part that skipped ahead most recently comes first, because it is probably the rarest.
+  // The part that skipped ahead most recently is moved to the front, because it probably has the fewest matches.
   const parts = [...given]
   return {
     lists: sum(parts),
@@ -226,7 +233,8 @@ function intersection(given: readonly Seek[]): Seek {
       let lacks = false
       for (const [place, part] of parts.entries()) {
         const reached = part.seek(key, place === 0 || lacks ? upcoming : () => parts[0]!.upcoming())
-        // The other parts are asked too, so that all missing postings are fetched together.
+        // If postings are missing, still seek in the remaining parts, so that all missing postings are fetched
+        // together.
         if (reached === missing) lacks = true
         else if (reached.at > key) {
           if (place > 0 && reached.isHit) parts.unshift(...parts.splice(place, 1))
@@ -239,7 +247,7 @@ function intersection(given: readonly Seek[]): Seek {
   }
 }
 
-/** Returns the first keys of all lists together, ascending and without repetitions. */
+/** Merges the lists in ascending order, removes duplicates, and returns at most the first `pointsMax` keys. */
 function merged(lists: readonly (readonly number[])[]): readonly number[] {
   return [...new Set(lists.flat())].toSorted((a, b) => a - b).slice(0, pointsMax)
 }
@@ -249,8 +257,8 @@ function sum(parts: readonly Seek[]): number {
 }
 
 /**
- * Returns the index of the first element, starting at `start`, that is at or above `key`. A nearby element is found at
- * once, and a distant one by doubling the step.
+ * Returns the index of the first element that is at or above `key`, searching from index `start`. A nearby element is
+ * found immediately. To reach a distant one, the search keeps doubling its step size.
  */
 function leap(keys: readonly number[], start: number, key: number): number {
   let [low, step] = [start, 1]

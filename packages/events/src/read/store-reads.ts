@@ -44,7 +44,8 @@ export class StoreReads {
     const { from = 0, signal } = options
     return this.#reading(async () => {
       let state = await this.#stream(stream)
-      // `from` may be one past the end, because that is where the next page will begin.
+      // The revision just before `from` has to exist. `from` itself need not exist yet, because a reader that has
+      // reached the end of the stream continues at the next revision.
       if (from - 1 > state.revision) {
         await this.#parts.places.requireRevision(stream, from - 1, signal)
         state = await this.#stream(stream)
@@ -60,8 +61,8 @@ export class StoreReads {
     return this.#reading(async () => {
       while (range.from <= range.to) {
         const { events, next } = await this.#parts.reader.all({ ...range, ...this.#page(backward, options), scanMax: Infinity })
-        // If the page is empty, its events were reclaimed before their records were read. There may be more events
-        // after them.
+        // Return the page unless it is empty. An empty page does not mean that the read is finished: its events were
+        // reclaimed before their records could be read, and more events may follow.
         if (events.length > 0) return events
         range = backward ? { ...range, to: next } : { ...range, from: next }
       }
@@ -92,8 +93,8 @@ export class StoreReads {
       const lastRevision = state.revision
       const [lastEvent] = await this.#streamPage(state, true, { ...options, from: lastRevision, limit: 1 })
       const firstRevision = await this.#parts.reader.firstVisible(state)
-      // Events may have been appended or hidden in the meantime, so the answer describes the stream as of its
-      // `lastEvent`.
+      // Events may have been appended or hidden while `lastEvent` and `firstRevision` were being read. To keep the
+      // answer consistent, describe the stream as of `lastEvent`.
       const length = lastEvent === undefined ? 0 : lastRevision - Math.min(firstRevision, lastRevision) + 1
       return { stream, firstRevision: lastRevision - length + 1, lastRevision, length, ...(lastEvent !== undefined && { lastEvent }) }
     })
@@ -134,7 +135,8 @@ export class StoreReads {
       const range = pageRange(first, state.revision, backward, options)
       if (range === undefined || first === before) return []
       const { events } = await this.#parts.reader.stream(state, { ...range, backward, bytesMax })
-      // If the page is empty, all of it was hidden in the meantime, but there may be later events.
+      // Return the page unless it is empty. An empty page means that all its events were hidden in the meantime. There
+      // may be more events, so try again.
       if (events.length > 0) return events
       before = first
     }
@@ -164,8 +166,8 @@ export class StoreReads {
   }
 
   /**
-   * Like `#reach`, but for a read of all events. The read may begin one past the end, because that is where the next
-   * page will begin.
+   * Like `#reach`, but for a read of all events. Also waits for the position just before `from`. The position `from`
+   * itself need not exist yet, because a reader that has reached the end continues at the next position.
    */
   async #reachAll(options: ReadOptions): Promise<void> {
     const { from = 0, atLeast = 0 } = options
@@ -182,8 +184,8 @@ export class StoreReads {
 }
 
 /**
- * Returns the range of positions that lies ahead of the read, from its starting point to the end in its direction. If
- * nothing is left, `from` is above `to`.
+ * Returns the range of positions that the read still has to cover: from its starting point to the head, or back to
+ * position 1 for a backward read. If nothing is left, `from` is above `to`.
  */
 function allRange(head: number, backward: boolean, { from }: ReadOptions): { readonly from: number; readonly to: number } {
   return backward ? { from: 1, to: Math.min(head, from ?? head) } : { from: Math.max(1, from ?? 1), to: head }

@@ -17,7 +17,10 @@ import { checkAborted } from './event-reader.ts'
 import { lastChanges } from './last-changes.ts'
 import { compareNames, streamNames } from './stream-names.ts'
 
-/** The maximum number of steps of the walk for one page (last-changes.ts). */
+/**
+ * The maximum number of steps per page when listing by last change. Steps measure the cost of walking through the log
+ * (last-changes.ts).
+ */
 const walkStepsMax = 65_536
 /**
  * The maximum number of streams to look at for one page when listing by name. Many of them may have no visible events.
@@ -32,11 +35,14 @@ export interface ChangePlace {
   readonly head: number
   /** The streams whose last event is above this position were on earlier pages. */
   readonly through: number
-  /** How many streams are left, with or without visible events. At 0 the list ends, however much of the log is left. */
+  /**
+   * How many streams the walk through the log has not reached yet, including streams without visible events. When this
+   * reaches 0, the list ends, even if the walk has not got to the start of the log.
+   */
   readonly left: number
 }
 
-/** There is at least one prefix. */
+/** A request for one page of the list. `prefixes` is never empty. */
 type Page = Pick<ListStreamsOptions, 'limit' | 'signal'> & { readonly prefixes: readonly string[] }
 
 interface ListedEvents {
@@ -54,7 +60,10 @@ export class StreamList {
     this.#log = log
   }
 
-  /** Begins at the newest event if no place is given. */
+  /**
+   * Lists streams by their last change, newest first. The page begins at `place`, or at the newest event if `place` is
+   * undefined.
+   */
   async byLastChange(place: ChangePlace | undefined, page: Page): Promise<StreamPage> {
     return this.#toPage(await this.#changed(place ?? this.#newest(), page))
   }
@@ -110,7 +119,7 @@ export class StreamList {
       const state = streams.get(name)
       if (state !== undefined && state.recentCount > 0) recent.set(name, tail.event(state.recentPosition(state.revision)))
     }
-    // The other streams have no event in memory, so their last events are flushed.
+    // The other streams have no event in memory, so their last events must be looked up in the read side.
     const others = names.filter(({ name }) => !recent.has(name))
     const rows = others.length === 0 ? [] : await readSide.lastEvents(others.map(({ number }) => ({ streamNumber: number, revisionMax })))
     const flushed = new Map(others.map(({ name }, at) => [name, { ...rows[at]!, stream: name }]))
@@ -119,8 +128,8 @@ export class StreamList {
 
   /**
    * Leaves out the streams without visible events. The oldest events are hidden first, so it is enough to look at a
-   * stream's last event. But the stream may have changed since that event was found, and a newer event may have caused
-   * it to be hidden.
+   * stream's last event. The check uses the stream's current revision, not the revision in `found`, because a later
+   * append may have caused the event in `found` to be hidden.
    */
   async #visible(found: readonly Found[]): Promise<readonly Found[]> {
     const { streams, visibility } = this.#index
@@ -143,7 +152,8 @@ export class StreamList {
     const streams: ListedStream<number>[] = []
     for (const event of found) {
       const { stream, revision, position, record = headOf.get(event) } = event
-      // If the record was reclaimed, the event was hidden in the meantime.
+      // A missing record has been reclaimed, which means that its event was hidden in the meantime. Leave that stream
+      // out.
       if (record !== undefined) streams.push({ stream, revision, position, recordedAt: timeOf(event, record) })
     }
     return { streams, ...(cursor !== undefined && { cursor }) }
@@ -151,8 +161,8 @@ export class StreamList {
 }
 
 /**
- * Returns the prefixes that can match a name that comes after `after`, sorted like names. A prefix that begins with
- * another one is left out, because the shorter one covers the same names.
+ * Returns the prefixes that could still match a name after `after`, sorted in the same order as names. If one prefix
+ * begins with another, the longer one is left out, because the shorter one already covers its names.
  */
 function rangesAfter(after: string, prefixes: readonly string[]): string[] {
   return [...new Set(prefixes)]
@@ -169,7 +179,10 @@ function timeOf({ position, slot, offset }: Found, record: Uint8Array): number {
   throw new ReadSideError('damaged', `event ${position} is not at offset ${offset} of slot ${slot}: ${rebuildHint}`)
 }
 
-/** Throws an EventStoreError if the text was not the `cursor` of a page that was ordered by last change. */
+/**
+ * Parses the `cursor` of a page that was ordered by last change. Throws an EventStoreError if the text is not such a
+ * cursor.
+ */
 export function parseChangePlace(cursor: string): ChangePlace {
   const numbers = /^\d{1,16}\.\d{1,16}\.\d{1,16}$/.test(cursor) ? cursor.split('.').map(Number) : []
   const [head = -1, through = 0, left = 0] = numbers

@@ -1,19 +1,19 @@
 /**
- * Finds streams by the beginning of their names. The read side has an index on names. The newest streams are not in it
- * yet, so they are looked for among the streams in memory. Names are in the order of their UTF-8 bytes, as in the read
- * side.
+ * Finds streams by a prefix of their names. The read side has an index on names. The newest streams are not in that
+ * index yet, so the streams in memory are searched too. Names are sorted by their UTF-8 bytes, as in the read side.
  */
 import type { EventIndex } from '../machine/event-machine.ts'
 import type { StreamName } from '../read-side/read-side.ts'
 
-/** Returns the first streams after `after` whose names begin with the prefix, but at most `limit`. */
+/** Returns the first `limit` streams whose names begin with `prefix` and sort after `after`. */
 export async function streamNames(
   { streams, readSide }: Pick<EventIndex, 'streams' | 'readSide'>,
   prefix: string,
   after: string,
   limit: number,
 ): Promise<readonly StreamName[]> {
-  // Look in memory first: whatever is flushed in the meantime is then found twice, but never missed.
+  // Look in memory first. That way, a stream that is flushed between the two lookups is found twice instead of being
+  // missed.
   const recent = new FirstNames(limit)
   for (const stream of streams.unflushed())
     if (stream.name.startsWith(prefix) && compareNames(stream.name, after) > 0) recent.add({ number: stream.number, name: stream.name })
@@ -26,7 +26,7 @@ export async function streamNames(
 class FirstNames {
   readonly #limit: number
   #first: StreamName[] = []
-  /** Names after this one cannot be among the first `limit` names. */
+  /** The cutoff: a name that sorts after it cannot be among the first `limit` names. */
   #last: string | undefined
 
   constructor(limit: number) {

@@ -1,13 +1,13 @@
 /**
  * Frees disk space in the background. Each node does so on its own. Space is freed in pieces, which are ranges of slots
- * (LogSpace). A piece is reclaimed if it ends at or below the bound described next, and enough of its data is hidden.
- * Only the records of visible events are kept.
+ * (LogSpace). A piece is reclaimed if enough of its data is hidden and it ends at or below a certain slot, called the
+ * bound. Only the records of visible events are kept.
  *
  * The bound is the lowest of three slots. The first is the slot up to which every voter has flushed, according to
- * decided ticks, so no peer will ask for these slots again. The second is the last slot that this node will not need to
- * read again when it starts. The third is the slot up to which this node has flushed, so its read side knows which
- * records have to be kept. A record may be reclaimed after a reader has found its event but before the record is read.
- * The reader then leaves the event out, because the event is hidden by then.
+ * decided ticks: no peer will ask for those slots again. The second is the last slot that this node can skip when it
+ * restarts. The third is the slot up to which this node has flushed: for those slots, its read side knows which records
+ * have to be kept. A record may be reclaimed after a reader has found its event but before the record is read. The
+ * reader then leaves the event out, because the event is hidden by then.
  *
  * The work is throttled: it proceeds in steps of a few slots, each followed by a pause several times as long. A piece
  * that does not change is looked at less and less often.
@@ -22,10 +22,7 @@ export interface ReclaimingOptions {
   readonly machine: Pick<EventMachine, 'index' | 'ticks' | 'flushed'>
   /** The time between two passes over all pieces. Defaults to a minute. */
   readonly passMs?: number
-  /**
-   * The share of a piece's event bytes that must be hidden before the piece is reclaimed, from 0 to 1. Defaults to a
-   * half.
-   */
+  /** A piece is reclaimed only if at least this fraction of its event bytes is hidden. From 0 to 1. Defaults to 0.5. */
   readonly reclaimDeadShareMin?: number
   /** The share of the time that is spent working, above 0 and up to 1. Defaults to a tenth. */
   readonly workShareMax?: number
@@ -36,18 +33,18 @@ export interface ReclaimingOptions {
 
 export interface Reclaiming {
   counters(): Readonly<Record<string, number>>
-  /** Resolves when nothing is under way any more. Must be called before the log closes. Idempotent. */
+  /**
+   * Stops reclaiming, and resolves when all work in progress has ended. Must be called before the log closes.
+   * Idempotent.
+   */
   stop(): Promise<void>
 }
 
 /** A piece that does not change is left alone for at most this many passes. */
 const restPassesMax = 32
-/** By how much a piece's hidden share must change for the piece to count as changed. */
+/** A piece counts as changed if the hidden fraction of its bytes has changed by at least this much. */
 const changedShare = 0.05
-/**
- * The maximum number of pieces for which the result of the last check is remembered. Beyond this, all results are
- * forgotten.
- */
+/** The maximum number of pieces whose last check result is cached. When the cache is full, it is cleared. */
 const rememberedMax = 65_536
 const pauseMsMax = 10_000
 
@@ -57,7 +54,7 @@ const passing: readonly string[] = ['fenced', 'closed', 'unavailable']
 interface Found {
   readonly to: Slot
   readonly deadShare: number
-  /** The number of passes that skip this piece, and how many of these passes remain. */
+  /** `rest` is how many passes to skip before checking this piece again. `left` is how many of those passes remain. */
   readonly rest: number
   left: number
 }
@@ -125,7 +122,10 @@ class Reclaimer implements Reclaiming {
     this.#options.warn(`space could not be reclaimed; the next pass will try again: ${String(error)}`)
   }
 
-  /** A failure in one piece must not keep the other pieces from being checked. */
+  /**
+   * Checks one piece. A failure is reported instead of thrown, so that the other pieces are still checked. Only
+   * `Stopped` and the store errors in `passing` end the pass.
+   */
   async #tryPiece(piece: Piece): Promise<void> {
     try {
       await this.#look(piece)
@@ -209,8 +209,8 @@ class Reclaimer implements Reclaiming {
 }
 
 /**
- * Returns the hidden fraction of the bytes that the piece still holds. A piece without events can be reclaimed
- * completely.
+ * Returns the fraction of the piece's remaining bytes that is hidden. Returns 1 for a piece without events, because it
+ * can be reclaimed completely.
  */
 function shareOf({ keptBytes }: Piece, visible: number, hidden: number): number {
   if (keptBytes !== undefined) return 1 - visible / keptBytes

@@ -1,6 +1,6 @@
 /**
- * Finds the bytes in a range of slots that may still be read, which are the records of visible events. It goes through
- * the slots in small steps.
+ * Finds the bytes in a range of slots that readers may still need: the records of visible events. The slots are
+ * processed in small steps.
  */
 import type { KeptSlot, Slot } from '@synod/log'
 import type { EventIndex } from '../machine/event-machine.ts'
@@ -11,13 +11,13 @@ import { isShown, type Hidden } from '../machine/visibility.ts'
 /** How many slot rows one step looks at. */
 const stepRows = 32
 /**
- * Neighbouring records of one command are less than this many bytes apart. They are kept as one part, together with the
- * bytes between them.
+ * Records that are less than this many bytes apart are kept as one part, including the bytes between them. Neighbouring
+ * records of one command are always that close.
  */
 const bridgedBytes = 16
 
 export interface VisibleSlots {
-  /** The slots in which something is visible. */
+  /** The slots that contain at least one visible event. */
   readonly kept: readonly KeptSlot[]
   /** The total sizes of the visible records and of the hidden records. */
   readonly visibleBytes: number
@@ -28,8 +28,9 @@ export interface VisibleSlots {
 type Index = Pick<EventIndex, 'readSide' | 'streams' | 'visibility'>
 
 /**
- * Both slots are inclusive. Each step reports what is visible at the time it runs. Hidden events never come back, so a
- * second pass over the same slots never keeps more than the first.
+ * Yields the visible parts of the slots from `from` to `to` (inclusive), a few slots per step. Each step reports what
+ * is visible at the time it runs. Hidden events never become visible again, so a second pass over the same slots never
+ * keeps more than the first.
  */
 export async function* visibleParts(index: Index, from: Slot, to: Slot): AsyncIterable<VisibleSlots> {
   for (let next = from; next <= to;) {

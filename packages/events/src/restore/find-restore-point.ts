@@ -1,8 +1,9 @@
 /**
- * Finds the place in the log directly after the append of an event, so that a cluster can be restored to its state at
- * that moment. The machine's state comes from the last backup before the event, and the log from the first backup that
- * has the event. If there is no earlier backup, the log is applied from its beginning. The keys of personal data also
- * come from the later backup. So whatever had been forgotten by then stays forgotten.
+ * Finds the place in the log directly after the append of a given event, so that a cluster can be restored to its state
+ * at that moment. Two backups are used. The last backup before the event provides the state of the state machine. If
+ * there is no such backup, the log is applied from its beginning. The first backup that contains the event provides the
+ * log and the encryption keys for personal data. So any data that had been forgotten by the time of this later backup
+ * stays forgotten.
  */
 import type { Bytes } from '@synod/codec'
 import { recordTimeOf } from '@synod/event-record'
@@ -30,19 +31,19 @@ import { isKeyPage } from '../subjects/node-keys.ts'
 export type RestoreUntil =
   /** Restores this event and all earlier ones. */
   | { readonly position: number }
-  /** Restores the events before the first one that was recorded after this time, in milliseconds since 1970. */
+  /** Restores up to, but not including, the first event that was recorded after this time (milliseconds since 1970). */
   | { readonly time: number }
 
 export interface FindRestorePointOptions {
   readonly folder: BackupFolder
-  /** Later backups, and those of other clusters, are ignored. */
+  /** The newest backup to consider. Later backups, and backups of other clusters, are ignored. */
   readonly newest: Backup
   readonly readSide: Pick<ReadSide, 'slotsIn'>
 }
 
 export interface FoundRestorePoint {
   readonly point: RestorePoint
-  /** The position of the last event. */
+  /** The position of the last event that will be restored. */
   readonly position: number
 }
 
@@ -55,8 +56,8 @@ export class RestorePointError extends Error {
 }
 
 /**
- * Without `until`, the restore point covers the whole newest backup. Rejects with a RestorePointError if there is no
- * such point, and with a SnapshotError if a backup is damaged.
+ * Finds the restore point that `until` describes. Without `until`, the restore point covers the whole newest backup.
+ * Rejects with a RestorePointError if there is no such point, and with a SnapshotError if a backup is damaged.
  */
 export async function findRestorePoint(options: FindRestorePointOptions, until?: RestoreUntil): Promise<FoundRestorePoint> {
   if (until === undefined) {
@@ -136,7 +137,7 @@ class History {
     if (later === undefined)
       throw new RestorePointError(`the newest backup was taken at ${this.#backups.at(-1)!.backup.takenAt.toISOString()}, before ${at}`)
     for await (const { page, base } of backedUpLog(this.#options.folder, later.manifest, 1, Infinity)) {
-      // Positions in reclaimed slots cannot be restored. `pointAt` checks that.
+      // Skip reclaimed slots. `pointAt` later rejects a position that lies in one of them.
       if (page.kind === 'reclaimed') continue
       for (const { index, entry } of page.slots) {
         const late = eventsIn(entry).find((record) => recordTimeOf(record) > time)
@@ -150,8 +151,8 @@ class History {
   }
 
   /**
-   * Returns the end of the append that contains the event at this position. That event must be the last one of the
-   * append.
+   * Returns the place in the log directly after the append that ends at this position. Throws if the position is in the
+   * middle of an append.
    */
   async #endAfter(backup: KnownBackup, position: number): Promise<LogEnd> {
     for await (const row of this.#rows(backup)) {
@@ -191,14 +192,14 @@ class History {
     for (const digest of (await this.#machinePages(manifest)).state) yield* readSide.slotsIn(await folder.page(digest))
   }
 
-  /** Splits the machine's pages into state pages and key pages. The key pages come last. */
+  /** Splits the machine's pages into those with its state and those with encryption keys. The key pages come last. */
   async #machinePages({ machinePages }: Manifest): Promise<Readonly<Record<'state' | 'keys', Manifest['machinePages']>>> {
     let end = machinePages.length
     while (end > 0 && isKeyPage(await this.#options.folder.page(machinePages[end - 1]!))) end--
     return { state: machinePages.slice(0, end), keys: machinePages.slice(end) }
   }
 
-  /** Returns undefined if the slot was reclaimed. */
+  /** Reads a slot's entry from a backup. Returns undefined if the slot was reclaimed. */
   async #entry({ manifest }: KnownBackup, slot: Slot): Promise<Bytes | undefined> {
     for await (const { page, base } of backedUpLog(this.#options.folder, manifest, slot, slot))
       if (page.kind === 'whole') return page.slots[slot - base - page.from]?.entry

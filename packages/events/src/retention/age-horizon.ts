@@ -1,15 +1,15 @@
 /**
- * Finds the last position that existed at a moment of retention time. `maxAge` needs this. A tick (time, position) says
- * that all events up to the position existed at the time. The age of an event is counted from the first tick that
- * included it, so the event may stay visible one tick longer than `maxAge`.
+ * Finds the last position that existed at a given retention time, which is needed to enforce `maxAge`. A tick (time,
+ * position) says that all events up to that position existed at that time. The age of an event is counted from the
+ * first tick that included it, so the event may stay visible one tick longer than `maxAge`.
  *
  * The list of ticks covers years in bounded memory, because its resolution gets coarser in proportion to age (as in
  * exponential histograms: Datar, Gionis, Indyk, Motwani, "Maintaining Stream Statistics over Sliding Windows", 2002).
- * Level n holds one tick for each bucket of 2^n seconds. A tick that is older than `bucketsMax` buckets of its level
- * moves to the next level. If its bucket there already has a tick, the two are merged, with the time of the earlier one
- * and the position of the later one. So the last position at a moment can only increase: an event may be hidden early,
- * by less than a thousandth of its age, but it never comes back. The list only depends on the ticks and their order, so
- * it is the same on every node.
+ * Level n holds one tick for each bucket of 2^n seconds. When a tick is more than `bucketsMax` buckets old, it moves to
+ * the next level. If its bucket on that level already has a tick, the two are merged, keeping the earlier time and the
+ * later position. So the position found for a given time can only increase: an event may be hidden early, by less than
+ * a thousandth of its age, but it never comes back. The list only depends on the ticks and their order, so it is the
+ * same on every node.
  */
 import { firstWhere } from '@synod/codec'
 
@@ -20,10 +20,13 @@ import { firstWhere } from '@synod/codec'
 const retentionTickMs = 1000
 /** How many buckets a level has. */
 const bucketsMax = 2048
-/** Enough for 2^53 milliseconds. */
+/** The maximum number of levels, which is enough to cover 2^53 milliseconds. */
 const levelsMax = 44
 
-/** Reports that the tick at `time` is kept with this position or, if `position` is undefined, no longer kept. */
+/**
+ * Called when the list of ticks changes. The tick at `time` now has this position, or was removed if `position` is
+ * undefined.
+ */
 export type HorizonChange = (time: number, position: number | undefined) => void
 
 interface Kept {
@@ -52,7 +55,7 @@ export class AgeHorizon {
     return this.#levels[0]?.at(-1) ?? { time: 0, position: 0 }
   }
 
-  /** Times and positions must ascend from call to call. A tick that says nothing new is not kept. */
+  /** Adds a tick, unless it carries no new information. Times and positions must ascend from call to call. */
   add(time: number, position: number): void {
     const { last } = this
     if (position <= last.position || bucket(time, 0) <= bucket(last.time, 0)) return
@@ -61,7 +64,10 @@ export class AgeHorizon {
     this.#age(time)
   }
 
-  /** Called when the node starts. Restores the ticks that were reported to `onChange`, given in ascending order. */
+  /**
+   * Called when the node starts. Restores the ticks that were reported to `onChange` earlier. `kept` must be in
+   * ascending order.
+   */
   restore(kept: readonly { readonly time: number; readonly position: number }[]): void {
     const youngest = kept.at(-1)?.time ?? 0
     this.#levels.length = 0
@@ -75,8 +81,8 @@ export class AgeHorizon {
   }
 
   /**
-   * Adds time that passed after the tick with this position, but was only noticed now. All later ticks are shifted by
-   * that amount.
+   * Inserts `ms` milliseconds of missed time after the tick with this position. All later ticks are shifted by that
+   * amount. This is for time that passed earlier, but has only now been detected.
    */
   insert(position: number, ms: number): void {
     const kept = this.#levels.toReversed().flat()

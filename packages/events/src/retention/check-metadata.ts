@@ -1,5 +1,6 @@
 /**
- * Validates the metadata that a caller gave. The values in HTTP requests can have other types than the declared ones.
+ * Validates the metadata that a caller passed. Values that come from an HTTP request may not match their declared
+ * types.
  */
 import { invalid } from '../check-arguments.ts'
 import { tooLarge, type EventLimits } from '../limits/event-limits.ts'

@@ -1,16 +1,18 @@
 /**
- * Retention time (voter-clocks.ts) misses the time in which no majority of the voters was running, for instance after a
- * power cut. The missed time is added afterwards. It counts towards the age of events that were appended before the
- * gap, but not of later events.
+ * Retention time (voter-clocks.ts) stands still unless a majority of the voters is ticking, so it misses outages such
+ * as a power cut. The missed time is added afterwards. It counts towards the age of events that were appended before
+ * the gap, but not towards the age of later events.
  *
- * If a majority of the processes kept running, as in a network partition, their monotonic clocks have measured the
- * time, and it is added at once. Otherwise only wall clocks can tell how long the gap was. Since hiding an event cannot
- * be undone, wall clocks are only trusted under these rules:
- * - When a node is restarted, it claims the time by which its wall clock got ahead of retention time while it was down.
- *   Setting the clock forward while the process runs claims nothing, and setting it back withdraws the claim.
+ * If a majority of the processes kept running, as in a network partition, their monotonic clocks have measured the gap,
+ * and the missed time is added immediately. Otherwise only wall clocks can tell how long the gap was. Since hiding an
+ * event cannot be undone, wall clocks are only trusted under these rules:
+ * - A restarted node makes a *claim* of missed time: the amount that its wall clock gained on retention time while the
+ *   node was down. Setting the clock forward while the process runs adds nothing to the claim, and setting it back
+ *   withdraws the claim.
  * - If a node ran all the time and has measured no missed time, all claims are dropped.
- * - If a majority makes a claim, it is accepted when their processes have run for a day, so that operators can correct
- *   wrong clocks. If a node restarts, its one-day wait starts over, because its clock may have changed.
+ * - If a majority of the voters makes a claim, the claim is accepted once their processes have run for a day. This
+ *   trial period gives operators time to correct wrong clocks. If a node restarts, its one-day wait starts over,
+ *   because its clock may have changed.
  * - A claim of more than a year is never accepted, because it comes from a clock that was not set at all.
  */
 import type { ByteReader, ByteWriter, NodeId } from '@synod/codec'
@@ -34,16 +36,19 @@ export function readMoment(reader: ByteReader): Moment {
 /* These limits affect which events are hidden, so they are the same on every node and never change. */
 const minuteMs = 60_000
 /**
- * Missed time is only added if it is at least this long. Ticks are up to a minute apart, and the clocks of the nodes
- * may differ by as much.
+ * Missed time is only added if it is at least this long. Smaller gaps are normal: ticks are up to a minute apart, and
+ * the clocks of the nodes may also differ by a minute.
  */
 const missedMsMin = 10 * minuteMs
 const trialMs = 24 * 60 * minuteMs
-/** How long a majority waits for the other voters after its trial. Their clocks may outvote one that is behind. */
+/**
+ * How much longer to wait for the remaining voters once a majority has completed the trial period (`trialMs`). The wait
+ * gives their clocks a chance to outvote a clock that is behind.
+ */
 const lateMsMax = 10 * minuteMs
 const missedMsMax = 366 * trialMs
 
-/** The time that passed after the event at this position and before the next one. */
+/** A period of missed time: `ms` milliseconds passed between the event at `position` and the next event. */
 export interface Missed {
   readonly position: number
   readonly ms: number
@@ -51,12 +56,14 @@ export interface Missed {
 
 interface Witness {
   readonly nonce: number
-  /** The monotonic clock at the first tick of this process, and at its last one. */
+  /**
+   * The readings of the monotonic clock at this process's first tick (`firstClock`) and at its latest tick (`clock`).
+   */
   readonly firstClock: number
   readonly clock: number
   /**
-   * Retention time as measured by this process alone. If the measurement is ahead of the cluster's retention time by
-   * less than `missedMsMin`, the cluster's value is stored instead.
+   * Retention time as measured by this process alone. Unless the measurement is at least `missedMsMin` ahead of the
+   * cluster's retention time, it is capped at the cluster's value.
    */
   readonly time: number
   /** The last position that the node had applied before `time` ran ahead of retention time. */
@@ -65,22 +72,28 @@ interface Witness {
   readonly aheadMin: number
   readonly aheadMax: number
   /**
-   * How far the wall clock was ahead of `time` before the node was restarted. Undefined if this process has nothing to
-   * claim, because it was running before `#absence`.
+   * How far the wall clock was ahead of `time` before the node was restarted. Undefined if this process was already
+   * running before the moment stored in `#absence`. Such a process cannot claim any missed time.
    */
   readonly aheadBefore: number | undefined
 }
 
 export class MissedTime {
-  /** Contains only the voters of the last tick, so its size is limited. */
+  /**
+   * What each voter has reported about its clocks. Only the voters listed in the last tick are kept, so the size of the
+   * map is bounded.
+   */
   #witnesses = new Map<NodeId, Witness>()
   /**
-   * The last moment before the first tick of a restarted node. Claims of missed time are about the time after this
-   * moment. Undefined if there are no claims to decide about.
+   * The point in retention time just before a restarted node's first tick. Claims of missed time (see the top of this
+   * file) refer to the time after this point. Undefined if no claims are pending.
    */
   #absence: Moment | undefined
 
-  /** `last` is retention time before the tick, and `now` is retention time after it. */
+  /**
+   * Applies a tick, and returns the missed time to add, if any. `last` is the retention time before the tick, and `now`
+   * is the retention time after it.
+   */
   apply(tick: Tick, last: Moment, now: Moment): Missed | undefined {
     const { node, voters } = tick
     const witness = merge(tick, this.#witnesses.get(node), this.#absence !== undefined, now)
@@ -121,7 +134,7 @@ export class MissedTime {
   #takeClaims(voters: readonly NodeId[], now: Moment): Missed | undefined {
     if (this.#absence === undefined) return undefined
     const began = this.#absence.time
-    // A clock only counts if it was reported again after the end of the trial.
+    // A voter's clock only counts if the voter has ticked again since the end of the trial period (`trialMs`).
     const hasRun = ({ aheadBefore, clock, firstClock, time }: Witness, ms: number): boolean =>
       time >= began + ms && (aheadBefore === undefined || clock - firstClock >= ms)
     const known = this.#witnessesOf(voters)
@@ -134,8 +147,8 @@ export class MissedTime {
 
   /**
    * Returns how far retention time has fallen behind, according to a majority of the voters. Each voter's value is the
-   * time that it has measured, plus what `claimed` returns for it. Returns undefined if the result is too little to
-   * add.
+   * time that it has measured, plus what `claimed` returns for it. Returns undefined if the result is below
+   * `missedMsMin`.
    */
   #missing(voters: readonly NodeId[], { time }: Moment, claimed: (witness: Witness) => number): Missed | undefined {
     const known = this.#witnessesOf(voters)
@@ -151,8 +164,9 @@ export class MissedTime {
   }
 
   /**
-   * Drops the claims after `ms` milliseconds were added to retention time. The wall clocks of restarted nodes are now
-   * that much less ahead of retention time.
+   * Drops all pending claims of missed time. `ms` is the amount that was just added to retention time. The wall clocks
+   * of the restarted nodes are now less far ahead of retention time, so their `aheadMin` and `aheadMax` are reduced by
+   * `ms`.
    */
   #endAbsence(ms: number): void {
     if (this.#absence === undefined) return
@@ -169,7 +183,8 @@ function merge({ nonce, clock, time, position, wall }: Tick, before: Witness | u
   if (before?.nonce !== nonce) {
     const ahead = Math.max(0, wall - time)
     const witness = { nonce, firstClock: clock, clock, time, position, aheadMin: ahead, aheadMax: ahead }
-    // A voter that ticks for the first time has nothing to claim, and does not contradict the claims of others.
+    // There is no earlier tick from this voter on record, so the voter claims no missed time. But it does not refute
+    // the claims of the other voters either.
     if (before === undefined) return { ...witness, aheadBefore: isAbsence ? ahead : undefined }
     return { ...witness, aheadBefore: before.aheadMax - claimOf(before) }
   }

@@ -1,7 +1,7 @@
 /**
- * Keeps what decided ticks have established: retention time (voter-clocks.ts), the last position at each moment of it
- * (age-horizon.ts), and how far each voter has flushed, which limits what may be reclaimed. Events grow older even if
- * nobody appends.
+ * Holds the state that is derived from decided ticks: the retention time (voter-clocks.ts), a history of the last
+ * position over retention time (age-horizon.ts), and how far each voter has flushed. The voters' progress limits what
+ * may be reclaimed. Events age even when there are no appends.
  *
  *   cell retention/clock         = what the voters reported (voter-clocks.ts)
  *   cell retention/tick/<time>   = position u53       the time has 16 digits (age-horizon.ts)
@@ -22,13 +22,15 @@ const tickCells = 'retention/tick/'
 const timeDigits = 16
 const ticked: Verdict = { kind: 'retention', outcome: 'ticked' }
 
-/** The results of all ticks that were applied here. */
+/** The state that this node has derived from all the ticks applied so far. */
 export interface RetentionProgress {
   /** Retention time: milliseconds since the voters began to tick. */
   readonly time: number
-  /** The slot up to which each voter has reported that it has flushed. Voters that have never ticked are left out. */
+  /** Returns the last flushed slot that each voter has reported. Voters that have never ticked are left out. */
   progress(): ReadonlyMap<NodeId, Slot>
-  /** Every voter has applied and flushed everything up to this slot. 0 as long as one of them has never ticked. */
+  /**
+   * Returns the slot up to which every voter has applied and flushed everything, or 0 if some voter has never ticked.
+   */
   reclaimable(): Slot
 }
 
@@ -48,7 +50,7 @@ export class RetentionClock implements CommandPart<Tick>, RetentionProgress {
     return this.#clocks.now.time
   }
 
-  /** Returns the last position that is at least this old by retention time, or 0 if there is none. */
+  /** Returns the position of the last event that is at least `ageMs` old in retention time, or 0 if there is none. */
   horizon(ageMs: number): number {
     return ageMs > this.time ? 0 : this.#horizon.at(this.time - ageMs)
   }

@@ -40,8 +40,8 @@ export function encodeRetentionCommand(command: RetentionCommand): Bytes {
 }
 
 /**
- * Reads a command to its end, starting after its kind. Throws a
- * MalformedError, and does so for the same bytes on every node.
+ * Reads the rest of a command, after its kind has been read. Throws a MalformedError if the bytes are invalid. Every
+ * node rejects exactly the same inputs.
  */
 export function readRetentionCommand(reader: ByteReader): RetentionCommand {
   const op = reader.u8()

@@ -1,5 +1,5 @@
 /**
- * Judges retention commands, and decides which events are hidden (visibility.ts).
+ * Applies or refuses retention commands, and decides which events are hidden (visibility.ts).
  *
  * If a deleted stream is deleted again, the answer is the same as for the first deletion. A tombstone takes precedence
  * over everything. Hidden events stay hidden: before metadata is replaced, the state records which events the old
@@ -22,13 +22,13 @@ import { readRetentionCommand, type RetentionCommand, type RetentionVerdict, typ
 import { noMetadata, type StoredMetadata } from './retention-metadata.ts'
 import { encodeRetentionState, keepsEverything, retentionCell, type RetentionState } from './retention-state.ts'
 
-/** Decides whether a node ticks, and how often (start-ticking.ts). */
+/** The state that determines whether a node ticks, and how often (start-ticking.ts). */
 export interface RetentionNeeds {
   /** True if the retention of any stream has ever been changed. Until then nothing is hidden. */
   readonly isUsed: boolean
   /** A lower bound for the `maxAge` of all streams, in seconds. 0 if no stream has one. */
   readonly shortestAgeSeconds: number
-  /** The events up to this position are flushed here. */
+  /** This node has flushed the events up to this position. */
   readonly flushedPosition: number
 }
 

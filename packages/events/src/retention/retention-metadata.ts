@@ -8,15 +8,15 @@ import { MalformedError, type ByteReader, type ByteWriter } from '@synod/codec'
 import { formatLimits } from '../limits/event-limits.ts'
 import type { StreamMetadata } from './stream-retention.ts'
 
-/** The caller's own metadata stays JSON text. */
+/** Stream metadata in its stored form, in which the caller's `custom` metadata is kept as JSON text. */
 export interface StoredMetadata extends Omit<StreamMetadata, 'custom'> {
   readonly custom?: string
 }
 
-/** The metadata of all streams that have none. It is compared by identity. */
+/** The shared value for every stream that has no metadata. It is compared by identity. */
 export const noMetadata: StoredMetadata = {}
 
-/** The highest value that is still a safe integer in milliseconds. */
+/** The largest `maxAgeSeconds` that is still a safe integer when converted to milliseconds. */
 export const maxAgeSecondsMax = Math.floor(Number.MAX_SAFE_INTEGER / 1000)
 
 export function writeMetadata(writer: ByteWriter, { maxCount, maxAgeSeconds, truncateBefore, custom }: StoredMetadata): void {
@@ -26,7 +26,7 @@ export function writeMetadata(writer: ByteWriter, { maxCount, maxAgeSeconds, tru
   if (custom !== undefined) writer.string(custom)
 }
 
-/** Throws a MalformedError, and does so for the same bytes on every node. */
+/** Decodes metadata. Throws a MalformedError if the bytes are invalid. Every node rejects exactly the same inputs. */
 export function readMetadata(reader: ByteReader): StoredMetadata {
   const flags = reader.u8()
   if (flags > 15) throw new MalformedError(`metadata with flags ${flags}`)

@@ -1,13 +1,13 @@
 /**
- * The retention of a stream, as the machine stores it. The state is immutable and is kept beside the stream's number
- * and revision (stream-state.ts); all streams whose retention was never changed share one state object. Neither an
- * append nor a tick changes the state, because the effect of `maxCount` is computed from the last revision, and the
+ * The retention of a stream, as the machine stores it. The state is immutable, and is kept alongside the stream's
+ * number and revision (stream-state.ts). All streams whose retention was never changed share one state object. Neither
+ * an append nor a tick changes the state, because the effect of `maxCount` is computed from the last revision, and the
  * effect of `maxAge` from retention time.
  *
  * Hidden events never come back: when metadata is replaced, `belowRevision` and `throughPosition` record which events
  * the old metadata has hidden.
  *
- *   cell = changes u53 · belowRevision u53 · throughPosition u53 · deletedRevision + 1 u53 · isTombstoned u8
+ *   cell = version u53 · belowRevision u53 · throughPosition u53 · deletedRevision + 1 u53 · isTombstoned u8
  *          · metadata (retention-metadata.ts)
  */
 import type { Bytes } from '@synod/codec'
@@ -21,8 +21,8 @@ export interface RetentionState {
   readonly belowRevision: number
   readonly throughPosition: number
   /**
-   * The last revision when the stream was deleted. The stream is deleted as long as this is still its last revision. -1
-   * if it was never deleted.
+   * The stream's last revision at the time it was deleted, or -1 if it was never deleted. The stream counts as deleted
+   * while this is still its last revision.
    */
   readonly deletedRevision: number
   readonly isTombstoned: boolean
@@ -50,7 +50,7 @@ export function encodeRetentionState(state: RetentionState): Bytes {
   })
 }
 
-/** Throws a ReadSideError. */
+/** Decodes a stream's retention cell. Throws a ReadSideError if that fails. */
 export function decodeRetentionState(stream: string, bytes: Bytes): RetentionState {
   return decodeCell(retentionCell(stream), bytes, (reader) => {
     const [version, belowRevision, throughPosition] = [reader.u53(), reader.u53(), reader.u53()]

@@ -1,8 +1,8 @@
 /**
  * Reports this node's clocks and progress to all nodes, but only as often as needed. If some stream has a `maxAge`, the
- * interval between ticks is a tenth of the shortest `maxAge`, but at least a second and at most a minute. Otherwise, if
- * retention was ever used, the node ticks after it has flushed new events, because reclaiming needs that. If retention
- * was never used, no node ticks. If no stream has a `maxAge`, an idle node does not tick either.
+ * interval between ticks is a tenth of the shortest `maxAge`, but at least a second and at most a minute. If no stream
+ * has one but retention has been used, ticks are needed only for reclaiming. The node then ticks only after it has
+ * flushed new events, so an idle node does not tick. If retention was never used, no node ticks.
  *
  * A tick that fails is not tried again, because the next one contains newer values.
  */
@@ -16,8 +16,8 @@ import { encodeTick } from './tick-command.ts'
 
 const secondMs = 1000
 /**
- * The longest pause between two ticks while there is something to report, and also the shortest pause if ticks are only
- * needed for reclaiming.
+ * The longest interval between two ticks while there is something to report. If no stream has a `maxAge`, ticks are
+ * needed only for reclaiming, and are always at least this far apart.
  */
 const minuteMs = 60_000
 /** How long to wait for the answer to a tick. */
@@ -29,9 +29,9 @@ export interface TickingOptions {
   readonly self: NodeId
   /** A number that is different for each process of the node. */
   readonly nonce: number
-  /** Returns the voters as this node knows them now, itself included, in any order. */
+  /** Returns the voters that this node currently knows of, in any order. The node itself is not left out. */
   readonly voters: () => readonly NodeId[]
-  /** Milliseconds since 1970. */
+  /** Returns the wall-clock time, in milliseconds since 1970. */
   readonly now?: () => number
   readonly scheduler?: Scheduler
 }
@@ -54,7 +54,7 @@ class Ticker implements Ticking {
   #isStopped = false
   /** The scheduler's time when the last tick was proposed. */
   #lastAt = -Infinity
-  /** The position up to which this node had flushed at its last decided tick. */
+  /** The flushed position that this node reported in its last decided tick. */
   #reportedPosition = 0
   #ticks = 0
   #failures = 0
@@ -74,7 +74,7 @@ class Ticker implements Ticking {
     this.#proposing.abort()
   }
 
-  /** Ticks are proposed one after another, so that two are never in flight. */
+  /** Schedules the next tick. Ticks are proposed one after another, so at most one is in flight. */
   #next(): void {
     if (this.#isStopped) return
     const { scheduler } = this.#options
@@ -94,7 +94,7 @@ class Ticker implements Ticking {
     return scheduler.now() - this.#lastAt >= pauseMs && (shortestAgeSeconds > 0 || flushedPosition > this.#reportedPosition)
   }
 
-  /** Never rejects. */
+  /** Proposes one tick and waits for the outcome. Never rejects. */
   async #tick(): Promise<void> {
     const { log, machine, self, nonce, voters, now, scheduler } = this.#options
     const { flushedPosition } = machine.retention

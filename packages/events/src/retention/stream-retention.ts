@@ -1,4 +1,6 @@
-/** The retention of streams in the API. Each change is a command of the log, with one outcome on every node. */
+/**
+ * The API for the retention of streams. Each change is a command in the log, and has the same outcome on every node.
+ */
 import type { StreamMetadata, StreamMetadataState } from '@synod/event-record'
 import type { Consistency, Expected } from '../event-store.ts'
 
@@ -9,7 +11,7 @@ export interface ChangeOptions {
   readonly principal?: string
 }
 
-/** Every method rejects with an EventStoreError. */
+/** All methods report failure by rejecting with an EventStoreError. */
 export interface StreamRetention {
   /**
    * Replaces all of the metadata. The stream need not exist yet. Hidden events stay hidden. Rejects with
@@ -18,8 +20,9 @@ export interface StreamRetention {
   setMetadata(stream: string, metadata: StreamMetadata, options?: ChangeOptions): Promise<StreamMetadataState>
   metadata(stream: string, options: { readonly consistency: Consistency; readonly signal?: AbortSignal }): Promise<StreamMetadataState>
   /**
-   * Hides all events of the stream and, with `isHard`, leaves a tombstone. Deleting again gives the same answer.
-   * Rejects with `stream_not_found` if there is no such stream, and with `wrong_expected_revision` as an append does.
+   * Hides all events of the stream and, with `isHard`, leaves a tombstone. Repeating the call gives the same result.
+   * Rejects with `stream_not_found` if there is no such stream, and with `wrong_expected_revision` if the stream does
+   * not match `expected`, which is checked in the same way as for an append.
    */
   delete(stream: string, options: ChangeOptions & { readonly isHard?: boolean; readonly expected?: Expected }): Promise<StreamMetadataState>
 }

@@ -4,16 +4,22 @@ import type { Slot } from '@synod/log'
 import { kindWriter } from '../machine/command-kinds.ts'
 
 const nodeBytesMax = 64
-/** More voters than any cluster has, and few enough to be listed in every tick. */
+/**
+ * The maximum number of voters that a tick can list. It is larger than any cluster, yet small enough that every tick
+ * can include the full list.
+ */
 const tickVotersMax = 64
-/** Almost 9,000 years, so that sums of clocks remain safe integers. */
+/**
+ * The largest clock value that a tick may contain: almost 9,000 years. The limit ensures that sums of clock values
+ * remain safe integers.
+ */
 const clockMsMax = 2 ** 48
 
 export interface Tick {
   readonly node: NodeId
   /** Distinguishes one process of the node from the next. */
   readonly nonce: number
-  /** The monotonic clock of that process, in milliseconds from any starting point. */
+  /** The monotonic clock of the node's process, in milliseconds since an arbitrary starting point. */
   readonly clock: number
   /** The latest retention time that the node had applied when it read the clock. */
   readonly time: number
@@ -26,7 +32,7 @@ export interface Tick {
   readonly wall: number
   /** The node has flushed everything up to this slot. */
   readonly flushed: Slot
-  /** The voters as the node knows them, itself included, ascending. */
+  /** The voters that the node knows of, including itself, in ascending order. */
   readonly voters: readonly NodeId[]
 }
 
@@ -49,8 +55,8 @@ export function encodeTick(tick: Tick): Bytes {
 }
 
 /**
- * Reads a tick to its end, starting after its kind. Throws a MalformedError, and does so for the same bytes on every
- * node.
+ * Decodes a tick. The reader must be positioned after the command's kind, and is read to its end. Throws a
+ * MalformedError if the bytes are invalid. All nodes reject exactly the same bytes.
  */
 export function readTick(reader: ByteReader): Tick {
   const tick = tickShape.read(reader)

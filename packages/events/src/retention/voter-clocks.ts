@@ -2,16 +2,18 @@
  * Derives retention time from the clocks that voters report in their ticks.
  *
  * Retention time advances in steps, and only monotonic clocks advance it. A voter measures the time since the last step
- * as the difference between two ticks of one process. The earlier tick was either counted in that step, or came from a
- * node that had applied the step. So no time is counted twice. The length of a step is the time that at least n - f of
- * the n voters have measured, where f = floor((n - 1) / 2). So f wrong clocks cannot make a step too long, and f voters
- * that were just started, paused or cut off cannot make it too short. If a voter has measured more time than the length
- * of the step, the excess is dropped, because it would also age events that were only appended in the meantime.
+ * as the difference between the clock readings in two of its ticks, which must come from the same process. The earlier
+ * tick must either have been counted in the last step, or have been proposed after the voter applied that step. This
+ * way, no time is counted twice. The length of a step is the longest time that at least n - f of the n voters have
+ * measured, where f = floor((n - 1) / 2). So f wrong clocks cannot make a step too long, and f voters that were just
+ * started, paused or cut off cannot make it too short. If a voter has measured more time than the length of the step,
+ * the excess is dropped, because it would also age events that were only appended in the meantime.
  *
- * Each moment is stored with a position: the last one that every voter in the step had applied when it read its clock.
- * Retention time therefore never makes an event older than a correct clock would.
+ * Each point in retention time is stored with a position. This is the last position that all voters in the step had
+ * applied when they read their clocks. Retention time therefore never makes an event older than a correct clock would.
  *
- * These steps miss any time in which no majority was running. That time is handled in missed-time.ts.
+ * The steps do not count periods in which no majority of the voters was ticking, for example during an outage or a
+ * network partition. missed-time.ts handles those periods.
  */
 import type { ByteReader, ByteWriter, NodeId } from '@synod/codec'
 import type { Slot } from '@synod/log'
@@ -19,8 +21,8 @@ import { agreed, MissedTime, readMoment, writeMoment, type Missed, type Moment }
 import type { Tick } from './tick-command.ts'
 
 /**
- * The first tick counts as this much elapsed time, so that the events that already exist get a moment of retention
- * time.
+ * The very first tick counts as this much elapsed time. This gives the events that already exist a timestamp in
+ * retention time (a `Moment`).
  */
 const firstStepMs = 1000
 
@@ -30,7 +32,7 @@ interface VoterReport {
   readonly clock: number
   readonly position: number
   /**
-   * The clock reading from which this process measures the next step. Undefined until a later tick starts a new
+   * The clock reading from which the voter's process measures the next step. Undefined until a later tick starts a new
    * measurement.
    */
   readonly from: number | undefined
@@ -38,7 +40,9 @@ interface VoterReport {
 
 export class VoterClocks {
   #now: Moment = { time: 0, position: 0 }
-  /** Contains only the voters of the last tick, so its size is limited. */
+  /**
+   * The latest report of each voter. Only the voters listed in the last tick are kept, so the map's size is bounded.
+   */
   #reports = new Map<NodeId, VoterReport>()
   #voters: readonly NodeId[] = []
   readonly #missed = new MissedTime()
@@ -55,7 +59,10 @@ export class VoterClocks {
     return this.#voters.length === 0 ? 0 : Math.min(...this.#voters.map((voter) => this.#reports.get(voter)?.flushed ?? 0))
   }
 
-  /** Returns the missed time that was added because of this tick. */
+  /**
+   * Applies a tick. Returns the missed time that the tick added to retention time (missed-time.ts), or undefined if
+   * there was none.
+   */
   apply(tick: Tick): Missed | undefined {
     const { node, voters, nonce, flushed, clock, position } = tick
     const before = this.#reports.get(node)
@@ -112,7 +119,7 @@ export class VoterClocks {
     this.#now = { time: this.#now.time + ms, position: Math.max(this.#now.position, position) }
   }
 
-  /** How much time the voter has seen pass since the last step. */
+  /** Returns the time that the voter has measured since the last step. */
   #seen(voter: NodeId): number {
     const { clock = 0, from } = this.#reports.get(voter) ?? {}
     if (from === undefined) return 0

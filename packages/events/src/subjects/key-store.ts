@@ -5,28 +5,33 @@ import { mkdir, open, readdir, readFile, rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Bytes } from '@synod/codec'
 
-/** Content that may be on disk, in which case only the requested part is read. A Uint8Array has the same members. */
+/**
+ * A sequence of bytes that is either in memory or on disk. If it is on disk, `subarray` reads only the requested range.
+ * A Uint8Array satisfies this interface.
+ */
 export interface SavedKeys {
   readonly length: number
   subarray(from?: number, to?: number): Bytes
 }
 
 export interface KeyStore {
-  /** Returns everything that was saved, by name. Leaves out what is damaged. */
+  /** Returns all saved contents by name, skipping any that are damaged. */
   load(): Promise<ReadonlyMap<string, SavedKeys>>
   /**
-   * Durable and atomic. The previous content is destroyed. Names consist of letters, digits and `-`. The result can be
-   * read until the next call for this name.
+   * Saves the content durably and atomically, and destroys the previous content. Names consist of letters, digits and
+   * `-`. The returned object can be read until the next call for the same name.
    */
   save(name: string, content: Bytes): Promise<SavedKeys>
-  /** Destroys the content, too. */
+  /** Removes the name and destroys its content. */
   remove(name: string): Promise<void>
 }
 
 const hashBytes = 32
 const ending = '.keys'
 
-/** The caller makes sure that only one process uses the folder. */
+/**
+ * Returns a key store that keeps its files in `folder`. The caller must ensure that only one process uses the folder.
+ */
 export function keyFolder(folder: string): KeyStore {
   const pathOf = (name: string): string => join(folder, name + ending)
   return {
@@ -79,7 +84,8 @@ function contentOf(path: string, length: number): SavedKeys {
 }
 
 /**
- * Overwrites the previous file with zeros, after it has been unlinked. Otherwise its content would stay on the disk.
+ * Calls `change`, which replaces or deletes the file at `path`. Then overwrites the old, unlinked file with zeros, so
+ * that its content does not stay on the disk.
  */
 async function replace(path: string, change: () => Promise<void>, folder: string): Promise<void> {
   await using previous = await open(path, 'r+').catch((error: NodeJS.ErrnoException) => {

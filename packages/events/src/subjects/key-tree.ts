@@ -1,8 +1,9 @@
 /**
  * The keys of all subjects. They are derived from a single secret, the root of a binary tree of 64 levels. The secrets
  * of a node's two children are computed by hashing the node's own secret, and a leaf is the key of one subject. To
- * forget a subject, all secrets on the path from the root to its leaf are deleted, and the secrets beside that path are
- * kept. All other keys can still be computed from these. MLS deletes keys in the same way (RFC 9420, section 9).
+ * forget a subject, all secrets on the path from the root to its leaf are deleted, and the siblings of the nodes on
+ * that path are kept. All other keys can still be computed from these siblings. MLS deletes keys in the same way (RFC
+ * 9420, section 9).
  *
  *        root              without the third leaf:
  *       /    \
@@ -10,13 +11,13 @@
  *     / \    / \                       / \
  *    1   2  3   4                     .   4
  *
- * So every node that knows the root computes the same keys, and has the same tree after forgetting the same subjects.
- * Subjects need no space until they are forgotten, and then about 2 KB each on disk.
+ * So every cluster node that knows the root computes the same keys, and has the same tree after forgetting the same
+ * subjects. A subject takes no space until it is forgotten. After that, it takes about 2 KB on disk.
  *
- * The tree is saved in parts, so that forgetting a subject rewrites only a small file. Part 0 is the trunk. It covers
- * every secret until a key is forgotten. From then on, the subtree whose leaves share that key's first eight bits has a
- * part of its own. The trunk is always in memory. The nodes of any other part are read from the disk once the part is
- * saved. A part is a list of nodes, in the order of their leaves:
+ * The tree is saved in parts, so that forgetting a subject rewrites only a small file. Part 0 is the trunk. At first,
+ * it covers the whole tree. When a key is forgotten, the subtree around it moves into a part of its own. That subtree
+ * consists of all leaves with the same first eight bits as the key's leaf. The trunk is always in memory. Any other
+ * part is read from disk once it has been saved. A part is a list of tree nodes, in the order of their leaves:
  *
  *   node = first leaf u64 · level u8 · secret 32 bytes
  */
@@ -38,16 +39,17 @@ export class KeyTree {
   constructor(parts: Iterable<readonly [part: number, nodes: SavedKeys]>) {
     this.#parts = new Map(parts)
     this.#parts.set(trunk, this.#parts.get(trunk)!.subarray())
-    // The node may have crashed after saving a new part, but before saving the trunk from which that part was removed.
+    // Remove every part's subtree from the trunk. The trunk may still contain one if the node crashed after saving a
+    // new part, but before saving the trunk.
     for (const part of this.#parts.keys()) if (part !== trunk) this.#cut(part)
   }
 
-  /** `root` is 32 random bytes. */
+  /** Creates a new tree from its root secret, which is 32 random bytes. */
   static grow(root: Bytes): KeyTree {
     return new KeyTree([[trunk, nodeOf(0n, 0, root)]])
   }
 
-  /** The parts with their numbers. They are replaced when they change, and never modified. */
+  /** The parts, by part number. A part is never modified in place: a change replaces it. */
   get parts(): ReadonlyMap<number, SavedKeys> {
     return this.#parts
   }
@@ -61,8 +63,8 @@ export class KeyTree {
   }
 
   /**
-   * Called when a part has been saved. Its nodes are read from the disk from now on, unless they have changed in the
-   * meantime.
+   * Called when a part has been saved. From now on, the part is read from disk, unless it changed while it was being
+   * saved.
    */
   onSaved(part: number, nodes: SavedKeys, saved: SavedKeys): void {
     if (part !== trunk && this.#parts.get(part) === nodes) this.#parts.set(part, saved)
@@ -73,7 +75,10 @@ export class KeyTree {
     return secretOf(this.#parts.get(partOf(leaf)) ?? this.#parts.get(trunk)!, leaf, levels)
   }
 
-  /** Forgets a key. Returns the numbers of the parts that have changed. The trunk must be saved after all others. */
+  /**
+   * Forgets a key. Returns the numbers of the parts that have changed. The caller must save the trunk after the other
+   * parts.
+   */
   forget(leaf: bigint): readonly number[] {
     const part = partOf(leaf)
     const own = this.#parts.get(part)?.subarray()
@@ -98,7 +103,7 @@ export class KeyTree {
     return [...changed]
   }
 
-  /** Removes a subtree from the trunk, because it has a part of its own. */
+  /** Removes a part's subtree from the trunk, because that subtree is now stored in the part. */
   #cut(part: number): boolean {
     const before = this.#parts.get(trunk)!
     const after = without(before, firstLeafOf(part), trunkLevels)
@@ -107,7 +112,10 @@ export class KeyTree {
   }
 }
 
-/** The leaf of a subject after it was forgotten this many times. */
+/**
+ * Returns the leaf that holds the subject's key. `generation` is the number of times that the subject has been
+ * forgotten.
+ */
 export function leafOf(subject: string, generation: number): bigint {
   return hash('sha256', `${generation} ${subject}`, 'buffer').readBigUInt64BE()
 }
@@ -164,7 +172,10 @@ function secretOf(nodes: SavedKeys, leaf: bigint, level: number): Buffer | undef
   return secret
 }
 
-/** Returns nodes from which all secrets can be computed, except those below the leaf's ancestor at this level. */
+/**
+ * Returns `nodes` without one subtree: the one that is rooted at this level and contains `leaf`. All secrets outside
+ * that subtree can still be computed from the result.
+ */
 function without(nodes: SavedKeys, leaf: bigint, level: number): SavedKeys {
   const above = nodeAbove(nodes, leaf)
   if (above === undefined) return nodes

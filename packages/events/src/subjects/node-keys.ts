@@ -1,7 +1,8 @@
 /**
- * The keys of subjects on this node. They are never in the log, so the nodes give them to each other directly. The log
+ * The keys of subjects on this node. Keys are never written to the log, so the nodes exchange them directly. The log
  * decides which tree of keys the cluster uses, and which subjects are forgotten. Before the log decides on a tree, a
- * majority of the nodes have the tree on disk. The other nodes fetch it before they continue.
+ * majority of the nodes have the tree on disk. The other nodes fetch it. They wait up to `patienceMs` for it, and then
+ * continue without the keys while they keep asking.
  */
 import { hash, randomBytes } from 'node:crypto'
 import { bytes, bytesToHex, decode, encode, hex, list, messages, optional, record, u32, type Bytes, type NodeId } from '@synod/codec'
@@ -14,16 +15,19 @@ import { KeyTree, leafOf } from './key-tree.ts'
 export const treeIdBytes = 16
 const answerMs = 2000
 const retryMs = 500
-/** If a node has received no keys from the other nodes for this long, it continues without them, and keeps asking. */
+/**
+ * How long a node waits to get the keys from the other nodes. After that, it continues without the keys, but keeps
+ * asking for them.
+ */
 const patienceMs = 15_000
-/** Parts are added to a page until it reaches this size. */
+/** The target size of a page. Parts of the tree are added to a page until it reaches this size. */
 const pageBytes = 1024 * 1024
-/** No page of a read side begins with this byte. */
+/** The first byte of a snapshot page that contains keys. No page of a read side begins with this byte. */
 const pageMark = 0xff
 /** The maximum number of keys that are kept in memory. Computing one takes about 0.1 ms. */
 const cachedMax = 65_536
 
-/** A part of a tree, as the peers and snapshots exchange it. */
+/** Some of the parts of a tree, in the form in which they are sent to peers and stored in snapshots. */
 interface TreePage {
   readonly tree: string
   readonly parts: readonly { readonly part: number; readonly nodes: Bytes }[]
@@ -45,7 +49,10 @@ const questions = messages<Question>('question about keys', { hold: { root: byte
 export type Forgotten = ReadonlyMap<string, { readonly count: number }>
 
 export interface NodeKeysOptions {
-  /** Absent if this node cannot store keys. If so, it asks the other nodes for them each time it starts. */
+  /**
+   * Where the keys are saved. Undefined if this node cannot store keys, in which case it fetches them from the other
+   * nodes on every start.
+   */
   readonly store: KeyStore | undefined
   readonly forgotten: Forgotten
   readonly scheduler: Scheduler
@@ -61,10 +68,10 @@ export class NodeKeys {
   readonly #trees = new Map<string, KeyTree>()
   readonly #fetching = new Map<string, Promise<void>>()
   readonly #cached = new Map<string, { readonly generation: number; readonly key: Bytes }>()
-  /** The parts of the tree in use that have changed since they were saved. */
+  /** The parts of the current tree that have changed since they were last saved. */
   readonly #unsaved = new Set<number>()
   #saving: Promise<void> | undefined
-  /** The tree that the log has decided on. */
+  /** The id of the tree that the log has decided on. */
   #used: string | undefined
   #offered: { readonly id: string; readonly root: Bytes } | undefined
   #restored: TreePage[] = []
@@ -96,7 +103,7 @@ export class NodeKeys {
     }
     for (const [id, own] of parts) {
       const tree = own.some(([part]) => part === 0) ? new KeyTree(own) : undefined
-      // If a part is missing, the tree is fetched again.
+      // Keep only complete trees. A tree with a missing part is fetched again.
       if (tree?.isWhole === true) this.#trees.set(id, tree)
     }
     this.#isLoaded = true
@@ -111,8 +118,8 @@ export class NodeKeys {
   }
 
   /**
-   * Returns undefined if the subject has been forgotten since this generation. Throws an EventStoreError if this node
-   * has no keys.
+   * Returns the subject's key for this generation, or undefined if that key has been forgotten. Throws an
+   * EventStoreError if this node has no keys.
    */
   key(subject: string, generation: number): Bytes | undefined {
     const cached = this.#cached.get(subject)
@@ -137,7 +144,7 @@ export class NodeKeys {
     const known = this.#peers?.nodes() ?? []
     const others = voters.filter((node) => known.includes(node))
     const answers = await Promise.allSettled(others.map((node) => this.#peers!.ask(node, question, answerMs)))
-    // The only voter that is not known as a peer is this node.
+    // A voter that is not among the peers can only be this node, which has already stored the tree.
     const count = voters.length - others.length + answers.filter(({ status }) => status === 'fulfilled').length
     if (count * 2 > voters.length) return id
     throw new EventStoreError(
@@ -167,7 +174,8 @@ export class NodeKeys {
     this.#offered = undefined
     void this.fetch(id)
     for (const other of this.#trees.keys()) if (other !== id) this.#drop(other)
-    // The tree may come from a node that had not forgotten all of these subjects yet.
+    // A tree that was fetched from a peer may still contain keys that this node has forgotten. So remove every
+    // forgotten key from the tree again.
     this.#cached.clear()
     const leaves: bigint[] = []
     for (const [subject, { count }] of this.#options.forgotten)
@@ -245,7 +253,7 @@ export class NodeKeys {
   }
 
   async #keep(id: string, tree: KeyTree): Promise<void> {
-    // The trunk comes last, because a tree without it is incomplete.
+    // Save the trunk last. Until the trunk is on disk, the saved tree counts as incomplete.
     for (const part of [...tree.parts.keys()].toSorted((one, other) => other - one)) await this.#savePart(id, tree, part)
     this.#trees.set(id, tree)
   }
@@ -262,7 +270,7 @@ export class NodeKeys {
     this.#trees.delete(id)
   }
 
-  /** Never rejects. */
+  /** Asks the peers for the tree, and retries until the tree arrives or is no longer needed. Never rejects. */
   async #fetch(id: string): Promise<void> {
     while (!this.#isClosed && (this.#used ?? id) === id) {
       for (const node of this.#peers?.nodes() ?? []) {
@@ -272,7 +280,7 @@ export class NodeKeys {
           return
         } catch (error) {
           if ((error as LogError).code === 'closed') return
-          // Another node may have the tree, or this node may get it later.
+          // Ignore the error. Another peer may have the tree, or a later attempt may succeed.
         }
       }
       await pause(this.#options.scheduler, retryMs)
@@ -289,16 +297,18 @@ export class NodeKeys {
     return treeOf(pages)
   }
 
-  /** Never rejects. */
+  /** Saves the parts that have changed. Never rejects: errors go to `onFailure`. */
   async #save(): Promise<void> {
     try {
       while (this.#unsaved.size > 0) {
-        // A new part must be saved before the trunk from which it was removed.
+        // Save the trunk (part 0) last. A part that was split off from the trunk must be on disk before the trunk is
+        // saved without it.
         const part = Math.max(...this.#unsaved)
         this.#unsaved.delete(part)
         const id = this.#used!
         const tree = this.#trees.get(id)
-        // The tree may just have arrived from a peer, without this part. `use` then forgets the same keys in it.
+        // The part may be missing if the tree has just arrived from a peer. It is safe to skip, because `use` removes
+        // the forgotten keys from the new tree as well.
         if (tree?.parts.has(part) === true) await this.#savePart(id, tree, part)
       }
       this.#saving = undefined
@@ -326,8 +336,9 @@ function pageOf(tree: string, { parts }: KeyTree, from: number): TreePage {
 }
 
 /**
- * If a key was forgotten while the pages were being read, the trunk may still contain secrets that were removed from a
- * part on a later page. KeyTree prefers the part.
+ * Builds a tree from its pages. A key may have been forgotten after one page was created and before the next. In that
+ * case, the trunk on the first page may still contain secrets that a part on a later page no longer has. KeyTree
+ * resolves this conflict in favour of the part.
  */
 function treeOf(pages: readonly TreePage[]): KeyTree {
   return new KeyTree(pages.flatMap(({ parts }) => parts.map(({ part, nodes }) => [part, nodes] as const)))

@@ -3,8 +3,9 @@ import type { RecordedEvent } from '../event-store.ts'
 import type { StoreSubjects } from './store-subjects.ts'
 
 /**
- * Wraps the store so that it decrypts the data of its events. This happens as late as possible, so events that were
- * read ahead for a slow subscriber are delivered without their data if their subject is forgotten in the meantime.
+ * Wraps the store so that it decrypts the data of its events. Decryption happens as late as possible, because events
+ * may be read ahead for a slow subscriber. If a subject is forgotten while its events are waiting, they are delivered
+ * without their data.
  */
 export function openedEvents(store: OpenedEventStore, subjects: Pick<StoreSubjects, 'open' | 'openPage'>): OpenedEventStore {
   const { groups } = store
@@ -59,7 +60,7 @@ function changed<T>(messages: AsyncIterable<T>, change: (message: T) => T): Asyn
           try {
             return { done: false, value: change(taken.value) }
           } catch (error) {
-            // When `next` throws, `for await` does not call `return`.
+            // Close the source iterator here, because `for await` does not call `return` when `next` throws.
             await iterator.return?.()
             throw error
           }

@@ -3,8 +3,8 @@ import type { MachineSnapshots } from '@synod/log'
 import { isKeyPage, type NodeKeys } from './node-keys.ts'
 
 /**
- * Adds the keys of personal data to the snapshots of a machine. The keys come after the machine's own pages, so a
- * snapshot never has a key that its own state says is forgotten.
+ * Adds the encryption keys for personal data to a machine's snapshots. The keys are read after the machine's own pages.
+ * So if the state in a snapshot says that a key was forgotten, the snapshot never contains that key.
  */
 export function snapshotsWithKeys(snapshots: MachineSnapshots, keys: Pick<NodeKeys, 'pages' | 'addPage'>): MachineSnapshots {
   return {

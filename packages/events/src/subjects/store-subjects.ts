@@ -1,7 +1,6 @@
 /**
  * If an event has a subject, its data is encrypted here before the event is proposed, and decrypted when the event
- * leaves the store. So everything in between only has encrypted data: the log, its journal, its database, and copies of
- * them.
+ * leaves the store. So the log, its journal, its database, and any copies of them contain only the encrypted data.
  *
  *   encrypted bytes = nonce 12 bytes · data, encrypted with AES-256-GCM · tag 16 bytes
  *
@@ -21,7 +20,7 @@ import { encodeSubjectCommand, type SubjectCommand } from './subjects-part.ts'
 const cipher = 'aes-256-gcm'
 const nonceBytes = 12
 const tagBytes = 16
-/** How long to wait for the log to decide on the keys. */
+/** How long to wait for the log to decide the command that sets up the cluster's keys. */
 const answerMs = 3000
 /**
  * Encryption and decryption yield to other requests after this many events. Each event may have a different subject,
@@ -35,11 +34,11 @@ export interface ForgottenData {
   readonly position: number
 }
 
-/** Rejects with an EventStoreError. */
+/** Operations on subjects. They reject with an EventStoreError. */
 export interface Subjects {
   /**
    * Destroys the key of a subject. From now on, every read shows its events without their data. Later events get a new
-   * key. Does nothing if the subject has no events, or no new ones since it was last forgotten.
+   * key. Does nothing if the subject has no events, or has had no new events since it was last forgotten.
    */
   forget(subject: string, options?: ChangeOptions): Promise<ForgottenData>
 }
@@ -61,7 +60,8 @@ export class StoreSubjects implements Subjects {
   }
 
   /**
-   * Returns the records with their personal data encrypted, ready for the log. Call it only if an event has a subject.
+   * Returns the records with their personal data encrypted, ready for the log. Call it only if at least one of the
+   * events has a subject.
    */
   async seal(records: readonly Bytes[], options: ChangeOptions): Promise<readonly Bytes[]> {
     if (!this.#parts.machine.index.subjects.hasKeys) await (this.#founding ??= this.#found().finally(() => (this.#founding = undefined)))
@@ -99,8 +99,8 @@ export class StoreSubjects implements Subjects {
   }
 
   /**
-   * Creates the cluster's keys. All appends that wait for the keys share one call, so the call does not depend on their
-   * signals.
+   * Creates the cluster's keys. A single call serves all appends that are waiting for the keys, so it ignores their
+   * abort signals.
    */
   async #found(): Promise<void> {
     const { machine, log } = this.#parts
@@ -119,8 +119,8 @@ export class StoreSubjects implements Subjects {
     const generation = subjects.generationOf(subject)
     const key = keys.key(subject, generation)
     if (key !== undefined) return sealData(record, generation, (data) => encrypt(key, data, idOf(record), keys.draw(nonceBytes)))
-    // The key is gone, but this node does not know that the subject was forgotten. It got its keys from a backup, or
-    // from another node that had already forgotten the subject.
+    // The key is gone, but this node does not know that the subject was forgotten. This happens if the node got its
+    // keys from a backup, or from another node that had already forgotten the subject.
     await this.#change({ op: 'renew', subject, generation }, options)
     return this.#seal(record, options)
   }
@@ -147,7 +147,7 @@ function encrypt(key: Bytes, data: Bytes, id: Bytes, nonce: Bytes): Bytes {
   return Buffer.concat([nonce, sealing.update(data), sealing.final(), sealing.getAuthTag()])
 }
 
-/** Throws an EventStoreError if the data is not as it was encrypted, or if the key is wrong. */
+/** Throws an EventStoreError if the data has been altered since it was encrypted, or if the key is wrong. */
 function decrypt(key: Bytes, encrypted: Bytes, id: Bytes): Bytes {
   const tagAt = encrypted.length - tagBytes
   const opening = createDecipheriv(cipher, key, encrypted.subarray(0, nonceBytes), { authTagLength: tagBytes })

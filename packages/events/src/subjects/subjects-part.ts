@@ -1,7 +1,7 @@
 /**
  * The part of the state machine that handles subjects. It records which tree of keys the cluster uses, and how many
- * times each subject was forgotten. The keys themselves are not part of the state (node-keys.ts). A verdict does not
- * depend on them.
+ * times each subject was forgotten. The keys themselves (node-keys.ts) are not part of the state, and no verdict
+ * depends on them.
  *
  *   command = op u8 · tree 16 bytes (op 1), subject string (op 2), or subject string · generation u32 (op 3)
  */
@@ -18,10 +18,10 @@ import type { ReadSide } from '../read-side/read-side.ts'
 import { treeIdBytes, type NodeKeys } from './node-keys.ts'
 
 export type SubjectCommand =
-  /** Makes the cluster use a tree of keys, unless it uses one already. */
+  /** Sets the key tree (key-tree.ts) that the cluster uses. Does nothing if the cluster already has one. */
   | { readonly op: 'use'; readonly tree: string }
   | { readonly op: 'forget'; readonly subject: string }
-  /** Gives the subject a new key, unless the key of this generation has already been replaced. */
+  /** Gives the subject a new key, but only if `generation` is still the generation of its current key. */
   | { readonly op: 'renew'; readonly subject: string; readonly generation: number }
 
 export interface ForgottenSubject {
@@ -30,7 +30,9 @@ export interface ForgottenSubject {
   readonly hasEvents: boolean
 }
 
-/** The state of most forgotten subjects. They share it, because there may be millions of them. */
+/**
+ * The state that most forgotten subjects are in. They all share this one object, because there may be millions of them.
+ */
 const onceForgotten: ForgottenSubject = { count: 1, hasEvents: false }
 
 const ops = { use: 1, forget: 2, renew: 3 } as const
@@ -55,12 +57,12 @@ export class SubjectsPart implements CommandPart<SubjectCommand> {
   readonly #head: () => number
   #tree: string | undefined
   /**
-   * The first tree that the log has named. The cluster never uses a later one, so there is no need to wait for later
-   * trees.
+   * The key tree that `prepare` waits for: the one named by the first `use` command in the log. The cluster ignores
+   * later `use` commands, so there is no need to wait for their trees.
    */
   #awaited: string | undefined
 
-  /** `forgotten` is shared with `keys`. `head` returns the last position so far. */
+  /** `forgotten` is the same map that `keys` uses. `head` returns the position of the latest event. */
   constructor(readSide: ReadSide, builder: SlotBuilder, keys: NodeKeys, forgotten: Map<string, ForgottenSubject>, head: () => number) {
     this.#readSide = readSide
     this.#builder = builder
@@ -92,7 +94,7 @@ export class SubjectsPart implements CommandPart<SubjectCommand> {
     return command
   }
 
-  /** Ensures that a node that has applied this command has the keys. */
+  /** Fetches the keys that a `use` command names, so that the node has them when it applies the command. */
   prepare(command: SubjectCommand): Promise<void> | undefined {
     if (command.op !== 'use' || this.#tree !== undefined) return undefined
     this.#awaited ??= command.tree
@@ -111,7 +113,7 @@ export class SubjectsPart implements CommandPart<SubjectCommand> {
     return generation === this.generationOf(subject)
   }
 
-  /** Called for every event with a subject. */
+  /** Called for every event with a subject. If the subject has been forgotten, records that it has events again. */
   onEvent({ subject }: SealedData): void {
     const known = this.#forgotten.get(subject)
     if (known !== undefined && !known.hasEvents) this.#set(subject, { ...known, hasEvents: true })
@@ -150,7 +152,7 @@ export class SubjectsPart implements CommandPart<SubjectCommand> {
   }
 }
 
-/** Decodes a change, starting after its kind. Throws a MalformedError. */
+/** Decodes a subject command. The reader must be positioned after the command's kind. Throws a MalformedError. */
 export function readSubjectCommand(reader: ByteReader): SubjectCommand {
   const op = reader.u8()
   if (op === ops.use) return { op: 'use', tree: treeId.read(reader) }

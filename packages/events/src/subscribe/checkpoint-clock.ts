@@ -1,17 +1,23 @@
 /**
  * Decides when subscriptions send a checkpoint. One timer serves all of them: it fires 32 times per interval and checks
- * which subscriptions are due. This takes a comparison or two for each, so even ten thousand idle subscriptions cost
- * next to nothing. The first checkpoints are spread over an interval. Otherwise, subscriptions that began together
- * would always send theirs in the same turn.
+ * which subscriptions are due. This takes a comparison or two per subscription, so even ten thousand idle subscriptions
+ * cost next to nothing. The first checkpoints are spread over an interval. Otherwise, subscriptions that began together
+ * would always send their checkpoints in the same turn of the event loop.
  */
 import type { Scheduler } from '@synod/scheduler'
 
 const roundsPerInterval = 32
-/** The maximum number of checkpoints per interval that are sent early, because many events have been considered. */
+/**
+ * A checkpoint is sent early if many events have been appended since the last checkpoint. This is the maximum number of
+ * such early checkpoints per interval.
+ */
 const countedPerInterval = 8
 
 export interface Checkpointed {
-  /** The position of the last checkpoint sent, from which the next one is counted. */
+  /**
+   * The position of the last checkpoint that was sent. The next checkpoint is sent early if enough events have been
+   * appended after this position.
+   */
   readonly checkpointed: number
   checkpointDue(): void
 }

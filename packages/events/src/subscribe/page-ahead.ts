@@ -1,7 +1,8 @@
 /**
  * Reads the next page of a subscription while the one before it is being delivered, so that the database, the node and
- * the client work at the same time. The page is only used if it begins where the subscription continues: if the
- * remaining events of the previous page were dropped from memory, they are read again first.
+ * the client work at the same time. The page is only used if it begins exactly at the subscription's cursor. If the
+ * rest of the previous page was dropped from memory, the cursor is further back, and the dropped events have to be read
+ * again first.
  */
 import type { Scanned } from '../read/event-reader.ts'
 import type { HeldPage, PageBudget } from '../read/page-budget.ts'
@@ -10,8 +11,8 @@ interface Reading {
   readonly held: HeldPage
   readonly from: number
   /**
-   * Undefined if reading failed. If so, the page is read again when its turn comes, and the subscription gets any
-   * error.
+   * Resolves with undefined if reading ahead failed. In that case, the page is read again when it is needed. If that
+   * read fails too, the subscription gets the error.
    */
   readonly page: Promise<Scanned | undefined>
 }
@@ -35,7 +36,10 @@ export class PageAhead {
     if (held !== undefined) this.#reading = { held, from, page: keep(held, read) }
   }
 
-  /** Returns the page that begins at `next`, if it was read. Its events may have been dropped from memory since. */
+  /**
+   * Returns the page that begins at `next`, if it was read ahead. The page's events may have been dropped from memory
+   * since they were read.
+   */
   take(next: number): Promise<PageReadAhead | undefined> | undefined {
     if (this.#reading?.from !== next) {
       this.drop()

@@ -1,4 +1,4 @@
-/** The open subscriptions, and where each of them begins. */
+/** Keeps track of the open subscriptions, and works out where each new one starts. */
 import { checkInteger, checkStreamName, invalid } from '../check-arguments.ts'
 import { CheckpointClock } from './checkpoint-clock.ts'
 import { checkFilter } from '../read/event-filter.ts'
@@ -9,7 +9,7 @@ import type { StoreParts } from '../store-parts.ts'
 import { readFailure } from '../read/store-reads.ts'
 import { Subscription, type SubscriptionParts, type SubscriptionRange } from './subscription.ts'
 
-/** A reader that does not say how much it takes gets one event at a time. */
+/** The default `room` function. A reader that does not say how much it can take gets one event at a time. */
 const oneEvent = (): number => 1
 
 export class StoreSubscriptions {
@@ -83,8 +83,8 @@ export class StoreSubscriptions {
   }
 
   /**
-   * Returns where the subscription begins. Rejects if this log does not have that position or revision; a node that
-   * lags behind first waits until it gets there.
+   * Returns where the subscription begins. If this node lags behind, it first waits until it has reached the requested
+   * position or revision. Rejects if the log does not have that position or revision.
    */
   async #rangeOf({ stream, from = 0, afterPosition }: SubscribeOptions, signal: AbortSignal): Promise<SubscriptionRange> {
     if (stream === undefined) {

@@ -2,21 +2,21 @@
  * A subscription reads pages from its cursor to the end, and then waits for new events. Past and new events are read in
  * the same way, so there is no switch-over at which events could be lost. A page is read from memory if the tail
  * (tail.ts) contains the page's first event, and otherwise from storage. The next page from storage is read ahead
- * (page-ahead.ts). A slow reader keeps at most these two pages in memory, and they are dropped if all pages together
- * take too much memory (PageBudget).
+ * (page-ahead.ts). So a slow reader holds at most two pages in memory. Even these are dropped if the pages of all
+ * subscriptions take too much memory (PageBudget).
  *
  * A subscription works in rounds: find the current end; read pages up to there and deliver them; send the notices that
  * are due (`caughtUp`, `checkpoint`); wait. Before it looks for the end, it takes a ticket, which fires when an event
- * for this subscription is applied (advance.ts). As long as the ticket has not fired, all events that were applied in
- * the meantime count as considered without being looked at. So a filtered subscription without matching events costs
- * nothing. It still sends checkpoints, and continues at the event that fires its ticket.
+ * for this subscription is applied (advance.ts). Events that are applied before the ticket fires are irrelevant to this
+ * subscription, so it skips them without reading them. A filtered subscription therefore costs nothing while no events
+ * match. It still sends checkpoints, and continues at the event that fires its ticket.
  *
  * `caughtUp` is sent when the subscription reaches a fixed target: the end as it was when the subscription began or
  * last fell behind. The target is fixed because the subscription might never reach a moving end. Once there, the
  * subscription counts as caught up while no more than `fellBehindEvents` events are waiting for it.
  *
  * This node may lag behind when the subscription begins. So the first target is only chosen once the node has
- * everything that was acknowledged before (`isCurrent`). Events are delivered in the meantime.
+ * everything that was acknowledged before the subscription began (`isCurrent`). Events are delivered in the meantime.
  */
 import type { Ticket } from '../machine/advance.ts'
 import type { CheckpointClock, Checkpointed } from './checkpoint-clock.ts'
@@ -34,11 +34,11 @@ export interface SubscriptionRange {
   readonly stream?: string | undefined
   /** A filter as `checkFilter` returns it. Only set if there is no `stream`. If undefined, every event passes. */
   readonly filter?: EventFilter | undefined
-  /** The first revision or position to deliver. It exists already, or is the next one to come. */
+  /** The first revision or position to deliver. It either exists already, or is the next one to be appended. */
   readonly from: number
   /**
-   * Every event up to this position counts as considered when the subscription begins. This node has applied the
-   * position.
+   * When the subscription begins, it treats all events up to this position as already considered. This node has applied
+   * all of these events.
    */
   readonly considered: number
 }
@@ -55,7 +55,7 @@ export interface SubscriptionParts {
 interface End {
   /** The stream's last revision (-1 if there is no such stream), or the head if the subscription is for all streams. */
   readonly last: number
-  /** The last position of all events, read just before `last`. */
+  /** The last position across all streams. It is read just before `last` is read. */
   readonly head: number
 }
 
@@ -84,7 +84,7 @@ export class Subscription implements Checkpointed {
   #wake: (() => void) | undefined
   #ticket: Ticket | undefined
   #hasFired = false
-  /** The end that `#look` found last. */
+  /** The most recent end that `#look` found. */
   #end: End = { last: -1, head: 0 }
   #delivery: Delivery | undefined
   readonly #ahead: PageAhead
@@ -93,23 +93,26 @@ export class Subscription implements Checkpointed {
   readonly #outbox: SubscriptionMessage[] = []
   /** The first revision or position that was neither delivered nor skipped. */
   #next: number
-  /** The last position considered. */
+  /** The last position that the subscription has considered. Every event up to here was either delivered or skipped. */
   #considered: number
   #checkpointed: number
   #hasSentCheckpoint = false
   #isCheckpointDue = false
-  /** True if everything up to the end was delivered and reported, and the subscription waits for its ticket. */
+  /**
+   * True if everything up to the end has been delivered and reported, and the subscription is waiting for its ticket to
+   * fire.
+   */
   #isIdle = false
   /**
-   * The subscription is behind until its cursor passes this revision or position. Undefined if it has caught up.
-   * Infinite until the first target is chosen.
+   * The revision or position that the cursor must pass for the subscription to count as caught up. Undefined once it
+   * has caught up. `Infinity` until the first target is chosen.
    */
   #target: number | undefined = Infinity
   #isCurrent = false
 
   /**
-   * `isCurrent` resolves when this node has applied everything that was acknowledged before the subscription began, or
-   * cannot find out whether it has.
+   * `isCurrent` resolves when this node has applied everything that was acknowledged before the subscription began. It
+   * also resolves if the node is unable to check this.
    */
   constructor(
     parts: SubscriptionParts,
@@ -144,7 +147,8 @@ export class Subscription implements Checkpointed {
   }
 
   /**
-   * Returns the next message if it is already there, so that a page does not cost a promise for each of its events.
+   * Returns the next message synchronously, if one is available. This avoids creating a promise for each event of a
+   * page.
    */
   ready(): SubscriptionMessage | undefined {
     if (this.#signal.aborted) return undefined
@@ -161,8 +165,8 @@ export class Subscription implements Checkpointed {
   }
 
   /**
-   * Must be called when `ready` returns nothing, one call at a time. Resolves with undefined if the subscription was
-   * aborted.
+   * Waits for the next message. Call it when `ready` returns nothing, and never while another call is pending. Resolves
+   * with undefined if the subscription was aborted.
    */
   async next(): Promise<SubscriptionMessage | undefined> {
     while (!this.#signal.aborted) {
@@ -208,11 +212,12 @@ export class Subscription implements Checkpointed {
 
   async #look(): Promise<void> {
     const choosesFirst = this.#mustChooseFirst
-    // Take the ticket before looking, so that it fires if an event is applied between the look and the wait.
+    // Take the ticket before looking for the end. If an event is applied between finding the end and starting to wait,
+    // the ticket still fires.
     this.#takeTicket()
     const { stream } = this.#range
-    // Read the head before the stream. An event that is applied in between is above this head, so it does not count as
-    // considered.
+    // Read the head before the stream's state. An event that is applied between the two reads is then above `head`, so
+    // it is not wrongly marked as considered.
     const { head } = this.#parts.index.tail
     const state = stream === undefined ? undefined : (this.#known(stream) ?? (await this.#parts.index.streams.find(stream)))
     if (state !== undefined && this.#parts.index.visibility.isTombstoned(state)) throw tombstoned(state.name)
@@ -229,8 +234,8 @@ export class Subscription implements Checkpointed {
   }
 
   /**
-   * Takes another ticket if the last one has fired, and skips the events that are known not to be for this
-   * subscription.
+   * Takes a new ticket if the previous one has fired. Also skips the events that are already known to be irrelevant to
+   * this subscription.
    */
   #takeTicket(): void {
     const { advance, tail } = this.#parts.index
@@ -245,8 +250,8 @@ export class Subscription implements Checkpointed {
   }
 
   /**
-   * Returns the stream if it is in memory. The stream is always in memory after a new event has woken the subscription,
-   * so no promise is needed.
+   * Returns the stream's state if it is in memory, which lets the caller skip the asynchronous lookup. The state is
+   * always in memory after a new event has woken the subscription.
    */
   #known(stream: string): StreamState | undefined {
     const state = this.#parts.index.streams.get(stream)
@@ -262,18 +267,19 @@ export class Subscription implements Checkpointed {
   async #deliver(): Promise<readonly RecordedEvent[]> {
     const { index, budget } = this.#parts
     const { stream } = this.#range
-    // Ask for room before the page is read, so that no page is held for a reader that takes nothing.
+    // Wait until the reader has room before reading the page. This avoids holding a page for a reader that is not
+    // consuming events.
     const room = this.#room()
     const bytesMax = typeof room === 'number' ? room : await room
     if (this.#signal.aborted) return nothing
     const state = stream === undefined ? undefined : (this.#known(stream) ?? (await index.streams.find(stream)))
-    // No promise is needed at the end of the log, where no page is read ahead.
+    // At the end of the log, no page is read ahead. `reading` is then undefined, which saves an `await`.
     const reading = this.#ahead.take(this.#next)
     const ahead = reading && (await reading)
     if (ahead !== undefined) {
       this.#delivery = ahead
       this.#readAhead(state, ahead.next)
-      // If the events have been dropped, there are none here, and the page is read again.
+      // If the page's events have been dropped from memory, this returns no events, and the page is read again.
       return this.#taken(ahead.held.take(bytesMax))
     }
     const held = await budget.take(this.#source(state, this.#next), this.#signal)
@@ -286,12 +292,12 @@ export class Subscription implements Checkpointed {
     return this.#taken(first)
   }
 
-  /** Begins to read the page that starts at `from`, if it comes from storage. */
+  /** Starts reading ahead the page that begins at `from`, but only if that page has to be read from storage. */
   #readAhead(state: StreamState | undefined, from: number): void {
     if (from <= this.#end.last && this.#source(state, from) === 'store') this.#ahead.begin(from, () => this.#page(state, from))
   }
 
-  /** Returns the next events of the page, once its reader has room for them. */
+  /** Returns the next events of the page, once the reader has room for them. */
   async #more({ held }: Delivery, room: Promise<number>): Promise<readonly RecordedEvent[]> {
     held.finishTaken()
     const bytesMax = await room
@@ -305,7 +311,8 @@ export class Subscription implements Checkpointed {
     this.#delivery = undefined
     this.#phase = 'report'
     const last = events.at(-1)
-    // If the page was dropped, the rest of it is read again.
+    // Move the cursor past the page only if all its events were delivered. If the page was dropped from memory before
+    // that, the remaining events are read again.
     if (last === undefined || this.#placeOf(last) < this.#next) this.#next = Math.max(this.#next, next)
     if (this.#range.stream === undefined) this.#considered = Math.max(this.#considered, this.#next - 1)
     return nothing
@@ -343,7 +350,7 @@ export class Subscription implements Checkpointed {
     this.#outbox.push({ kind: 'checkpoint', position: this.#considered })
   }
 
-  /** Waits until something for this subscription was applied, or until it is time for a checkpoint. */
+  /** Waits until an event for this subscription is applied, or until a checkpoint is due. */
   async #wait(): Promise<void> {
     if (!this.#hasFired && !this.#mustChooseFirst && !(this.#isIdle && this.#isCheckpointDue)) {
       const { promise, resolve } = Promise.withResolvers<void>()
@@ -352,7 +359,7 @@ export class Subscription implements Checkpointed {
       this.#wake = undefined
     }
     if (this.#isIdle && this.#isCheckpointDue) {
-      // No event before the one that fired the ticket is for this subscription.
+      // The subscription can skip all events before the one that fired the ticket, because none of them is for it.
       const passed = this.#ticket?.position === undefined ? this.#parts.index.tail.head : this.#ticket.position - 1
       this.#considered = Math.max(this.#considered, passed)
       this.#reportCheckpoint()
@@ -360,7 +367,7 @@ export class Subscription implements Checkpointed {
     if (this.#hasFired || this.#mustChooseFirst) this.#phase = 'look'
   }
 
-  /** Returns the source of the page that starts at `from`. */
+  /** Returns whether the page that starts at `from` is read from memory or from storage. */
   #source(state: StreamState | undefined, from: number): PageSource {
     const { tail, postings } = this.#parts.index
     const first =
@@ -369,7 +376,8 @@ export class Subscription implements Checkpointed {
   }
 
   /**
-   * Reads a page of the stream, of all events, or of those that pass the filter, up to the end that `#look` found last.
+   * Reads a page, going no further than the end that `#look` last found. Depending on the subscription, the page
+   * contains the events of one stream, all events, or the events that pass the filter.
    */
   #page(state: StreamState | undefined, from: number): Scanned | Promise<Scanned> {
     const { limits, budget, reader } = this.#parts

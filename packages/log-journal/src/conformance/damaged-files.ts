@@ -26,13 +26,13 @@ export const damagedFiles: fc.Arbitrary<Damage> = fc.record({
 interface Written {
   readonly path: string
   readonly bytes: Buffer
-  /** The offsets of the records, and the end of the last one. */
+  /** The offset of each record, followed by the offset at which the last record ends. */
   readonly records: readonly number[]
   readonly boot: number
   readonly number: number
 }
 
-/** Damages the journal. Returns true if the damage can only affect the last record. */
+/** Damages the journal. Returns true if the damage is limited to the last record. */
 export async function damageFiles(folder: string, { kind, file, place }: Damage): Promise<boolean> {
   const segments = await segmentsOf(folder)
   const last = segments.findLast(({ records }) => records.length > 1)

@@ -58,7 +58,7 @@ export class BackupFolder {
     return found?.size === digest.size
   }
 
-  /** Rejects with a SnapshotError `damaged` if the page is missing or has changed. */
+  /** Reads a page. Rejects with a SnapshotError `damaged` if the page is missing or has changed. */
   async page(digest: PageDigest): Promise<Bytes> {
     const path = this.#pathOf(digest)
     const bytes = await readFile(path).catch((error: NodeJS.ErrnoException) => {
@@ -83,8 +83,8 @@ export class BackupFolder {
   }
 
   /**
-   * Deletes all but the newest backups. Also deletes the pages that are no longer needed. Returns how many backups and
-   * pages were deleted.
+   * Deletes all but the newest `count` backups. Also deletes the pages that are no longer needed. Returns how many
+   * backups and pages were deleted.
    */
   async keepNewest(count: number): Promise<{ readonly backups: number; readonly pages: number }> {
     const all = await this.backups()
@@ -131,7 +131,7 @@ function parseFile(file: string): Backup {
   return { file, takenAt, node: decodeURIComponent(node), name }
 }
 
-/** Writes a file so that after a crash, the file is either complete or absent. */
+/** Writes a file atomically: after a crash, the file is either complete or absent. */
 async function writeWhole(path: string, bytes: Bytes): Promise<void> {
   const part = `${path}.part`
   const handle = await open(part, 'w')

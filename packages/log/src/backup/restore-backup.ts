@@ -1,8 +1,8 @@
 /**
- * Restores a backup as a new cluster. Every founding member installs the same snapshot, like a node that has lost its
- * store, but from a folder instead of a peer. After the last slot of the snapshot, a seal is added, which starts an
- * epoch with the new members. So the new cluster begins with the events of the old one, but has its own identity. The
- * two clusters cannot be mixed up, even if the old one is still running.
+ * Restores a backup as a new cluster. Every founding member installs the same snapshot, just as a node does after
+ * losing its store, but reads it from a folder instead of a peer. After the last slot of the snapshot, a seal is added,
+ * which starts an epoch with the new members. As a result, the new cluster begins with the events of the old one, but
+ * has its own identity. The two clusters cannot be mixed up, even if the old one is still running.
  */
 import { bytesToHex, type Bytes } from '@synod/codec'
 import { chainKey } from '../log-values.ts'
@@ -22,7 +22,7 @@ export interface RestoreBackupOptions {
   readonly point: RestorePoint
   /** The genesis record for this member of the new cluster. */
   readonly genesis: Genesis
-  /** An empty store, or one in which the same restoration was interrupted. No other process may use it. */
+  /** An empty store, or a store left by an interrupted attempt at the same restore. No other process may use it. */
   readonly store: LogStore
   /** The machine's snapshot interface. The machine must not be open. */
   readonly machine: MachineSnapshots
@@ -31,10 +31,10 @@ export interface RestoreBackupOptions {
 }
 
 /**
- * Resolves when the node can be started. The node must not be running, because its store is taken over. Rejects with a
- * StoreError `already_founded` if the store has other data, and leaves that data unchanged. Any other failure rejects
- * with a SnapshotError, or with the error of the store or the machine. After such a failure, the caller can call this
- * function again to continue.
+ * Restores a backup into a node's store, and resolves when the node can be started. The node must not be running,
+ * because this function takes over its store. Rejects with a StoreError `already_founded` if the store already holds
+ * unrelated data, and leaves that data unchanged. Any other failure rejects with a SnapshotError, or with the error of
+ * the store or the machine. After such a failure, the caller can call this function again to continue.
  */
 export async function restoreBackup({ folder, point, genesis, store, machine, signal, onProgress }: RestoreBackupOptions): Promise<void> {
   const { node, configuration } = genesis
@@ -49,22 +49,22 @@ export async function restoreBackup({ folder, point, genesis, store, machine, si
     recovered,
     machine,
     ask: (request) => restored.answer(request),
-    // Reading a damaged file again does not help.
+    // Do not retry, because reading a damaged file again does not help.
     failuresMax: 0,
     ...(signal !== undefined && { signal }),
     ...(onProgress !== undefined && { onProgress }),
   })
 }
 
-/** Answers the installation's requests for the manifest and its pages. */
+/** Serves a backup as a snapshot: answers the requests that `installSnapshot` makes for the manifest and its pages. */
 class RestoredSnapshot {
   readonly #folder: BackupFolder
   readonly #manifest: Manifest
   readonly #encoded: Bytes
   readonly #name: string
   /**
-   * The pages that are not in the folder, by their hashes. One of them contains the seal, and is the last page of the
-   * log.
+   * The pages that are held in memory because they are not in the backup folder, keyed by hash. One of them contains
+   * the seal, and is the last page of the log.
    */
   readonly #ownPages: ReadonlyMap<string, Bytes>
 
@@ -86,7 +86,8 @@ class RestoredSnapshot {
     const sealPage = encodeLogPage(sealed)
     this.#folder = folder
     this.#ownPages = new Map([...ownPages, sealPage].map((page) => [bytesToHex(digestOf(page).sha256), page]))
-    // If an epoch began right after the last slot, it has no slots yet.
+    // If the epoch began right after the backup's last slot, it has no slots yet and may be absent from
+    // `manifest.epochs`.
     const others = manifest.epochs.filter((each) => each.epoch !== epoch)
     const last = manifest.epochs.find((each) => each.epoch === epoch) ?? { epoch, through: 0, wholeFrom: 1 }
     this.#manifest = {

@@ -17,7 +17,9 @@ import type { BackupFolder } from './backup-folder.ts'
 
 export interface RestorePoint {
   readonly manifest: Manifest
-  /** The pages that the manifest lists but the folder does not contain. */
+  /**
+   * The pages that were created for this restore point. The manifest lists them, but they are not in the backup folder.
+   */
   readonly ownPages: readonly Bytes[]
 }
 
@@ -35,7 +37,10 @@ export interface BackedUpPage {
   readonly base: Slot
 }
 
-/** Thrown if slots between the two backups are missing from the later backup, because they were reclaimed. */
+/**
+ * Thrown when restoring to a point between two backups, if some of the required slots were reclaimed before the later
+ * backup was taken.
+ */
 export class ReclaimedError extends Error {
   /** The first slot that is incomplete. */
   readonly slot: Slot
@@ -63,7 +68,7 @@ export function chainOf({ meta }: Manifest): EpochChain {
   return EpochChain.decode(chain)
 }
 
-/** Reads the pages of the log that have slots from `from` to `to`, both inclusive, in order. */
+/** Reads, in order, the log pages that contain any of the slots from `from` to `to`, both inclusive. */
 export async function* backedUpLog(folder: BackupFolder, manifest: Manifest, from: Slot, to: Slot): AsyncIterable<BackedUpPage> {
   const chain = chainOf(manifest)
   for (const digest of manifest.logPages) {
@@ -73,9 +78,9 @@ export async function* backedUpLog(folder: BackupFolder, manifest: Manifest, fro
 }
 
 /**
- * Returns the point at `end`, which must come after the earlier backup and be part of the later one. Rejects with a
- * ReclaimedError if the later backup does not have all of the slots in between, and with a SnapshotError if a page is
- * damaged.
+ * Returns a restore point at `end`, which must lie after the end of the earlier backup and within the later backup.
+ * Rejects with a ReclaimedError if the later backup does not have all of the slots in between, and with a SnapshotError
+ * if a page is damaged.
  */
 export async function pointBetween(folder: BackupFolder, earlier: Manifest, later: Manifest, end: LogEnd): Promise<RestorePoint> {
   const logPages = [...earlier.logPages]
@@ -100,7 +105,7 @@ export async function pointBetween(folder: BackupFolder, earlier: Manifest, late
   return { manifest: { ...earlier, meta, epochs: epochsOf(chain, end.slot, earlier.saved.slot), logPages }, ownPages }
 }
 
-/** Keeps only the first commands of an entry. Their offsets in the entry do not change. */
+/** Truncates an entry to its first `commands` commands. Their offsets in the entry do not change. */
 function shortened(entry: Bytes, commands: number): Bytes {
   const decoded = decodeEntry(entry)
   return decoded.kind === 'commands' ? encodeEntry({ ...decoded, commands: decoded.commands.slice(0, commands) }) : entry

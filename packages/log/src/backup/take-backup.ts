@@ -8,7 +8,7 @@ import type { Backup, BackupTarget } from './backup-folder.ts'
 export interface BackupProgress {
   /** The number of pages that the backup needs. */
   readonly pages: number
-  /** The number of these pages that are in the folder. */
+  /** How many of the backup's pages are in the folder. */
   readonly pagesStored: number
   /** The number of bytes that were fetched for this backup. */
   readonly bytes: number
@@ -20,7 +20,10 @@ export interface TakeBackupOptions {
   readonly ask: AskForSnapshot
   /** The name of the node that answers. */
   readonly node: string
-  /** The maximum number of bytes to fetch per second, so that the node does not slow down. Default: no limit. */
+  /**
+   * The maximum number of bytes to fetch per second. Use it to keep the backup from slowing the node down. Default: no
+   * limit.
+   */
   readonly bytesPerSecondMax?: number
   readonly scheduler?: Scheduler
   readonly now?: () => Date
@@ -36,15 +39,15 @@ export interface TakenBackup extends BackupProgress {
 const preparingMs = 250
 const restFactor = 2
 /**
- * How many snapshots of the node a backup may use. A node drops its snapshot if it restarts, or if a page is reclaimed.
- * In that case, the backup begins again with the node's next snapshot, which has mostly the same pages.
+ * The maximum number of attempts at a backup. Each attempt reads one snapshot from the node. A node drops its snapshot
+ * if it restarts, or if a page is reclaimed. In that case, the backup begins again with the node's next snapshot, which
+ * has mostly the same pages.
  */
 const attemptsMax = 5
 
 /**
  * Takes a backup from a running node. Pages that are already in the folder are not fetched again, so an interrupted
- * backup continues where it stopped. Rejects with a SnapshotError, an error of the file system, or the reason of the
- * signal.
+ * backup continues where it stopped. Rejects with a SnapshotError, a file system error, or the signal's abort reason.
  */
 export async function takeBackup(options: TakeBackupOptions): Promise<TakenBackup> {
   for (let attempt = 1; ; attempt++) {
@@ -93,8 +96,8 @@ function pagesWithPlaces({ logPages, machinePages }: Manifest): readonly { part:
 
 /**
  * Returns a function that must be awaited after each transfer. That function waits until the average speed is within
- * the limit. It always waits at least `restFactor` times as long as the transfer took. So a busy node, which answers
- * slowly, gets fewer requests.
+ * the limit. It always waits at least `restFactor` times as long as the transfer took. This way, a busy node that
+ * answers slowly gets fewer requests.
  */
 function pacer(scheduler: Scheduler, bytesPerSecondMax = Infinity): (bytes: number) => Promise<void> {
   let due = scheduler.now()

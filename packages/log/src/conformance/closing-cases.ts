@@ -1,4 +1,4 @@
-/** Cases for closing a store. They are part of the suite in log-store-conformance.ts. */
+/** Test cases for closing a store. They are part of the suite in log-store-conformance.ts. */
 import { describe, expect, it } from 'vitest'
 import type { StoreFixture } from './log-store-disk.ts'
 import { readAll } from './plain.ts'

@@ -1,6 +1,6 @@
 /**
- * Helpers for the cases with reclaimed pieces: a store with small pieces, and slots whose content differs at every
- * offset.
+ * Helpers for the test cases about reclaimed pieces. They provide a store with small pieces, and slots whose content
+ * differs at every offset.
  */
 import type { Bytes } from '@synod/codec'
 import type { LogStore, StoreOperation } from '../log-store.ts'

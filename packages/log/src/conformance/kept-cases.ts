@@ -166,7 +166,7 @@ export function keptCases(fixture: StoreFixture): void {
   })
 }
 
-/** Yields the parts of `keptOf` for every second slot. */
+/** Yields the parts that `keptOf` selects, for each even-numbered slot of the piece. */
 async function* parts({ from, to }: Piece): AsyncIterable<readonly KeptSlot[]> {
   await Promise.resolve()
   yield even(from, to).map(({ index, parts: own }) => ({

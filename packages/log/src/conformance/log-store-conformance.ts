@@ -1,6 +1,6 @@
 /**
- * The conformance suite for every LogStore, as vitest cases. It imports only the port, so that stores in other
- * repositories can use it:
+ * The conformance suite for every LogStore, as vitest cases. It depends only on the LogStore interface, so stores in
+ * other repositories can use it too:
  *
  *   logStoreConformance({ name: 'mine', create: async () => ({ store: () => new MyStore(folder), damage, dispose }) })
  */

@@ -14,7 +14,7 @@ export interface LogStoreDisk {
   dispose(): Promise<void>
 }
 
-/** The disks and stores of one case. They are closed when the case ends. */
+/** The disks and stores of one test case. They are closed when the test case ends. */
 export interface StoreFixture {
   readonly newDisk: (pieceBytes?: number) => Promise<LogStoreDisk>
   readonly newStore: (disk: LogStoreDisk) => Promise<LogStore>
@@ -22,6 +22,6 @@ export interface StoreFixture {
   readonly opened: (
     disk?: LogStoreDisk,
   ) => Promise<{ readonly disk: LogStoreDisk; readonly store: LogStore; readonly recovered: Recovered }>
-  /** Returns the epochs that the next owner of the disk finds. */
+  /** Returns the epochs that a new store recovers when it is opened on the disk. */
   readonly recoveredFrom: (disk: LogStoreDisk) => Promise<readonly RecoveredEpoch[]>
 }

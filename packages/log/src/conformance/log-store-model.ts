@@ -32,8 +32,8 @@ export class LogStoreModel {
   }
 
   /**
-   * Adjusts an operation so that it follows the rules for protocols: decided slots never change, and the decided slots
-   * form a prefix without gaps.
+   * Adjusts an operation so that it follows the rules that every consensus protocol must obey: decided slots never
+   * change, and the decided slots form a prefix without gaps.
    */
   allowed(operation: StoreOperation): StoreOperation {
     if (operation.op === 'meta') return operation

@@ -258,8 +258,8 @@ export function logletConformance({ create, sizes = [1, 3, 5] }: LogletConforman
         const leader = leaderOr('n1')
         const others = cluster.members.filter((id) => id !== leader)
         for (let at = 0; at < 20; at++) await cluster.decide(member(at % 3), entryOf(at))
-        // These offers are under way when the leader dies. They may be decided before its crash, after its restart, or
-        // never.
+        // These offers are in flight when the leader crashes. They may be decided before the crash, after the leader
+        // restarts, or never.
         const late = others.map((id) => cluster.node(id).loglet.offer(entryOf(20)))
         await cluster.crash(leader)
         for (const offer of late) expect(await cluster.wait(offer)).toBe('abandoned')
@@ -279,7 +279,10 @@ export function logletConformance({ create, sizes = [1, 3, 5] }: LogletConforman
 
     const member = (at: number): string => `n${at + 1}`
 
-    /** Returns the leader if there is one, and `otherwise` if not. Faults have the greatest effect on the leader. */
+    /**
+     * Returns the leader, or the node `otherwise` if there is no leader. The leader is preferred because faults have
+     * the greatest effect there.
+     */
     const leaderOr = (otherwise: string): string => {
       for (const { loglet } of cluster.nodes.values()) {
         const { leader } = loglet.status()
@@ -289,8 +292,8 @@ export function logletConformance({ create, sizes = [1, 3, 5] }: LogletConforman
     }
 
     /**
-     * Returns the node whose failure disrupts the other nodes most without stopping them. This is the leader, unless
-     * the leader cannot be replaced.
+     * Returns the node whose failure causes the most disruption that the cluster can still survive. This is the leader,
+     * unless the leader cannot be replaced.
      */
     const mostMissed = (): string => {
       const leader = leaderOr('n1')
@@ -321,8 +324,8 @@ export function logletConformance({ create, sizes = [1, 3, 5] }: LogletConforman
     }
 
     /**
-     * Waits until every live node has delivered entries 0 to count - 1. It ignores duplicates: an abandoned offer may
-     * be decided after all, although its entry was offered again.
+     * Waits until every live node has delivered entries 0 to count - 1. Duplicates are ignored, because an entry whose
+     * offer was abandoned is offered again, and both offers may be decided.
      */
     const everywhere = (count: number): Promise<void> =>
       cluster.until(() => [...cluster.nodes.values()].every(({ delivered }) => new Set(texts(delivered)).size >= count))

@@ -1,4 +1,4 @@
-/** Cases for founding, opening and taking over a store. They are part of the suite in log-store-conformance.ts. */
+/** Test cases for founding, opening and taking over a store. They are part of the suite in log-store-conformance.ts. */
 import { describe, expect, it } from 'vitest'
 import type { StoreFixture } from './log-store-disk.ts'
 import { plainSlots, readAll } from './plain.ts'

@@ -18,7 +18,7 @@ async function* batches(slots: readonly KeptSlot[], size = 3): AsyncIterable<rea
 
 const nothing = (): AsyncIterable<readonly KeptSlot[]> => batches([])
 
-/** Returns the same part of every slot in the piece for which `which` is true. */
+/** Selects the slots of the piece that satisfy `which`, and returns the same byte range for each of them. */
 function everyPart(piece: Piece, offset: number, length: number, which: (index: Index) => boolean = () => true): KeptSlot[] {
   return range(piece.from, piece.to)
     .filter(which)

@@ -35,8 +35,8 @@ async function lost(store: LogStore): Promise<Index[]> {
 }
 
 /**
- * Repairs one slot first. After that, any slots that were damaged along with it are missing, and are repaired in the
- * same way.
+ * Repairs all missing or damaged slots in two calls: first one slot, and then the rest. The first call may leave other
+ * damaged slots missing, so the second call looks for them again.
  */
 async function repairAll(store: LogStore): Promise<void> {
   const [first] = await lost(store)

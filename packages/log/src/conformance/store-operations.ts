@@ -1,6 +1,6 @@
 /**
- * Helpers for the cases of the LogStore suite: the operations that they write, and the form in which they compare
- * results.
+ * Helpers for the test cases of the LogStore suite. They build the operations to write, and convert results into a form
+ * that can be compared.
  */
 import type { Bytes } from '@synod/codec'
 import type { Genesis } from '../configuration.ts'

@@ -31,7 +31,8 @@ interface RepairingLogStoreOptions {
 }
 
 /**
- * After damage has been found, the next read has at most this many slots. Every read without damage doubles the limit.
+ * The maximum number of slots in the first read after damage has been found. Each read that finds no damage doubles the
+ * limit.
  */
 const cautiousSlots = 256
 
@@ -41,8 +42,9 @@ export class RepairingLogStore implements LogStore {
   readonly #decided = new Map<Epoch, Index>()
   readonly #counters = { damagedSlots: 0, repairedSlots: 0 }
   /**
-   * The view of the store that this node uses to answer its peers. Reading ends before the first damaged slot, which is
-   * repaired afterwards. If an answer had to wait for the repair, two damaged nodes could wait for each other.
+   * The view of the store that this node uses to answer its peers. A read stops before the first damaged slot, and that
+   * slot is repaired in the background. If an answer had to wait for the repair, two damaged nodes could wait for each
+   * other.
    */
   readonly undamaged: Pick<LogStore, 'read' | 'readKept' | 'pieces'> = {
     readKept: (epoch, from, to) => this.#store.readKept(epoch, from, to),
@@ -72,7 +74,7 @@ export class RepairingLogStore implements LogStore {
     for (const { epoch, decidedThrough } of options.recovered.epochs) this.#decided.set(epoch, decidedThrough)
   }
 
-  /** Tells an operator about the damage on this disk. Undefined if there was none. */
+  /** A message for the operator that describes the damage found on this disk. Undefined if none was found. */
   get damage(): string | undefined {
     const { damagedSlots, repairedSlots } = this.#counters
     if (damagedSlots === 0) return undefined
@@ -98,7 +100,8 @@ export class RepairingLogStore implements LogStore {
   }
 
   /**
-   * If `onDamage` resolves with true, the damaged slot is read again. If it resolves with false, reading stops there.
+   * Reads slots, and calls `onDamage` for each damaged one. If `onDamage` resolves with true, the damaged slot is read
+   * again. If it resolves with false, reading stops at that slot.
    */
   async *#read(
     epoch: Epoch,
@@ -132,7 +135,7 @@ export class RepairingLogStore implements LogStore {
         together *= 2
         continue
       }
-      // A disk may accept the repaired slot, and still fail to return it.
+      // Give up if this slot has just been repaired. A faulty disk may accept the write and still fail to read it back.
       if (repaired === next) throw why
       if (!(await onDamage(next, why))) return
       repaired = next
@@ -160,7 +163,7 @@ export class RepairingLogStore implements LogStore {
       try {
         await readThrough(keptBytes === undefined ? this.read(epoch, from, to) : this.readKept(epoch, from, to))
       } catch (still) {
-        // The peers had reclaimed the piece, so the repair has reclaimed it here, too.
+        // The repair found that the peers had already reclaimed the piece, so it reclaimed the piece on this node too.
         if (isReclaimed(still)) return
         if (!isDamage(still)) throw still // if no peer has the slots, the operator was already warned
       }
@@ -275,7 +278,7 @@ export class RepairingLogStore implements LogStore {
     })
   }
 
-  /** Replaces the whole piece, because this node does not know which of its kept parts were lost. */
+  /** Restores all kept parts of the piece from the peers, because this node does not know which of them were lost. */
   async #replacePiece(epoch: Epoch, piece: Piece, why: StoreError): Promise<void> {
     const { source, warn } = this.#options
     const slots = `slots ${piece.from} to ${piece.to} of epoch ${epoch}`

@@ -1,7 +1,7 @@
 /**
- * Slowly reads all applied slots, again and again. Otherwise, the loss of old data on a disk could remain unnoticed
- * until the peers have lost the same data. The store repairs damaged slots when they are read (repairing-log-store.ts).
- * After a restart, the scrub continues where it left off.
+ * The scrub slowly rereads all applied slots in an endless loop. Without it, the loss of old data on one disk could go
+ * unnoticed until the peers had lost the same data. The store repairs damaged slots when they are read
+ * (repairing-log-store.ts). After a restart, the scrub continues where it left off.
  */
 import { ByteReader, ByteWriter } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
@@ -22,9 +22,9 @@ interface ScrubOptions {
   readonly bytesPerSecond: number
 }
 
-/** The key of the last slot that the current pass has read, u53. */
+/** The key under which the scrub saves its progress: the last slot that the current pass has read, as a u53. */
 const scrubbedKey = 'scrubbed'
-/** The scrub begins this long after a start, because the node has more important things to do first. */
+/** The scrub begins this long after the node starts, because the node has more important things to do first. */
 const firstPauseMs = 10_000
 const pauseMsMin = 100
 /** The minimum time between the starts of two passes. */
@@ -63,13 +63,13 @@ export class Scrub {
     this.#end()
   }
 
-  /** Reads the next slots. If a slot cannot be read, the next call begins after it. */
+  /** Runs `#step` to read the next slots. If a slot cannot be read, the next call skips that slot. */
   async #stepOver(): Promise<number> {
     try {
       return await this.#step()
     } catch (error) {
-      // If no peer has the slot, the store has warned the operator. If the store has failed, its next write reports the
-      // error.
+      // A store error needs no report here. If no peer has the slot, the store has already warned the operator. If the
+      // store has failed, its next write reports the error.
       if (!(error instanceof StoreError)) throw error
       this.#counters.scrubFailures++
       this.#last++
@@ -97,7 +97,7 @@ export class Scrub {
     return Math.max(pauseMsMin, (bytes * 1000) / bytesPerSecond)
   }
 
-  /** Resolves with the number of bytes that were read. */
+  /** Rereads a range of slots. Resolves with the number of bytes read. */
   async #readAgain({ epoch, base, from, to }: SlotRange): Promise<number> {
     const { store, applied } = this.#options
     const piece = store.pieces(epoch, Number.MAX_SAFE_INTEGER).find((known) => known.to >= from)
@@ -109,7 +109,7 @@ export class Scrub {
       }
       return bytes
     }
-    // If nothing was kept from a reclaimed range, there is nothing to read.
+    // If nothing was kept from this reclaimed piece, there is nothing to read, so skip to its end.
     const last = piece.keptBytes === 0 ? Math.min(piece.to, applied() - base) : Math.min(piece.to, to)
     if (piece.keptBytes > 0)
       for await (const batch of store.readKept(epoch, from, last))

@@ -60,7 +60,8 @@ export class SlotSource {
   /**
    * Resolves with the slot at `from`, and perhaps some of the following ones. Resolves with `reclaimed` if no peer has
    * the complete slot any more, or with undefined if no peer sends the slot within half a minute. A disk failure may be
-   * temporary, so the search also stops if `isOver` reports that this node can read its own copy again.
+   * temporary, so `isOver` is called between attempts to check whether this node can read its own copy again. If it
+   * can, the search stops.
    */
   async fetch(
     chain: EpochChain,
@@ -102,8 +103,8 @@ export class SlotSource {
   }
 
   /**
-   * Keeps asking all peers until one of them has the slots, for at most `patienceMs`. If one peer has reclaimed a slot,
-   * another may still have it.
+   * Keeps asking all peers until one of them has the slots, for at most `patienceMs`. If a peer answers that it has
+   * reclaimed a slot, the search continues, because another peer may still have the slot.
    */
   async #ask<T>(
     topic: Topic,
@@ -119,7 +120,7 @@ export class SlotSource {
       const isFound = Promise.withResolvers<void>()
       let found: Answer<T> | undefined
       const asked = peers().map(async (peer, at) => {
-        // Usually the first peer answers, and the others are not asked.
+        // Stagger the requests. Usually the first peer answers in time, and the other peers are never asked.
         await this.#pause(at * nextPeerMs)
         if (found !== undefined) return
         const bytes = await this.#options.exchange.ask(peer, topic, question, forMs).catch(() => undefined)
@@ -155,8 +156,8 @@ export async function answerKept(store: ReadableStore, chain: EpochChain, applie
 }
 
 /**
- * If the peer still has a complete slot, all of it is kept. Its hidden parts are removed the next time the piece is
- * reclaimed.
+ * Converts a peer's page into the parts to keep. If the peer has not reclaimed a slot yet, the whole entry is kept. The
+ * hidden parts of that entry are removed the next time this node reclaims the piece.
  */
 function keptOf(page: LogPage): readonly KeptSlot[] {
   if (page.kind === 'whole')

@@ -1,6 +1,6 @@
 /**
- * Snapshots of a machine whose state is one file, such as a database. A copy of the file is split into pages of equal
- * size, which the restoring node joins again.
+ * Snapshots of a state machine whose state is one file, such as a database. A copy of the file is split into pages of
+ * equal size, which the restoring node joins again.
  */
 import { mkdir, open, readdir, rename, rm, type FileHandle } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
@@ -24,7 +24,7 @@ export interface FileSnapshotsOptions {
    * that belongs to the current file, such as the journal of a database.
    */
   readonly discard?: () => Promise<void>
-  /** Default 1 MiB. */
+  /** The size of a page. Default 1 MiB. */
   readonly pageBytes?: number
 }
 
@@ -64,8 +64,8 @@ async function restoreFile({ file, discard }: FileSnapshotsOptions, name: string
   const path = join(folder, name)
   const handle = await open(path, 'a')
   const { size } = await handle.stat()
-  // After a power failure, the last page may have the right length but the wrong content. All earlier pages were
-  // synced.
+  // Discard the last page: after a power failure, it may have the right length but the wrong content. All earlier pages
+  // were synced.
   const pages = Math.max(0, Math.ceil(size / pageBytes) - 1)
   await handle.truncate(pages * pageBytes)
   const finish = async (): Promise<void> => {
@@ -105,7 +105,7 @@ async function syncFolder(folder: string): Promise<void> {
   }
 }
 
-/** version u8 · size of a page u32 */
+/** Encodes the snapshot header: version u8 · page size u32. */
 function encodeHeader(pageBytes: number): Bytes {
   const header = Buffer.alloc(headerBytes)
   header.writeUInt8(version)

@@ -1,9 +1,9 @@
 /**
- * Installs the snapshot of a peer before the machine and the loglet of this node are opened. First, it installs the
- * decided slots that this node lacks. These are the same on every node, so they may come from several peers. Then it
- * installs the pages of the machine, which must all belong to one snapshot. Until the installation is complete, the
- * store has a value under the key `installing`. If the node restarts in the meantime, it continues the installation.
- * The promises and votes of this node remain as they are, and so does every slot after the snapshot.
+ * Installs a peer's snapshot before this node's state machine and loglet are opened. The first step installs the
+ * decided slots that this node lacks. These slots are the same on every node, so they may come from several peers. The
+ * second step installs the machine's pages, which must all belong to one snapshot. Until the installation is complete,
+ * the store has a value under the key `installing`. If the node restarts in the meantime, it resumes the installation.
+ * This node's promises and votes are left unchanged, and so is every slot after the snapshot.
  */
 import { MalformedError, type Bytes } from '@synod/codec'
 import { pause, type Scheduler, systemScheduler } from '@synod/scheduler'
@@ -27,7 +27,7 @@ export interface InstallProgress {
 export interface InstallSnapshotOptions {
   /** The identity of the cluster: 32 hexadecimal digits. */
   readonly cluster: string
-  /** The store must be open, and no other code may use it at the same time. */
+  /** The store to install into. It must be open, and no other code may use it during the installation. */
   readonly store: LogStore
   /** The result of opening the store. */
   readonly recovered: Recovered
@@ -40,11 +40,11 @@ export interface InstallSnapshotOptions {
   readonly ask: AskForSnapshot
   readonly scheduler?: Scheduler
   /**
-   * The installation gives up after more than this many failures without progress. It pauses for up to two seconds
-   * after each failure. Default 60.
+   * The number of failures without progress that the installation tolerates before it gives up. It pauses for up to two
+   * seconds after each failure. Default 60.
    */
   readonly failuresMax?: number
-  /** Called if there was no answer, or a useless one. The next request should go to a different peer. */
+  /** Called if a request got no answer, or an unusable one. The next request should go to a different peer. */
   readonly onRefused?: () => void
   readonly signal?: AbortSignal
   readonly onProgress?: (progress: InstallProgress) => void
@@ -59,10 +59,10 @@ export function isInstalling(recovered: Recovered): boolean {
 }
 
 /**
- * Resolves when the machine and the log have the sender's state and can be opened. The result is what `LogStore.open`
- * would return now. Rejects with a SnapshotError if no peer has sent a usable snapshot, with the error of the store or
- * the machine if one of them fails, or with the reason of the signal if it was aborted. In all of these cases, the
- * installed pages are kept, and the next call continues from there.
+ * Installs a peer's snapshot. Resolves when the machine and the log hold the snapshot's state and can be opened. The
+ * result is what `LogStore.open` would return now. Rejects with a SnapshotError if no peer has sent a usable snapshot,
+ * with the error of the store or the machine if one of them fails, or with the reason of the signal if it was aborted.
+ * In all of these cases, the installed pages are kept, and the next call continues from there.
  */
 export async function installSnapshot(options: InstallSnapshotOptions): Promise<Recovered> {
   const { scheduler = systemScheduler, failuresMax = 60, signal, ask } = options
@@ -75,7 +75,8 @@ export async function installSnapshot(options: InstallSnapshotOptions): Promise<
     } catch (error) {
       if (!(error instanceof SnapshotError)) throw error
       options.onRefused?.()
-      // Installing the same pages of the machine again, from another snapshot, does not count as progress.
+      // Reset the count of failures after any progress. Reinstalling machine pages from another snapshot is not
+      // progress until it gets further than before.
       if (installation.furthest > best) failures = 0
       best = installation.furthest
       if (++failures > failuresMax) throw error
@@ -90,8 +91,8 @@ class Installation {
   readonly #epochs: Map<Epoch, RecoveredEpoch>
   #isMarked: boolean
   /**
-   * Measures the progress: the number of installed pages of the log, plus the highest number of machine pages that have
-   * been installed from any one snapshot.
+   * A measure of progress. It is the number of log pages installed, plus the number of machine pages installed. If
+   * machine pages came from several snapshots, only the snapshot that got furthest counts.
    */
   furthest = 0
   #logPages = 0
@@ -107,7 +108,10 @@ class Installation {
     return { ...this.#options.recovered, epochs: [...this.#epochs.values()].toSorted((one, other) => one.epoch - other.epoch) }
   }
 
-  /** Returns false if the peer has no snapshot yet. Rejects with a SnapshotError if another attempt may succeed. */
+  /**
+   * Makes one attempt to install the peer's latest snapshot. Returns false if the peer has no snapshot yet. Rejects
+   * with a SnapshotError if another attempt may succeed.
+   */
   async install(peer: PeerSnapshot): Promise<boolean> {
     const manifest = await peer.latest()
     if (manifest === undefined) return false
@@ -137,7 +141,7 @@ class Installation {
         'a peer sent a snapshot of another branch of the log, which began when an epoch was ended by force: run synod status there',
       )
     for (const [epoch, { reclaimedThrough = 0 }] of this.#epochs) {
-      // If the sender does not know the epoch, this node needs all slots of the epoch for its next start.
+      // If the snapshot does not list this epoch, this node will need every slot of the epoch at its next start.
       const { wholeFrom } = epochs.find((given) => given.epoch === epoch) ?? { wholeFrom: 1 }
       if (reclaimedThrough >= wholeFrom)
         throw new SnapshotError(
@@ -159,7 +163,7 @@ class Installation {
     }
   }
 
-  /** Installs the slots of a page that this store does not have yet. */
+  /** Installs a page of the log, skipping the slots that are already decided in this store. */
   async #installLogPage(page: LogPage): Promise<void> {
     const { store } = this.#options
     const { epoch, to } = page
@@ -200,9 +204,9 @@ class Installation {
   }
 
   /**
-   * Returns the log values that have to be saved. Usually, these are all values of the snapshot. But this node keeps
-   * its own chain of epochs if that chain is longer and the node has every slot that the chain requires. `#check` has
-   * ensured that one chain is a prefix of the other.
+   * Returns the log values (log-values.ts) to save. Usually, these are all the values in the snapshot. The exception is
+   * the chain of epochs. This node keeps its own chain if two conditions hold: the chain is longer than the snapshot's,
+   * and the node has every slot that the chain requires. `#check` has ensured that one chain is a prefix of the other.
    */
   #meta({ meta }: Manifest): ReadonlyMap<string, Bytes> {
     const [own, given] = this.#chains(meta)
@@ -211,7 +215,7 @@ class Installation {
     return isLonger ? new Map([...meta].filter(([key]) => key !== chainKey)) : meta
   }
 
-  /** The chains of this node and of the snapshot. */
+  /** Returns two chains of epochs: this node's own, and the snapshot's. */
   #chains(meta: Manifest['meta']): readonly (EpochChain | undefined)[] {
     return [this.#epoch(0).meta.get(chainKey), meta.get(chainKey)].map((chain) => chain && EpochChain.decode(chain))
   }
@@ -229,7 +233,7 @@ class Installation {
   }
 }
 
-/** Decodes a page. The hash of the page was right, so if the page is invalid, the sender has made a mistake. */
+/** Decodes a page. Its hash has already been verified, so an invalid page is the sender's fault. */
 function decoded(bytes: Bytes, { epoch, from, to }: LogPageDigest): LogPage {
   try {
     const page = decodeLogPage(bytes)

@@ -7,7 +7,7 @@ import { encodeLogPage, type LogPage } from './log-page.ts'
 import { logPages, type ReadableStore } from './log-pages.ts'
 import { digestOf, type LogPageDigest } from './manifest.ts'
 
-/** A node encodes and hashes a page of this size in about 2 ms, and does nothing else during that time. */
+/** The target size of a page. Encoding and hashing such a page blocks the node for about 2 ms. */
 const pageBytes = 1024 * 1024
 
 interface HashedPiece {
@@ -46,7 +46,10 @@ export class LogPageHashes {
     return parts.flat()
   }
 
-  /** Must be called if the hash of a page has changed, for example because a damaged slot was repaired. */
+  /**
+   * Clears the cached hashes. Must be called if the hash of a page has changed, for example because a damaged slot was
+   * repaired.
+   */
   forget(): void {
     this.#pieces.clear()
   }
@@ -63,8 +66,8 @@ export class LogPageHashes {
 }
 
 /**
- * Splits a page. Each part ends with the slot that brings its size up to `pageBytes`. A page of reclaimed slots is not
- * split, because it is rarely that large.
+ * Splits a page into smaller pages. Each one ends as soon as its entries add up to at least `pageBytes`. A page of
+ * reclaimed slots is not split, because it is rarely that large.
  */
 function* split(page: LogPage): Iterable<LogPage> {
   if (page.kind === 'reclaimed') return yield page

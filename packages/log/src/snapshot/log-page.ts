@@ -32,8 +32,8 @@ export function encodeLogPage(page: LogPage): Bytes {
 }
 
 /**
- * Throws a MalformedError if the bytes are invalid, or if the slots do not match the range. The slots are views of the
- * page.
+ * Throws a MalformedError if the bytes are invalid, or if the slots do not match the range. The returned slots are
+ * views into `encoded`, not copies.
  */
 export function decodeLogPage(encoded: Bytes): LogPage {
   const page = pages.decode(encoded)

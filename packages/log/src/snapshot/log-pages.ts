@@ -1,6 +1,7 @@
 /**
- * Reads pages of the log from the store. A snapshot needs no copy of the pages, because decided slots never change.
- * Only reclaiming changes a page, so a sender compares the hash of a page with the manifest before it sends the page.
+ * Reads pages of the log from the store. A snapshot needs no copy of the pages, because decided slots never change. The
+ * one exception is reclaiming. To detect it, the sender checks each page against its hash in the manifest before
+ * sending it.
  */
 import { isReclaimed, missingSlot, type LogStore, type Piece } from '../log-store.ts'
 import type { Epoch, Index } from '../slot.ts'
@@ -16,7 +17,10 @@ interface Range {
   readonly to: Index
 }
 
-/** Yields adjacent pages from `from` to `through`, each as large as a batch of the store. Rejects with a StoreError. */
+/**
+ * Yields consecutive pages from `from` to `through`. Each page holds one batch as read from the store. Rejects with a
+ * StoreError.
+ */
 export async function* logPages(store: ReadableStore, epoch: Epoch, through: Index, from: Index = 1): AsyncIterable<LogPage> {
   for (let next = from; next <= through;) {
     const piece = pieceAt(store, epoch, next)
@@ -72,7 +76,7 @@ async function* reclaimedPages(store: ReadableStore, { epoch, from, to }: Range)
   if (next <= to) yield { kind: 'reclaimed', epoch, from: next, to, entries: [] }
 }
 
-/** Returns the piece that contains a slot, or undefined if the slot is in the last piece, which is always complete. */
+/** Returns the piece that contains a slot, or undefined if the slot is in the last piece, which is never reclaimed. */
 function pieceAt(store: ReadableStore, epoch: Epoch, index: Index): Piece | undefined {
   return store.pieces(epoch, Number.MAX_SAFE_INTEGER).find(({ to }) => to >= index)
 }

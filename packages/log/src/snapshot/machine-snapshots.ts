@@ -1,6 +1,7 @@
 /**
- * The part of the StateMachine port that copies the state to a node that cannot apply the log from its beginning. Only
- * the machine understands the content of the pages. All other code only knows their order and their hashes.
+ * The snapshot part of the StateMachine port. It is used to copy the state to a node that cannot replay the log from
+ * the beginning. Only the machine understands the content of the pages. All other code only knows their order and their
+ * hashes.
  */
 import type { Bytes } from '@synod/codec'
 import type { Slot } from '../slot.ts'
@@ -20,13 +21,15 @@ export interface MachineSnapshots {
 }
 
 export interface MachineSnapshot {
-  /** The slot of the copied state. */
+  /** The slot as of which the state was copied. */
   readonly slot: Slot
-  /** Says which format the pages have, and with which settings the machine was founded. `restore` needs it. */
+  /**
+   * Describes the format of the pages and the settings that the machine was founded with. `restore` needs this header.
+   */
   readonly header: Bytes
   /** Returns the page with this number, counted from 0. */
   page(place: number): Promise<Bytes>
-  /** Deletes the pages. They are also lost when the process ends. Idempotent. */
+  /** Deletes the pages. Even without this call, they do not outlive the process. Idempotent. */
   release(): Promise<void>
 }
 

@@ -18,7 +18,10 @@ const hashBytes = 32
 export interface ManifestEpoch {
   readonly epoch: Epoch
   readonly through: Index
-  /** A node that starts from this snapshot needs the slots from this index onwards to be complete (not reclaimed). */
+  /**
+   * The first index from which all slots must be complete, not reclaimed. A node that starts from this snapshot needs
+   * these slots in full.
+   */
   readonly wholeFrom: Index
 }
 
@@ -28,7 +31,10 @@ export interface PageDigest {
   readonly sha256: Bytes
 }
 
-/** A page with the slots `from` to `to` of one epoch, both inclusive. The pages of an epoch are adjacent. */
+/**
+ * A page with the slots `from` to `to` of one epoch, both inclusive. Each page of an epoch begins where the previous
+ * one ends.
+ */
 export interface LogPageDigest extends PageDigest {
   readonly epoch: Epoch
   readonly from: Index
@@ -41,14 +47,14 @@ export interface Manifest {
   /** The slot at which the machine's state was copied. */
   readonly slot: Slot
   /**
-   * The slot of the saved state of the log, and the chain hash at that slot. This slot is never later than the slot of
-   * the machine's state. Both are zero if no state has been saved yet.
+   * The slot at which the log last saved its own state, and the chain hash at that slot. This slot is never later than
+   * the slot at which the machine's state was copied. Both fields are zero if the log has not saved its state yet.
    */
   readonly saved: { readonly slot: Slot; readonly hash: Bytes }
-  /** The values of the log (log-values.ts). */
+  /** The small values that the log stores about itself (log-values.ts). */
   readonly meta: ReadonlyMap<string, Bytes>
   readonly epochs: readonly ManifestEpoch[]
-  /** The header of the machine's pages. */
+  /** The header of the state machine's snapshot, whose pages are listed in `machinePages`. */
   readonly header: Bytes
   readonly logPages: readonly LogPageDigest[]
   readonly machinePages: readonly PageDigest[]
@@ -83,9 +89,9 @@ export function encodeManifest(manifest: Manifest): Bytes {
 }
 
 /**
- * Throws a SnapshotError `unknown_version`, or a MalformedError if the bytes are invalid. The bytes also count as
- * invalid if the chain of epochs is invalid, or if the log pages do not cover every epoch from its first slot to its
- * last.
+ * Decodes a manifest. Throws a SnapshotError `unknown_version` if its version is not supported. Throws a MalformedError
+ * if the bytes are invalid. They also count as invalid if the chain of epochs is invalid, or if the log pages do not
+ * cover all slots of every epoch.
  */
 export function decodeManifest(encoded: Bytes): Manifest {
   const reader = new ByteReader(encoded)

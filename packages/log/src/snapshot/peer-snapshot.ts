@@ -14,7 +14,10 @@ import { SnapshotError } from './snapshot-error.ts'
 /** The maximum size of a manifest, which is kept in memory. This is enough for a log of more than three terabytes. */
 const manifestBytesMax = 256 * 1024 * 1024
 
-/** `kind` says what is requested, so that the caller can wait longer for a page than for other answers. */
+/**
+ * Sends a snapshot request to a peer. `kind` says what is requested, so that a page can get a longer timeout than other
+ * requests.
+ */
 export type AskForSnapshot = (request: Bytes, kind: SnapshotRequest['kind']) => Promise<Bytes>
 
 export class PeerSnapshot {
@@ -27,8 +30,8 @@ export class PeerSnapshot {
   }
 
   /**
-   * Returns the manifest of a peer's current snapshot, which may be the same as in the previous call. Returns undefined
-   * while the peer is still taking the snapshot. Rejects with a SnapshotError.
+   * Returns the manifest of a peer's current snapshot. This may be the same snapshot as in the previous call. Returns
+   * undefined while the peer is still taking the snapshot. Rejects with a SnapshotError.
    */
   async latest(kind: 'latest' | 'fresh' = 'latest'): Promise<Manifest | undefined> {
     const reply = await this.#request({ kind })
@@ -51,7 +54,7 @@ export class PeerSnapshot {
     return this.#manifest
   }
 
-  /** Rejects with a SnapshotError, for example if the hash of the page is wrong. */
+  /** Fetches one page of the snapshot. Rejects with a SnapshotError, for example if the page has the wrong hash. */
   async page(kind: SnapshotPart, place: number, { size, sha256 }: PageDigest): Promise<Bytes> {
     const bytes = await this.#part({ kind, name: this.name, place })
     if (bytes.length !== size || !bytesEqual(digestOf(bytes).sha256, sha256)) throw wrong(kind, place)

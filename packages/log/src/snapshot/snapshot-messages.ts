@@ -19,7 +19,7 @@ export type SnapshotPart = 'manifest' | 'log' | 'machine'
 
 export type SnapshotRequest =
   | { readonly kind: 'latest' }
-  /** Like `latest`, but first discards an existing snapshot, unless a node is installing it. */
+  /** Like `latest`, but first discards the existing snapshot, if there is one and no node is installing it. */
   | { readonly kind: 'fresh' }
   | { readonly kind: SnapshotPart; /** The name of the snapshot. */ readonly name: string; readonly place: number }
 

@@ -1,8 +1,9 @@
 /**
- * Sends snapshots to nodes that are too far behind. A snapshot is taken when a node asks for one and there is none. The
- * snapshot is kept while nodes request its pages. It is also kept for a while after that, so that a node can still get
- * the later slots after the installation. The pages of the log are not copied: they are hashed when the snapshot is
- * taken, and read from the store on request. So nothing may be reclaimed while there is a snapshot (`isHeld`).
+ * Sends snapshots to nodes that are too far behind. A snapshot is taken on request, unless one already exists. The
+ * snapshot is kept while nodes request its pages. It is also kept for a while after that, so that a node that has just
+ * installed it can still fetch the slots that follow it. The pages of the log are not copied: they are hashed when the
+ * snapshot is taken, and read from the store on request. So nothing may be reclaimed while there is a snapshot
+ * (`isHeld`).
  *
  * The snapshot is lost when the process ends. A node that was fetching it continues with the next snapshot, and fetches
  * only the slots that it does not have yet.
@@ -26,9 +27,9 @@ import { decodeRequest, encodeReply, manifestPartBytes, type SnapshotReply, type
 const ageMsMax = 12 * 3600 * 1000
 /** The maximum number of requests that are answered at the same time. Further requests get no answer. */
 const servingMax = 4
-/** The share of time that may be spent taking a snapshot that is only for a backup. A backup is not urgent. */
+/** Like `workShareMax`, but for a snapshot that is taken only for a backup. A backup is not urgent. */
 const backupShareMax = 0.3
-/** If no node has requested a page for this long, no node is installing the snapshot any more. */
+/** After this long without a request for a page, we assume that no node is still installing the snapshot. */
 const installingMs = 30_000
 
 interface SnapshotSourceOptions {
@@ -60,11 +61,11 @@ export class SnapshotSource {
   readonly #hashes: LogPageHashes
   #taken: Taken | undefined
   #taking: Promise<void> | undefined
-  /** Resolves when the machine has released its previous copy. A machine can only have one copy at a time. */
+  /** Resolves when the state machine has released its previous copy. A machine can only have one copy at a time. */
   #releasing: Promise<void> = Promise.resolve()
   /**
-   * Why the last snapshot could not be taken. This is the answer to the next request. The request after that triggers
-   * another attempt.
+   * Why the last attempt to take a snapshot failed. The next request gets this reason as its answer. The request after
+   * that triggers another attempt.
    */
   #failure: string | undefined
   #cancelTimer: () => void = () => {}
@@ -95,8 +96,8 @@ export class SnapshotSource {
   }
 
   /**
-   * Returns undefined if the request is malformed, or if too many requests are being answered. In that case, the other
-   * node gets no answer, and asks again.
+   * Answers a snapshot request. Returns undefined if the request is malformed, or if too many requests are already
+   * being answered. In that case, the requesting node gets no answer, and asks again.
    */
   async answer(request: Bytes, isBackup = false): Promise<Bytes | undefined> {
     if (this.#isClosed || this.#serving >= servingMax) return undefined
@@ -127,8 +128,8 @@ export class SnapshotSource {
     const { kind, place } = request
     if (kind === 'manifest')
       return { kind: 'part', bytes: taken.encoded.subarray(place * manifestPartBytes, (place + 1) * manifestPartBytes) }
-    // Only requests for pages keep the snapshot alive. A node for which the snapshot is too old needs a new one. Such a
-    // node only keeps asking for the latest snapshot, so it does not keep the old one alive.
+    // Only page requests keep the snapshot alive. A node that finds the snapshot too old keeps asking for the latest
+    // snapshot, but requests no pages. So the old snapshot expires, and a new one can be taken.
     this.#keep(taken)
     if (!isBackup) this.#installedAt = scheduler.now()
     const bytes = kind === 'machine' ? await this.#machinePage(taken, place) : await this.#logPage(taken, place)
@@ -150,8 +151,8 @@ export class SnapshotSource {
   }
 
   /**
-   * Drops the snapshot if a page cannot be read, for example because the machine's database has crashed and lost the
-   * pages.
+   * Reads a page of the state machine's copy. Drops the snapshot if the page cannot be read, for example because the
+   * machine's database has crashed and lost the pages.
    */
   async #machinePage({ name, machine }: Taken, place: number): Promise<Bytes> {
     try {
@@ -163,8 +164,8 @@ export class SnapshotSource {
   }
 
   /**
-   * Returns undefined if the page no longer has the hash in the manifest. In that case, the snapshot is useless, and is
-   * dropped.
+   * Reads a page of the log. If its hash no longer matches the manifest, the snapshot is useless: this method then
+   * drops the snapshot and returns undefined.
    */
   async #logPage({ name, manifest }: Taken, place: number): Promise<Bytes | undefined> {
     const digest = manifest.logPages[place]
@@ -183,8 +184,8 @@ export class SnapshotSource {
     try {
       const { store, cluster, scheduler } = this.#options
       const pace = this.#pace(shareMax)
-      // The saved state of the log is read before the machine is copied. The machine has flushed at least as many slots
-      // by then, so its copy is usually not older than the saved state.
+      // Read the log's saved state before copying the state machine. The machine has already flushed at least up to the
+      // saved state's slot, so the copy is usually at least as recent as the saved state.
       const state = (await store.meta(0)).get(stateKey)
       const machinePages: PageDigest[] = []
       machine = await this.#options.machine.take(async (page) => {
@@ -192,11 +193,11 @@ export class SnapshotSource {
         await pace()
       })
       const found = state && LogState.decode(state)
-      // But a machine that is being rebuilt from the log may still be behind the saved state. If so, the snapshot
-      // contains no saved state, and a node that starts from it applies the whole log.
+      // A state machine that is being rebuilt from the log may still be behind the log's saved state. If so, the
+      // snapshot contains no saved state, and a node that starts from it applies the whole log.
       const saved = found !== undefined && found.slot <= machine.slot ? found : undefined
-      // A store that contains a chain must contain every slot of its sealed epochs. So the chain in the snapshot must
-      // not have seals after the snapshot's last slot.
+      // If a store's epoch chain shows an epoch as sealed, the store must hold every slot of that epoch. So the chain
+      // in the snapshot must not include seals that come after the snapshot's last slot.
       const chain = this.#options.chain().asOf(machine.slot)
       const epochs = epochsOf(chain, machine.slot, saved?.slot ?? 0)
       const pages: (readonly LogPageDigest[])[] = []
@@ -256,8 +257,10 @@ export class SnapshotSource {
 }
 
 /**
- * Returns the epochs that have slots up to `slot`. A node that starts from the snapshot applies the slots after `saved`
- * again, so these must be complete. The very last slot must also be complete, because a loglet begins with its header.
+ * Returns the epochs that cover the slots up to `slot`. For each epoch, `wholeFrom` says from which index the slots
+ * must be complete (not reclaimed). The slots after `saved` must be complete, because a node that starts from the
+ * snapshot applies them again. The very last slot must also be complete, because a loglet needs that slot's header to
+ * start.
  */
 export function epochsOf(chain: EpochChain, slot: Slot, saved: Slot): readonly ManifestEpoch[] {
   return Array.from(chain.ranges(1, slot), ({ epoch, base, to }) => {

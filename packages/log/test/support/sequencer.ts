@@ -14,7 +14,7 @@ export class Sequencer {
   /** Abandoned entries that are decided before the next offered entry. */
   readonly late: Bytes[] = []
   available = true
-  /** A barrier waits for this promise, and returns the index that was the last one when it was called. */
+  /** A barrier waits for this promise. It then returns the last index as of the time when the barrier was called. */
   barriersAnswered: Promise<void> = Promise.resolve()
 
   factory(): LogletFactory {

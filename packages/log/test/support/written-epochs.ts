@@ -1,6 +1,6 @@
 /**
- * Epochs whose entries a test provides. Each epoch delivers all its entries as one batch, including those after its
- * seal.
+ * Epochs whose entries are supplied by the test. Each epoch delivers all its entries as one batch, including those
+ * after its seal.
  */
 import type { Bytes } from '@synod/codec'
 import { longestStore, type Capabilities, type LogletFactory } from '@synod/log'

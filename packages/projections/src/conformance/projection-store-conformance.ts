@@ -8,7 +8,10 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { LeaseOptions, ProjectionLease, ProjectionStore } from '../projection-store.ts'
 
-/** An empty database. Each call of `store` returns a store that behaves like the store of another process. */
+/**
+ * An empty database. Each call to `store` returns a separate store on that database, as if another process had opened
+ * it.
+ */
 export interface ProjectionDatabase<Db> {
   store(): ProjectionStore<Db>
   /** Creates a table with one column of text, as a user of the store would. */

@@ -4,7 +4,7 @@
  */
 export interface Timed {
   readonly time: number
-  /** A number that increases with each timer that the caller creates. */
+  /** Breaks ties between timers with the same time. The caller gives each new timer a higher number. */
   readonly order: number
 }
 

@@ -6,13 +6,16 @@
 import type { Keepable } from './retention-model.ts'
 import type { Violation } from './violation.ts'
 
-/** Clocks report whole milliseconds. */
+/** The tolerance for rounding errors, because clocks report whole milliseconds. */
 const roundingMs = 2
 
 export interface AgeOptions {
   /** The true time at which the first node applied each slot. */
   readonly appliedAtMs: (slot: number) => number | undefined
-  /** The most that a monotonic clock's speed may differ from the speed of true time. True time has the speed 1. */
+  /**
+   * The maximum drift of a monotonic clock: its speed is between 1 - `driftMax` and 1 + `driftMax` times that of true
+   * time.
+   */
   readonly driftMax: number
 }
 

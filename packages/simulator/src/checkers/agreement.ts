@@ -1,6 +1,7 @@
 /**
- * Checks that nodes agree. At each slot, they have the same chain hash, which covers all slots up to it, and their
- * state machines give the same answers. Both are checked during the run, so the first difference is found immediately.
+ * Checks that the nodes agree. At each slot, they must have the same chain hash, which covers the log up to that slot.
+ * Their state machines must also give the same answers. Both are checked during the run, so the first difference is
+ * found immediately.
  */
 import type { Violation } from './violation.ts'
 
@@ -19,7 +20,7 @@ export class Agreement {
     return this.#answers
   }
 
-  /** Returns the `at` that was passed to `onApplied` when the first node applied the slot. */
+  /** Returns the value that the history counter (`world.stamped`) had when the first node applied the slot. */
   appliedAt(slot: number): number | undefined {
     return this.#hashes[slot]?.at
   }
@@ -39,7 +40,10 @@ export class Agreement {
       })
   }
 
-  /** `answer` is a string that is the same for equal answers. */
+  /**
+   * Compares a node's answer to a command with those of the other nodes. Equal answers must be passed as the same
+   * string.
+   */
   onAnswer(node: string, slot: number, command: number, answer: string): void {
     const key = `${slot}/${command}`
     const known = this.#answers.get(key)

@@ -1,7 +1,7 @@
 /**
- * Checks the pages of reads in runs in which events may be hidden. A page may omit an event if some node had hidden it
- * by the time the read returned. All other events must be shown, so they reveal where the log ended at the time of the
- * read. `comebacks.ts` and `retention.ts` contain the other checks of hidden events.
+ * Checks the pages that reads returned, for runs where retention may hide events. A page may omit an event if some node
+ * had hidden it by the time the read returned. The page must show all other events, so it reveals where the log ended
+ * at the time of the read. `comebacks.ts` and `retention.ts` contain the other checks of hidden events.
  */
 import type { AllRead, HistoryOperation, PageAsked, StreamRead } from './history.ts'
 import type { Violation } from './violation.ts'
@@ -37,7 +37,11 @@ function endOf(read: AllRead | StreamRead, page: PageAsked, witness: Witness): E
   return endOfPage(revisions, page, 0, (from) => witness.nextKeptRevision(read.stream, from, returned))
 }
 
-/** `numbers` are the positions or revisions in the page. `first` is the lowest number that exists. */
+/**
+ * Infers from a page where the log or stream ended, and returns a lower and an upper bound. Returns an error message if
+ * the page is wrong. `numbers` are the positions or revisions in the page. `first` is the lowest possible number: 1 for
+ * positions, 0 for revisions.
+ */
 function endOfPage(
   numbers: readonly number[],
   { direction, from, limit }: PageAsked,
@@ -50,7 +54,7 @@ function endOfPage(
   const start = Math.max(first, isForward ? (from ?? first) : first)
   const top = isForward ? Infinity : (from ?? Infinity)
   for (const [at, number] of ascending.entries()) {
-    // A backward page may have been full, so nothing below its lowest event counts as omitted.
+    // A backward page may have stopped at its limit, so events below its lowest one do not count as omitted.
     const before = at > 0 ? ascending[at - 1]! + 1 : isForward ? start : number
     if (number < before || number > top) return `${number} is out of order in its page`
     if (nextKept(before) < number) return `it left out ${nextKept(before)}, which is not hidden`

@@ -1,8 +1,8 @@
 /**
- * Checks appends to several streams. Either all writes of an append are in the log, next to each other, or none of them
- * is. Acknowledged appends must be at the position that the answer gave, and refused ones must not be in the log.
- * `LogModel` checks the results in the log, and this checker compares the log with the answers that the clients got.
- * Each write has its own identity: `c1.7/0` is the first write of append `c1.7`.
+ * Checks appends that span several streams. Either all writes of an append are in the log, next to each other, or none
+ * of them is. Acknowledged appends must be at the position that the answer gave, and refused ones must not be in the
+ * log. `LogModel` checks the results in the log, and this checker compares the log with the answers that the clients
+ * got. Each write has its own identity: `c1.7/0` is the first write of append `c1.7`.
  */
 import type { AppendOperation } from './history.ts'
 import type { Violation } from './violation.ts'
@@ -21,8 +21,8 @@ export interface BoundaryAppend {
     | { readonly kind: 'refused' }
     | { readonly kind: 'unknown' }
   /**
-   * True if there were several attempts and the cluster does not remember refusals. One attempt may then be refused
-   * while another one takes effect.
+   * True if the append was attempted several times and the cluster does not remember refusals. In that case, one
+   * attempt may be refused while another takes effect.
    */
   readonly mayFollowRefusal: boolean
 }
@@ -51,9 +51,10 @@ export function checkBoundaryAppends(operations: readonly BoundaryAppend[], witn
 }
 
 /**
- * Splits an append into one append for each write, so that other checkers can check them. A refusal proves nothing
- * about the individual streams, so its outcome becomes `unknown`. A second write to the same stream expects `any`,
- * because its own expected revision refers to the state of the stream before the whole append.
+ * Splits an append into one append per write, so that the other checkers can check them. If the append was refused,
+ * each part gets the outcome `unknown`, because the refusal proves nothing about the individual streams. A second write
+ * to the same stream is given the expected revision `any`, because the original value refers to the state of the stream
+ * before the whole append.
  */
 export function singleAppends({ client, call, returned, session, identity, writes, outcome }: BoundaryAppend): AppendOperation[] {
   let position = outcome.kind === 'appended' ? outcome.position - writes.reduce((sum, { count }) => sum + count, 0) : 0

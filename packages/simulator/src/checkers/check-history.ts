@@ -14,7 +14,7 @@ import { Witness } from './witness.ts'
 
 export interface ClientHistory {
   readonly operations: readonly HistoryOperation[]
-  /** The appends to several streams. */
+  /** The multi-stream appends. Each of them writes to its streams atomically. */
   readonly boundary?: readonly BoundaryAppend[]
   readonly queries?: readonly QueryOperation[]
   readonly subscriptions: readonly SubscriptionHistory[]

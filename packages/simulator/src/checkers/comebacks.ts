@@ -1,6 +1,6 @@
 /**
- * Checks that hidden events stay hidden: if a read omitted an event, no later read from the same process of the node
- * may show it. The hidden events of a stream are always its first ones, so it is enough to track the highest omitted
+ * Checks that hidden events stay hidden: if a read omitted an event, no later read served by the same node process may
+ * show it. The hidden events of a stream are always its first ones, so it is enough to track the highest omitted
  * revision.
  */
 import type { AllRead, HistoryOperation, StreamRead } from './history.ts'
@@ -49,7 +49,7 @@ function checkLife(key: string, looks: readonly Look[]): Violation[] {
   return []
 }
 
-/** Returns which revisions the read omitted and showed, by stream. */
+/** For each stream, returns the highest revision that the read omitted and the lowest that it showed. */
 function looksOf({ events = [], page, ...read }: AllRead | StreamRead, witness: Witness): Map<string, Look> {
   const looks = new Map<string, Look>()
   const add = (stream: string, leftOut: number, shown: number): void => {

@@ -1,7 +1,7 @@
 /**
- * The place of an operation in the order of the log. Append p (counted from 0) is at 2p+1, and 2p+2 is between append p
- * and the next one. 0 is before everything. A read is somewhere in an interval, because it does not show exactly when
- * it took place.
+ * A coordinate is the place of an operation in the order of the log. The appends are numbered from 0, and append p has
+ * the coordinate 2p+1. The gap after append p has the coordinate 2p+2, and 0 comes before the first append. A read gets
+ * an interval of coordinates, because its result does not show exactly when it took place.
  */
 import type { AllRead, StreamRead } from './history.ts'
 import type { Witness } from './witness.ts'
@@ -17,15 +17,15 @@ export function coordinateOfAppend(place: number): number {
 }
 
 /**
- * Returns the interval in which the log was in the state that the read showed. If the interval is empty (low ≥ high),
- * the log was never in this state.
+ * Returns the interval during which the log was in the state that the read observed. If the interval is empty (low ≥
+ * high), the log was never in that state.
  */
 export function intervalOf(read: AllRead | StreamRead, witness: Witness): Interval {
   const { low, high } = read.kind === 'readAll' ? ofHead(read.head, witness) : ofRevision(read.stream, read.revision, witness)
   return { low, high: Math.min(high, beforeHidden(read, witness)) }
 }
 
-/** Returns the end of the interval in which none of the events that the read showed was hidden. */
+/** Returns the coordinate (exclusive) until which all the events that the read returned were still visible. */
 function beforeHidden({ events }: AllRead | StreamRead, witness: Witness): number {
   if (events === undefined || !witness.hidesSome) return Infinity
   let after = Infinity

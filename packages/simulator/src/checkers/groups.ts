@@ -1,7 +1,7 @@
 /**
  * Compares the deliveries of a consumer group with the log. No event may be skipped. Events with the same key must be
  * delivered in order within a generation. A settled event may only be delivered again if it is replayed. An event may
- * only be parked if a handler has begun but not acknowledged it, or if it follows a parked event.
+ * only be parked in two cases: a handler started on it but did not acknowledge it, or it follows a parked event.
  */
 import type { SeenEvent } from './history.ts'
 import type { Violation } from './violation.ts'
@@ -31,16 +31,16 @@ export interface GroupHistory {
 
 export interface GroupEnd {
   /**
-   * The positions that the group has to deliver, ascending, with their keys. The group may omit events that are hidden
-   * at the end of the run.
+   * The positions that the group has to deliver, in ascending order, with their keys. The group may omit an event if it
+   * is hidden by the end of the run.
    */
   readonly wanted: readonly { readonly position: number; readonly key: string; readonly isHidden?: boolean }[]
   /** All events up to this position are settled. */
   readonly settled: number
   readonly parked: readonly { readonly position: number; readonly reason: string }[]
   /**
-   * The number of parked events in the group's status, before and after `parked` was read. In between, the number can
-   * only fall, because retention hides parked events.
+   * The number of parked events according to the group's status, read once before and once after `parked` was read.
+   * Between the two readings, the number cannot rise, but it may fall if retention hides parked events.
    */
   readonly parkedCounts: readonly [number, number]
 }
@@ -62,8 +62,8 @@ export function checkGroup(group: string, history: GroupHistory, end: GroupEnd):
   const rejected = new Set(history.rejections.map(({ position }) => position))
   for (const { event, at, consumer, generation } of history.deliveries) {
     const before = settledAt.get(event.position)
-    // A node that was cut off still delivers events in its old generation. The acknowledgements of its consumers have
-    // no effect.
+    // Skip deliveries from an old generation. A node that was cut off still makes such deliveries, but its consumers'
+    // acknowledgements have no effect.
     if (before !== undefined && generation < before.generation) continue
     if (before !== undefined && before.at < at) accuse(`position ${event.position} was settled, but was delivered again to ${consumer}`)
   }

@@ -1,7 +1,7 @@
 /**
- * The input of the checkers: the operations of clients with their results, and the witness, which is the final log.
- * Both can come from a simulation or from real processes. Times are only used for ordering, so they can be a counter or
- * milliseconds of one monotonic clock. Equal times count as concurrent.
+ * The checkers have two inputs: the clients' operations with their results, and the final log, which is called the
+ * witness. Both can come from a simulation or from real processes. Times are only used for ordering, so they can be a
+ * counter or milliseconds of one monotonic clock. Equal times count as concurrent.
  */
 import type { Consistency, Direction, Expected } from '@synod/event-record'
 
@@ -11,8 +11,8 @@ export interface SeenEvent {
   readonly stream: string
   readonly revision: number
   /**
-   * Identifies the append of this event. Any string that is the same for all attempts at the append will do, for
-   * example the id of its first event.
+   * Identifies the append that wrote this event. It can be any string that stays the same when the append is retried,
+   * for example the id of the append's first event.
    */
   readonly identity: string
   /** The index of the event in its append. */
@@ -45,7 +45,7 @@ interface Operation {
   readonly session?: string
 }
 
-/** An append. All its attempts are one operation, from the first call to the last return. */
+/** An append. All of its attempts count as one operation, which lasts from the first call to the last return. */
 export interface AppendOperation extends Operation {
   readonly kind: 'append'
   readonly identity: string
@@ -55,12 +55,15 @@ export interface AppendOperation extends Operation {
   readonly count: number
   readonly outcome:
     | { readonly kind: 'appended'; readonly revision: number; readonly position: number }
-    /** The append was refused because the last revision of the stream was `actual`, or -1 if there was no stream. */
+    /**
+     * The append was refused because of its expected revision. `actual` is the stream's last revision, or -1 if there
+     * was no stream.
+     */
     | { readonly kind: 'rejected'; readonly actual: number }
     | { readonly kind: 'unknown' }
   /**
-   * True if there were several attempts without a key. The cluster does not remember refusals of such an append, so one
-   * attempt may be refused while another one takes effect.
+   * True if the append was attempted several times without an idempotency key. The cluster does not remember that it
+   * refused such an append, so one attempt may be refused while another takes effect.
    */
   readonly mayFollowRefusal?: boolean
 }
@@ -73,8 +76,8 @@ export interface AllRead extends Operation {
   readonly head: { readonly is: number } | { readonly atLeast: number; readonly below?: number } | { readonly below: number }
   readonly events?: readonly SeenEvent[]
   /**
-   * Present if events may be hidden. In that case, `head` is computed from the page and from the events that are hidden
-   * at the end of the run (`among-hidden.ts`).
+   * The arguments of the read. Present if events may be hidden. In that case, `head` is computed from the returned page
+   * and from the events that are hidden at the end of the run (`among-hidden.ts`).
    */
   readonly page?: PageAsked
 }
@@ -84,10 +87,15 @@ export interface StreamRead extends Operation {
   readonly kind: 'readStream'
   readonly consistency: Consistency
   readonly stream: string
-  /** If both `atLeast` and `below` are set, the last revision is at least `atLeast` and below `below`. */
+  /**
+   * The last revision, or bounds on it. `atLeast` is an inclusive lower bound, and `below` is an exclusive upper bound.
+   */
   readonly revision: { readonly is: number } | { readonly atLeast: number; readonly below?: number }
   readonly events?: readonly SeenEvent[]
-  /** Present if events may be hidden. In that case, `revision` is computed like the `head` of an `AllRead`. */
+  /**
+   * The arguments of the read. Present if events may be hidden. In that case, `revision` is computed like the `head` of
+   * an `AllRead`.
+   */
   readonly page?: PageAsked
 }
 
@@ -96,15 +104,16 @@ export type HistoryOperation = AppendOperation | AllRead | StreamRead
 /** An event of the final log. */
 export interface WitnessEvent extends Omit<SeenEvent, 'position'> {
   /**
-   * The last position before the event was hidden. Present if the event is hidden at the end of the run. Readers that
-   * have seen a later position must not see the event. The hidden events of a stream are always its first ones.
+   * The last position of the log at the moment when the event was hidden. Present if the event is hidden at the end of
+   * the run. Readers that have seen a later position must not see the event. The hidden events of a stream are always
+   * its oldest ones.
    */
   readonly hiddenAfter?: number
   /** The time at which the first node hid the event. -Infinity if this is unknown. */
   readonly hiddenSince?: number
   /**
-   * True if this is the first event after its stream was deleted. In that case, the append was right to expect no
-   * stream.
+   * True if this is the first event appended to its stream after the stream was deleted. For that append, the expected
+   * revision `noStream` is valid.
    */
   readonly isReborn?: boolean
 }
@@ -113,8 +122,8 @@ export interface WitnessEvent extends Omit<SeenEvent, 'position'> {
 export type WitnessEvents = readonly WitnessEvent[]
 
 /**
- * Compares an expected revision with the stream. A deleted stream counts as missing, but an append may also expect its
- * last revision.
+ * Whether a stream whose last revision is `revision` satisfies `expected`. A deleted stream satisfies `noStream`, and
+ * it still satisfies an expected revision that equals its last one.
  */
 export function isAsExpected(expected: Expected, revision: number, isDeleted = false): boolean {
   if (expected === 'any') return true

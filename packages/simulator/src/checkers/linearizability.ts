@@ -1,13 +1,14 @@
 /**
- * Checks linearizability with the log as the witness, in one sweep over all calls and returns. Each operation has a
- * coordinate in the order of the log (`coordinates.ts`). The sweep keeps the highest coordinate of all operations that
- * have returned. An operation that is called later must not be below that coordinate.
+ * Checks linearizability in one sweep over all calls and returns. The log is the witness: it provides the order of the
+ * operations. Each operation has a coordinate, which is its place in that order (`coordinates.ts`). The sweep keeps the
+ * highest coordinate of all operations that have returned. An operation that is called later must not be below that
+ * coordinate.
  *
- * An operation that fits into an interval gets the lowest possible coordinate when it is called, because this restricts
- * later operations the least. So the sweep never reports a history that has a valid order. An append without an answer
- * must not be below the operations that had returned before it was called, but it does not restrict later ones. A local
- * read may be outdated, but it must match some moment of the log, and must not show an append that was called after the
- * read returned.
+ * Some operations could have any coordinate in an interval. When such an operation is called, it gets the lowest
+ * possible one, because that restricts later operations the least. So the sweep never reports a violation in a history
+ * that has a valid order. An unanswered append must not be below the operations that returned before it was called.
+ * However, it does not restrict later operations. A local read may be stale, but it must match some state of the log.
+ * It also must not show an append that was called after the read returned.
  */
 import { coordinateOfAppend, intervalOf, whileRevisionIs, type Interval } from './coordinates.ts'
 import type { AppendOperation, HistoryOperation } from './history.ts'
@@ -18,7 +19,7 @@ import type { Witness } from './witness.ts'
 const violationsMax = 20
 
 /**
- * How the sweep treats an operation. The bound is the highest coordinate of all operations that have returned.
+ * How the sweep checks an operation. Below, "the bound" is the highest coordinate of all operations that have returned.
  *
  * - 0: not checked.
  * - 1: must not be below the bound when it is called, and raises the bound when it returns.
@@ -44,7 +45,7 @@ class Sweep {
   readonly #highs: Float64Array
   /** The `Part` of each operation. */
   readonly #parts: Uint8Array
-  /** For each p, the time of the latest call among the appends 0 to p. */
+  /** Element p is the latest call time among the appends 0 to p, where appends are numbered in log order. */
   readonly #calledBy: Float64Array
 
   constructor(history: readonly HistoryOperation[], witness: Witness) {
@@ -97,19 +98,19 @@ class Sweep {
     if (place >= 0) this.#calledBy[place] = operation.call
     const { outcome } = operation
     if (outcome.kind === 'rejected') {
-      // The refused attempt counts as a read. Another attempt may have taken effect, and is checked like an append
-      // without an answer.
+      // A refused append is checked like a read. But if the append is in the log, another attempt took effect, and it
+      // is checked like an append without an answer.
       if (place >= 0) return { low: coordinateOfAppend(place), high: coordinateOfAppend(place) + 1, part: 2 }
       return { ...whileRevisionIs(operation.stream, outcome.actual, this.#witness), part: 1 }
     }
-    // `exactly-once.ts` reports lost appends.
+    // Skip an append that is not in the log. If it was lost, `exactly-once.ts` reports that.
     if (place < 0) return undefined
     return { low: coordinateOfAppend(place), high: coordinateOfAppend(place) + 1, part: outcome.kind === 'unknown' ? 2 : 1 }
   }
 
   /**
-   * Sorts calls and returns by time. At equal times, calls come first. An item is twice the index of its operation,
-   * plus one for a return.
+   * Returns all calls and returns, sorted by time. At equal times, calls come first. The call of operation i is encoded
+   * as 2i, and its return as 2i + 1.
    */
   #moments(): Uint32Array {
     const count = this.#history.length
@@ -140,7 +141,7 @@ class Sweep {
     this.#lows[at] = Math.max(low, isAppend ? low : bound)
   }
 
-  /** Checks that a read saw only appends that were called before it returned. */
+  /** Checks that a read saw only appends that were called before the read returned. */
   #onReturn(at: number): void {
     const low = this.#lows[at] ?? 0
     const place = Math.min(Math.ceil(low / 2), this.#calledBy.length) - 1

@@ -1,7 +1,7 @@
 /**
  * A simple state machine that executes the decided log again. It determines which commands are executed, and what their
- * results are. It reads commands with the product's own code, but has its own implementation of the rules for retries,
- * keys, ids and expected revisions.
+ * results are. It decodes commands with the production code, but has an independent implementation of the rules for
+ * retries, keys, ids and expected revisions.
  */
 import { bytesToHex } from '@synod/codec'
 import { decodeRecordBody, recordTagsAt, sealedData, subjectFormOf } from '@synod/event-record'
@@ -27,23 +27,27 @@ export interface LogModelLimits {
   readonly conditionWindow: number
 }
 
-/** The answer of the state machine as text. `verdictText` converts a Verdict to the same text. */
+/**
+ * An answer that the model expects from the state machine, as text. `verdictText` converts the real state machine's
+ * Verdict to the same format.
+ */
 export type ModelAnswer = string
 
 type Condition = NonNullable<AppendCommand['condition']>
 
-/** The entries of one node that were executed in the current epoch. */
+/** Tracks which of one node's entries have been executed in the current epoch. */
 interface Executed {
-  /** The latest boot in which the node proposed an entry that was executed. */
+  /** The highest boot number among the node's executed entries. */
   readonly boot: number
   highest: number
   /**
-   * The numbers below `highest` whose entries have not been executed yet, but would still be executed if they arrived.
+   * The entry numbers below `highest` that were skipped. Their entries have not been executed yet, but will still be
+   * executed if they arrive late.
    */
   overtaken: readonly number[]
 }
 
-/** An event at its place in the log. */
+/** An event in the log, together with its position. */
 export interface ModelEvent extends Keepable {
   readonly stream: string
   readonly type: string
@@ -88,8 +92,8 @@ export class LogModel {
   }
 
   /**
-   * Returns the answers of the executed commands, by their index in the slot. They are undefined for commands of
-   * consumer groups, which this model does not cover.
+   * Applies a slot, and returns the answer to each executed command, keyed by the command's index in the slot. The
+   * answer is undefined for consumer group commands, which this model does not cover.
    */
   applySlot(slot: number, entry: Entry): ReadonlyMap<number, ModelAnswer | undefined> {
     const answers = new Map<number, ModelAnswer | undefined>()
@@ -105,7 +109,7 @@ export class LogModel {
 
   /**
    * True if the entry has to be executed. No entry is executed twice, not even if it is decided again in a later epoch.
-   * The model remembers all entries, so it notices if the product has forgotten one.
+   * The model remembers all entries, so it notices if the production code has forgotten one.
    */
   #isNew({ node, boot, nonce, number }: EntryId): boolean {
     // A node with a new store counts its boots from the beginning again, so the boot alone does not identify a process.
@@ -206,8 +210,8 @@ export class LogModel {
   }
 
   /**
-   * Returns the reason to refuse the append, if there is one. Wrong revisions and a match of the condition are reported
-   * together.
+   * Returns the reason to refuse the append, if there is one. If expected revisions are wrong and the condition also
+   * matches an event, one answer reports both.
    */
   #refusal({ writes, checks = [], condition, visible = [] }: AppendCommand): ModelAnswer | undefined {
     const newest = Math.max(condition?.after ?? 0, condition?.through ?? 0, ...visible.map(({ position }) => position))
@@ -226,7 +230,7 @@ export class LogModel {
     return `violated ${wrong.join(' ')} ${match}`
   }
 
-  /** True if the node's search for matches of the condition is outdated, so that the node has to search again. */
+  /** True if the node's earlier search for events that match the condition is outdated, and has to be repeated. */
   #isOutdated({ after, items, through, found }: Condition): boolean {
     if (found === 'tooBroad') return false
     if (found !== undefined) return this.#events[found.position - 1]?.hiddenAfter !== undefined
@@ -236,8 +240,8 @@ export class LogModel {
   }
 
   /**
-   * Returns the position of the newest visible match, or 0. If the node had already found a match, only the events that
-   * the node searched are considered.
+   * Returns the position of the newest visible event that matches the condition, or 0 if there is none. If the node's
+   * own search found a match, this looks no further than that search did (`through`).
    */
   #newestMatch({ after, items, through, found }: Condition): number {
     if (found === 'tooBroad') return 0
@@ -254,7 +258,7 @@ export class LogModel {
   }
 }
 
-/** `events` are the events of all writes, in order. */
+/** Returns the answer to a successful append. `events` are the events of all its writes, in order. */
 function appended({ writes }: AppendCommand, events: readonly ModelEvent[]): ModelAnswer {
   let end = 0
   const revisions = writes.map(({ count }) => events[(end += count) - 1]?.revision)

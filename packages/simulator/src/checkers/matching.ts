@@ -1,4 +1,4 @@
-/** A simple implementation of filters and conditions. It shares only their types with the product. */
+/** A simple implementation of filters and conditions. It shares only type definitions with the production code. */
 import type { EventFilter, QueryItem } from '@synod/event-record'
 import type { SeenEvent } from './history.ts'
 

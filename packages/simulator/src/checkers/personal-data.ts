@@ -1,6 +1,6 @@
 /**
- * Checks personal data against the log: every node must show the data of each event until its person is forgotten.
- * After that, the data must be gone from all nodes, and the keys must be gone from their disks.
+ * Checks personal data against the log: every node must show the data of each event until the event's subject is
+ * forgotten. After that, the data must be gone from all nodes, and the keys must be gone from their disks.
  */
 import type { Bytes } from '@synod/codec'
 import { KeyTree, leafOf, type RecordedEvent } from '@synod/events'
@@ -9,7 +9,10 @@ import type { LogModel } from './log-model.ts'
 import type { EventSubject, SubjectModel } from './subject-model.ts'
 import type { Violation } from './violation.ts'
 
-/** `events` are those that the node returned when it had applied the same slots as the model. */
+/**
+ * Checks that the node agrees with the model on whether each event's personal data is shown or forgotten. `events` must
+ * have been read from the node when it had applied the same slots as the model.
+ */
 export function checkPersonalData(node: string, events: readonly RecordedEvent[], model: LogModel): Violation[] {
   return events.flatMap((event): Violation | readonly [] => {
     const { subject } = model.events[event.position - 1] ?? {}
@@ -21,7 +24,10 @@ export function checkPersonalData(node: string, events: readonly RecordedEvent[]
   })
 }
 
-/** Returns a forgotten key that is still in a node's files. */
+/**
+ * Looks for a key that should have been destroyed, but is still in a node's files. Returns that key's subject and
+ * generation.
+ */
 export function findForgottenKey(files: ReadonlyMap<string, Bytes>, { tree: used, forgotten }: SubjectModel): EventSubject | undefined {
   // A node that lacks part 0 of the key tree (the trunk) does not have the tree at all.
   if (!files.has(`${used}-0`)) return undefined

@@ -1,7 +1,7 @@
 /**
- * Checks filtered pages. A page must contain all matching events from its start to the position `considered`, in order,
- * and no more than the limit. If a linearizable page says that it reached the end, it must cover everything that was
- * acknowledged before the query was called.
+ * Checks filtered pages. A page must contain all matching events from its start to the position `considered`, in order.
+ * It must not contain more events than the limit. If a linearizable page says that it reached the end, it must cover
+ * everything that was acknowledged before the query was called.
  */
 import type { Consistency, Direction, EventFilter } from '@synod/event-record'
 import { passes } from './matching.ts'
@@ -12,7 +12,7 @@ import type { Witness } from './witness.ts'
 export interface QueryOperation {
   readonly client: string
   readonly call: number
-  /** Default: Infinity. */
+  /** The time at which the query returned. Default: Infinity. */
   readonly returned?: number
   readonly consistency: Consistency
   readonly direction: Direction
@@ -25,7 +25,10 @@ export interface QueryOperation {
   readonly isEnd: boolean
 }
 
-/** `acknowledged` contains the position of each acknowledged append, and the time of its answer. */
+/**
+ * Checks the page that each query returned. `acknowledged` lists the acknowledged appends, each with its position and
+ * the time when it was answered.
+ */
 export function checkQueries(
   queries: readonly QueryOperation[],
   acknowledged: readonly { readonly returned: number; readonly position: number }[],
@@ -47,8 +50,8 @@ function wrong(
   const { call, returned = Infinity, consistency, direction, filter, from, atLeast = 0, limit, events, considered, isEnd } = query
   if (events.length > limit) return `${events.length} events, but the limit was ${limit}`
   const isForward = direction === 'forward'
-  // The last position that the node must have reached: a linearizable query sees everything that was acknowledged
-  // before the query was called.
+  // The node must have reached at least this position, because a linearizable query sees everything that was
+  // acknowledged before the query was called.
   const before =
     consistency === 'local'
       ? 0
@@ -61,8 +64,8 @@ function wrong(
     : all
         .filter((event) => event.position >= considered && event.position <= (from ?? Infinity) && passes(event, filter))
         .toReversed()
-        // The newest event may have been appended after the read. Only the first event of the page reveals where the
-        // log ended.
+        // The newest events of the final log may have been appended after the read. Only the first event of the page
+        // reveals where the log ended at that time.
         .filter(({ position }) => position <= Math.max(first?.position ?? 0, reached))
   const seen = events.map(({ position }) => position).join(' ')
   const should = wanted

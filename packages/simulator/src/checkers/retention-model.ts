@@ -1,9 +1,9 @@
 /**
- * A simple model of retention. After each command, it hides the oldest visible events of each stream, up to the first
- * one that may stay. It never makes an event visible again.
+ * A simple model of retention. After each command, it hides the visible events of each stream, oldest first, until it
+ * reaches one that the rules keep. It never makes an event visible again.
  *
- * Ages are exact for the first 2,048 seconds of retention time. After that, the product remembers only some of the
- * older ticks, while the model remembers all of them.
+ * Ages are exact for the first 2,048 seconds of retention time. After that, the production code remembers only some of
+ * the older ticks, while the model remembers all of them.
  */
 import type { RetentionCommand, Tick } from '@synod/events'
 import type { Expected } from '@synod/event-record'
@@ -14,13 +14,13 @@ export interface Keepable {
   readonly position: number
   readonly revision: number
   /**
-   * The last position before the event was hidden. Undefined if the event is visible. Readers that have seen a later
-   * position must not see the event.
+   * The last position of the log at the moment when the event was hidden. Undefined if the event is visible. Readers
+   * that have seen a later position must not see the event.
    */
   hiddenAfter?: number
   /** The slot of the command that hid the event. */
   hiddenIn?: number
-  /** The age at which the event was hidden. Undefined if another rule would have hidden it anyway. */
+  /** The maximum age that caused the event to be hidden. Undefined if another rule would have hidden it anyway. */
   hiddenAtAgeMs?: number
   /** The slot of the command that appended the event. */
   appendedIn?: number
@@ -49,23 +49,27 @@ interface KeptStream {
   hidden: number
 }
 
-/** The last position that a node had applied at a moment of retention time. */
+/** A point in retention time, and the last position that a node had applied by then. */
 interface Moment {
   readonly time: number
   readonly head: number
 }
 
-/** The values from the last tick of a voter's process. */
+/** The values that a voter's process reported in its last tick. */
 interface Told extends Moment {
   readonly nonce: number
   /**
-   * The reading of the process's clock when retention time last advanced, or at the process's first tick after that.
-   * Undefined if the process has not ticked since.
+   * The clock reading from which this process measures elapsed time. If the process contributed to the last advance of
+   * retention time, this is the reading that was counted. Otherwise it is the reading at the process's first tick after
+   * that advance, or undefined until that tick arrives.
    */
   from: number | undefined
 }
 
-/** The resolution of the remembered ticks. This amount is also added the first time that retention time advances. */
+/**
+ * The model remembers at most one tick per interval of this length. In addition, the very first advance of retention
+ * time is increased by this amount.
+ */
 const tickMs = 1000
 
 export class RetentionModel {
@@ -119,7 +123,7 @@ export class RetentionModel {
     kept.events.push(event)
   }
 
-  /** `head` is the last position before the command. */
+  /** Applies a retention command, and returns the answer as text. `head` is the last position before the command. */
   change(command: RetentionCommand, head: number): string {
     const kept = this.#stream(command.stream)
     const { op } = command
@@ -140,8 +144,9 @@ export class RetentionModel {
   }
 
   /**
-   * Each voter measures how much time has passed since retention time last advanced. It measures between two ticks of
-   * the same process. Retention time advances by the amount that all but a minority of the voters have measured.
+   * Applies a tick. Each voter measures how much time has passed since retention time last advanced. It does so by
+   * comparing the clock readings in two ticks from the same process. Retention time advances by the largest amount that
+   * a majority of the voters have measured.
    */
   tick({ node, nonce, clock, time, position, voters }: Tick, head: number): void {
     const known = this.#told.get(node)
@@ -160,7 +165,10 @@ export class RetentionModel {
     this.hide(head)
   }
 
-  /** Called after each command. `head` is the last position before the command. */
+  /**
+   * Hides the events that the retention rules no longer keep. Called after each command. `head` is the last position
+   * before the command.
+   */
   hide(head: number): void {
     for (const kept of this.#changed) {
       const oldThrough = this.#oldThrough(kept.metadata)
@@ -196,7 +204,7 @@ export class RetentionModel {
   }
 }
 
-/** True if no rule other than age hides the event. */
+/** True if no retention rule hides the event. The maximum age is not checked here. */
 function mayStay({ revision }: Keepable, { metadata, isDeleted, events }: KeptStream): boolean {
   const { maxCount = Infinity, truncateBefore = 0 } = metadata
   return !isDeleted && revision >= truncateBefore && revision >= events.length - maxCount

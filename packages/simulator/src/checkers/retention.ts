@@ -1,6 +1,6 @@
 /**
- * Compares the changes to retention that clients made with those in the model. Each acknowledged change must exist as
- * it was requested, and every later linearizable read must see its effect.
+ * Compares the retention changes that clients made with the changes in the model. The model must contain each
+ * acknowledged change exactly as it was requested, and every later linearizable read must see its effect.
  */
 import { isDeepStrictEqual } from 'node:util'
 import type { Consistency } from '@synod/event-record'
@@ -21,7 +21,10 @@ export interface RetentionOperation {
   readonly state: string
 }
 
-/** `operations` are those that were answered with a version. */
+/**
+ * Checks retention operations and stream reads against the changes in the model. `operations` contains only the
+ * operations that were answered with a version.
+ */
 export function checkRetention(
   operations: readonly RetentionOperation[],
   reads: readonly HistoryOperation[],
@@ -59,7 +62,7 @@ function asTold({ custom, ...rest }: StreamChange['metadata']): object {
   return custom === undefined ? rest : { ...rest, custom: JSON.parse(custom) as object }
 }
 
-/** The highest version that any client had been told before the call. */
+/** Returns the highest version of the stream's retention that any client had received before the time `call`. */
 function versionBefore(operations: readonly RetentionOperation[], stream: string, call: number): number {
   return operations.reduce((most, other) => (other.stream === stream && other.returned < call ? Math.max(most, other.version) : most), 0)
 }

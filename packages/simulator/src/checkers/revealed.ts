@@ -1,7 +1,7 @@
 /**
- * Computes what a page of a read reveals about the order of events: where the last position, or the last revision of a
- * stream, must have been at the time of the read. If the page is wrong, returns a message that says why: the page has a
- * gap, starts in the wrong place, or contains more than was requested.
+ * Computes what a page of a read reveals about the order of events. A page shows what the last position (or a stream's
+ * last revision) must have been at the time of the read. If the page is wrong, the result is a message that says why:
+ * the page has a gap, starts in the wrong place, or contains more than was requested.
  */
 import type { AllRead, PageAsked, SeenEvent, StreamRead } from './history.ts'
 
@@ -45,7 +45,10 @@ export function revealedByStream(events: readonly SeenEvent[] | undefined, strea
   return { ...common, revision: last === undefined ? { atLeast: 0, below: from ?? 0 } : { atLeast: last } }
 }
 
-/** Checks that a page has no gaps, has the requested direction and start, and does not exceed the limit. */
+/**
+ * Checks that a page has no gaps, runs in the requested direction, starts in the right place and does not exceed the
+ * limit. Returns a description of the problem, or undefined if there is none.
+ */
 function disorder(numbers: readonly number[], { from, direction, limit }: PageAsked, first: number): string | undefined {
   if (numbers.length > limit) return `${numbers.length} events, but the limit was ${limit}`
   const step = direction === 'backward' ? -1 : 1

@@ -17,7 +17,7 @@ export function checkSessions(history: readonly HistoryOperation[], witness: Wit
     if (interval === undefined) continue
     const key = `${operation.client} at ${operation.session}`
     const before = bounds.get(key)
-    // Operations that overlap are not ordered.
+    // Concurrent operations have no defined order, so an earlier operation sets no bound if it overlaps this one.
     const bound = before === undefined || before.returned > operation.call ? 0 : before.coordinate
     const coordinate = operation.kind === 'append' && operation.outcome.kind === 'appended' ? interval.low : Math.max(interval.low, bound)
     const isOldAnswer = operation.kind === 'append' && coordinate < bound
@@ -38,8 +38,8 @@ function intervalIn(operation: HistoryOperation, witness: Witness): Interval | u
   if (operation.kind !== 'append') return intervalOf(operation, witness)
   const { outcome, identity, stream } = operation
   if (outcome.kind === 'unknown') return undefined
-  // If the append had an idempotency key, a refusal may be the answer to an earlier attempt at another node, and
-  // describe the stream as it was at that time.
+  // If the append had an idempotency key, the refusal may be the remembered answer to an earlier attempt at another
+  // node. In that case, it describes the stream as it was during that attempt.
   if (outcome.kind === 'rejected')
     return operation.mayFollowRefusal === true ? undefined : { low: whileRevisionIs(stream, outcome.actual, witness).low, high: Infinity }
   const place = witness.placeOf(identity)

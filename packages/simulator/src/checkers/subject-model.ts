@@ -2,17 +2,17 @@
 import type { SealedData } from '@synod/event-record'
 import type { SubjectCommand } from '@synod/events'
 
-/** The person whom an event is about, and how many times the person had been forgotten before. */
+/** The person that an event is about, and how many times that person had been forgotten before the event. */
 export type EventSubject = Pick<SealedData, 'subject' | 'generation'>
 
 export class SubjectModel {
   readonly #counts = new Map<string, number>()
   /** The people who have had events since they were last forgotten. */
   readonly #present = new Set<string>()
-  /** The tree of keys that the cluster uses. */
+  /** Identifies the tree of encryption keys that the cluster uses. */
   tree: string | undefined
 
-  /** All keys that must be gone. */
+  /** All keys that must have been destroyed, because their subjects were forgotten. */
   get forgotten(): readonly EventSubject[] {
     return [...this.#counts].flatMap(([subject, count]) => Array.from({ length: count }, (_, generation) => ({ subject, generation })))
   }

@@ -1,7 +1,7 @@
 /**
- * Checks that a subscription delivered the filtered log: in order from its start, without duplicates in one connection,
- * and without gaps except for events that are hidden at the end of the run. Its reports about its progress (caught up,
- * checkpoint) must be true.
+ * Checks that a subscription delivered the matching events of the log in order, beginning at its starting point. No
+ * event may arrive twice on one connection. An event may be missing only if it is hidden by the end of the run. The
+ * subscription's progress reports (caught up, checkpoint) must be true.
  */
 import type { SeenEvent } from './history.ts'
 import type { EventFilter } from '@synod/event-record'
@@ -14,7 +14,7 @@ export interface SubscriptionHistory {
   readonly subscriber: string
   /** Undefined for a subscription to all streams. */
   readonly stream?: string
-  /** The filter of a subscription to all streams. */
+  /** The event filter. It applies only to a subscription to all streams. */
   readonly filter?: EventFilter
   /** Where the subscription starts: a revision, or a position if no stream is named. */
   readonly from: number

@@ -1,9 +1,12 @@
-/** A violation that a checker found. The kinds are stable names. The message is for people, and quotes the values. */
+/**
+ * A violation that a checker found. `kind` is a stable name. `message` is human-readable, and includes the values
+ * involved.
+ */
 export interface Violation {
   readonly kind:
     /** No order of the operations explains what the clients saw. */
     | 'linearizability'
-    /** Two nodes differ in the content of a slot, or in the machine's answers to it. */
+    /** Two nodes disagree about the content of a slot, or about the state machine's answers for that slot. */
     | 'agreement'
     /** An acknowledged append is not in the log. */
     | 'lost'
@@ -15,15 +18,15 @@ export interface Violation {
     | 'misplaced'
     /** The log contains an append that no client requested. */
     | 'invented'
-    /** An answer differs from that of the sequential model. */
+    /** An answer differs from the answer that the sequential model gives. */
     | 'verdict'
     /** A subscription skipped, repeated or reordered events. */
     | 'subscription'
-    /** A filtered page does not contain exactly the matching events, or does not end where it says. */
+    /** A filtered page does not contain exactly the matching events, or reports the wrong end position. */
     | 'query'
     /** A consumer group skipped an event, delivered events in the wrong order, or forgot an acknowledgement. */
     | 'group'
-    /** A change to retention was lost, or is not as it was requested. */
+    /** A retention change was lost, or differs from what was requested. */
     | 'retention'
     /** A node showed the data of a forgotten person, or lost the data of a person who was not forgotten. */
     | 'personal data'
@@ -35,7 +38,7 @@ export interface Violation {
     | 'node'
     /** After its faults were repaired, a quorum did not agree or did not serve in time. */
     | 'liveness'
-    /** The seed does not end, because a loop in it never waits. */
+    /** The run for this seed never finishes, because it is stuck in a busy loop. */
     | 'endless'
     /** The same seed gave two different runs. */
     | 'determinism'

@@ -22,9 +22,9 @@ export class Witness {
   /** Errors in the log itself: duplicated or torn appends, and gaps in revisions. */
   readonly violations: readonly Violation[]
   readonly #places = new Map<string, number>()
-  /** The append numbers, by position - 1. */
+  /** For each event, the index in `appends` of the append that wrote it. Looked up by position - 1. */
   readonly #byPosition: Uint32Array
-  /** The append numbers, by stream and revision. */
+  /** For each event, the index in `appends` of the append that wrote it. Looked up by stream and revision. */
   readonly #byStream = new Map<string, number[]>()
   /** For each stream with hidden events, the time at which each of them was hidden, by revision. */
   readonly #hidden = new Map<string, number[]>()
@@ -59,17 +59,20 @@ export class Witness {
     this.violations = violations
   }
 
-  /** Returns the number of an append, or -1 if it is not in the log. */
+  /** Returns the index of an append in `appends`, or -1 if the append is not in the log. */
   placeOf(identity: string): number {
     return this.#places.get(identity) ?? -1
   }
 
-  /** Returns the number of the append that contains a position. */
+  /** Returns the index in `appends` of the append that wrote the event at this position. */
   placeAt(position: number): number {
     return this.#byPosition[position - 1] ?? -1
   }
 
-  /** Returns the number of the append that wrote a revision. Undefined if the stream has no such revision. */
+  /**
+   * Returns the index in `appends` of the append that wrote this revision. Undefined if the stream has no such
+   * revision.
+   */
   placeOfRevision(stream: string, revision: number): number | undefined {
     return this.#byStream.get(stream)?.[revision]
   }
@@ -78,15 +81,15 @@ export class Witness {
     return this.#hidden.size > 0
   }
 
-  /** True if some node had hidden the event before the time `by`, so a reader may have omitted it. */
+  /** True if some node had hidden the event before the time `by`, in which case a read is allowed to omit it. */
   isHidden(position: number, by: number): boolean {
     const { hiddenAfter, hiddenSince = -Infinity } = this.events[position - 1] ?? {}
     return hiddenAfter !== undefined && hiddenSince < by
   }
 
   /**
-   * Returns the first position at or after `position` that no reader could have omitted before the time `by`. Returns
-   * Infinity if there is none.
+   * Returns the position of the first event, at or after `position`, that was still visible on all nodes until the time
+   * `by`. A read is not allowed to omit that event. Returns Infinity if there is no such event.
    */
   nextKept(position: number, by: number): number {
     let next = Math.max(1, position)

@@ -10,7 +10,10 @@ export interface ModeFigures {
   operations: number
   slots: number
   twice: number
-  /** How long each healed quorum took to serve again, in the order in which the seeds finished. */
+  /**
+   * For each seed, how long the quorum took to serve requests again after its faults were healed. The values are in the
+   * order in which the seeds finished.
+   */
   convergedMs: number[]
   counts: Record<string, number>
 }

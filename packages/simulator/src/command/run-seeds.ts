@@ -13,7 +13,10 @@ export interface RunSeedsOptions {
 }
 
 const twiceEvery = 100
-/** One seed in this many is short. Short seeds test more starts and recoveries in the same amount of time. */
+/**
+ * One out of this many seeds gets a short run. In the same amount of time, short runs exercise more startups and
+ * recoveries than long ones.
+ */
 const shortEvery = 3
 
 export async function runSeeds(

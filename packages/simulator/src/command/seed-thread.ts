@@ -2,8 +2,8 @@ import { Worker } from 'node:worker_threads'
 import type { SeedReport, SeedTask } from './seed-task.ts'
 
 /**
- * After this much processor time, a seed counts as endless. Few seeds take more than a few seconds, even on a busy
- * machine.
+ * A seed that uses more than this much processor time is assumed to be in an infinite loop. Seeds rarely take more than
+ * a few seconds, even on a busy machine.
  */
 const seedMsMaxDefault = 60_000
 
@@ -23,7 +23,7 @@ export class SeedThread {
   #watch: NodeJS.Timeout | undefined
   #run: Run | undefined
 
-  /** After `seedMsMax` of processor time, a seed counts as endless. */
+  /** A seed that uses more than `seedMsMax` of processor time is assumed to be in an infinite loop. */
   constructor(faultsPlanted: readonly string[], seedMsMax = seedMsMaxDefault) {
     this.#faultsPlanted = faultsPlanted
     this.#seedMsMax = seedMsMax
@@ -58,8 +58,8 @@ export class SeedThread {
   }
 
   /**
-   * Ends a seed that has used too much processor time, because it is in a loop that never waits. Such a loop stops
-   * virtual time, so nothing inside the thread can end it.
+   * Ends a seed that has used too much processor time, because it is in a loop that never waits. Virtual time stands
+   * still during such a loop, so nothing inside the thread can end the loop.
    */
   async #look(worker: Worker): Promise<void> {
     const run = this.#run

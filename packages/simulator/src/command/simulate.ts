@@ -1,4 +1,4 @@
-/** Runs many seeds on all cores with live progress, or one seed with its trace. */
+/** Runs many seeds on all CPU cores and shows live progress, or runs one seed and shows its trace. */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Violation } from '../checkers/violation.ts'
@@ -25,11 +25,11 @@ export interface SimulateOptions {
 }
 
 const seedsDefault = 200
-/** One seed in this many runs twice. */
+/** One out of this many seeds is run twice. */
 const twiceEvery = 100
 const progressMs = 1000
 
-/** Returns the exit code, which is 1 after a violation. */
+/** Runs the simulation. Returns the exit code, which is 1 if a violation was found. */
 export async function simulate(options: SimulateOptions): Promise<number> {
   return options.seed === undefined ? runMany(options) : runOne(options, options.seed)
 }
@@ -89,8 +89,8 @@ async function runMany(options: SimulateOptions): Promise<number> {
 }
 
 /**
- * Runs a failed seed again to get its trace. It may succeed now, if it failed in an earlier run and the product has
- * been fixed since.
+ * Runs a failed seed again to get its trace. The seed may pass this time, if it failed in an earlier run and the
+ * product has been fixed since.
  */
 async function replay({ mode, seed, violations }: SeedFailure, { folder, isShort, faultsPlanted }: SimulateOptions): Promise<void> {
   const how = `${isShort ? ' --short' : ''}${faultsPlanted.length === 0 ? '' : ` --fault ${faultsPlanted.join(' ')}`}`
@@ -133,7 +133,10 @@ function note(state: SimulateState, modes: readonly Mode[], report: SeedReport):
   }
 }
 
-/** After the first Ctrl-C, running seeds can finish. The second Ctrl-C ends the process. */
+/**
+ * Handles Ctrl-C. The first one lets the running seeds finish, and the second one ends the process. The returned
+ * function says whether Ctrl-C was pressed.
+ */
 function onInterrupt(): () => boolean {
   let isInterrupted = false
   process.once('SIGINT', () => {
@@ -157,8 +160,8 @@ class Progress {
   }
 
   /**
-   * Counts a finished seed, and shows the progress from time to time. Returns true if it showed the progress, because
-   * the state should be saved at the same time.
+   * Counts a finished seed, and shows the progress from time to time. Returns true if it showed the progress, which
+   * tells the caller to save the state as well.
    */
   on(state: SimulateState): boolean {
     this.#done++

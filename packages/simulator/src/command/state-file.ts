@@ -9,7 +9,7 @@ export interface SimulateState {
   readonly version: 2
   /** All seeds below this one are done, in every mode. */
   next: number
-  /** The remaining finished seeds (those from `next` upwards), as `mode/seed`. */
+  /** The seeds from `next` upwards that have already finished, as `mode/seed`. */
   done: string[]
   /** The seeds that failed. They are reported again when a run finishes. */
   failed: SeedFailure[]
@@ -28,7 +28,10 @@ export class StateFileError extends Error {
   override readonly name = 'StateFileError'
 }
 
-/** Returns undefined if there is no file. Throws a StateFileError. */
+/**
+ * Reads the saved state. Returns undefined if the file does not exist. Throws a StateFileError if the file is damaged
+ * or was written by another version.
+ */
 export function readState(file: string): SimulateState | undefined {
   let text: string
   try {

@@ -14,13 +14,13 @@ export interface Core<Name extends string = string> {
   /** The name of the core's package, as it appears in a cluster's configuration. */
   readonly package: string
   /**
-   * True if the steps of the nodes are replayed through the specification of Paxos. If so, the core's factory must pass
-   * the protocol to the recorder.
+   * True if the nodes' steps are recorded and replayed against the Paxos specification. In that case, the core's
+   * factory must wrap the protocol with the recorder.
    */
   readonly isReplayed: boolean
   /**
-   * Draws the options of the protocol: timeouts, and limits that are low enough to be reached. If the number of draws
-   * changes, all later draws of the seed change as well.
+   * Picks random options for the protocol: timeouts, and limits that are low enough for a run to reach. Changing how
+   * many random numbers this method draws also changes all later random choices for the same seed.
    */
   drawOptions(dice: Dice): CoreOptions
   /**
@@ -39,7 +39,7 @@ export interface CoreSurroundings {
 }
 
 /**
- * Returns the core's `protocol`, or a loglet. If the core is replayed, the protocol is wrapped by the recorder. The
- * explorer calls the factory without `around`.
+ * Returns the core's `protocol`, or a loglet. If the core has `isReplayed` set, the factory wraps the protocol with
+ * `around.recorder`. The explorer calls the factory without `around`.
  */
 export type CoreFactory = (options: unknown, around?: CoreSurroundings) => ProtocolDefinition<unknown> | LogletFactory

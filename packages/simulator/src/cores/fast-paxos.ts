@@ -10,7 +10,8 @@ const explored: ExploredCore<FastPaxosMessage> = {
     heartbeatMs: 100_000,
     fastTimeoutMs: 100_000,
     electionTimeoutMs: neverMs,
-    // The timeout can grow to eight times this value. Even then, it expires while a node waits (`waitMs`).
+    // This timeout can grow to eight times its initial value. Even at that length, it still expires during one of the
+    // explorer's wait steps, which advance the node's clock by `waitMs`.
     retransmitMs: 50_000,
     offerTimeoutMs: neverMs,
     readTimeoutMs: neverMs,
@@ -19,13 +20,15 @@ const explored: ExploredCore<FastPaxosMessage> = {
   learnsHeaders: false,
   greetings: (boot) => [{ kind: 'statusAck', boot, sequence: 1, decidedThrough: 0, high: 0 }],
   carry(message, slots) {
-    // Refusals are dropped, because a refusal only makes a node do sooner what it would do anyway after a timeout.
+    // Refusals are dropped. After a timeout, the node would take the same action anyway, and a refusal only makes it
+    // act sooner.
     const isOfRound = message.kind === 'prepare' || message.kind === 'promise' || message.kind === 'accept' || message.kind === 'accepted'
     return isOfRound && message.index <= slots ? 'sent' : 'lost'
   },
   roundOf: (message) => (message.kind === 'prepare' ? roundText(message.ballot) : undefined),
-  // These fields only affect how long a node waits: when it closes slots that others left open, how long a round waits,
-  // and how many duels it has lost.
+  // Ignore the fields that only affect how long a node waits. `missing` determines when the node closes slots that
+  // other nodes left open. `waitMs` is how long a round waits. `lost` counts the attempts that were lost to other
+  // nodes.
   timeless: (digest) => withoutTimes(digest).replaceAll(/\bmissing:Map\{[^{}]*\}|\b(?:lost|waitMs):\d+/g, ''),
 }
 

@@ -1,4 +1,4 @@
-/** The loglet that reads a stream of NATS JetStream. The stream is simulated as well. */
+/** The loglet that reads from a NATS JetStream stream. The stream itself is simulated too. */
 import type { LogletOptions } from '@synod/log'
 import type { Core, CoreOptions } from './core.ts'
 import type { Dice } from '../world/dice.ts'

@@ -12,7 +12,10 @@ const neverAgain = { retransmitMs: neverMs, offerTimeoutMs: neverMs, readTimeout
  */
 const fetchesAndPreVotes = /\b(?:fetchedTo|fruitless|target|seenThrough|nonce):\d+|\bpeer:"\w+"|\bgrants:Set\{[^{}]*\}/g
 
-/** Imports the steps only when they are needed, because they import the core (see `Core.load`). */
+/**
+ * Loads the steps of the specification lazily, because their module imports the core's package, which must not be
+ * loaded early (see `Core.load`).
+ */
 const specified = (hasNoops: boolean) => async (): Promise<SpecifiedSteps<PaxosMessage>> =>
   (await import('../explorer/paxos-steps.ts')).paxosSteps(hasNoops)
 
@@ -25,7 +28,8 @@ const explored: Record<'basic' | 'multi', ExploredCore<PaxosMessage>> = {
     greetings: (boot) => [{ kind: 'statusAck', boot, sequence: 1, decidedThrough: 0, high: 0 }],
     carry,
     roundOf,
-    // The number of lost duels only affects how long the node waits.
+    // Ignore `lost`, the number of attempts that were lost to another proposer. It only affects how long the node
+    // waits.
     timeless: (digest) => withoutTimes(digest).replaceAll(/\blost:\d+/g, ''),
     specified: specified(false),
   },
@@ -40,8 +44,8 @@ const explored: Record<'basic' | 'multi', ExploredCore<PaxosMessage>> = {
         const { boot, nonce } = message
         return [{ kind: 'preVoteReply', boot, nonce, granted: true, promised: { round: 0, node: '', boot: 0 }, decidedThrough: 0 }]
       }
-      // A ballot covers all later slots, so what a leader does beyond the explored slots also affects the explored
-      // ones. The search does not continue from such a step.
+      // A ballot covers all later slots. So when a leader acts on a slot beyond the explored range, the explored slots
+      // are affected too. The search does not continue from such a step.
       const isBeyond =
         (message.kind === 'prepare' && message.index > slots) ||
         (message.kind === 'accept' && message.slots.some(({ index }) => index > slots))
@@ -58,7 +62,8 @@ function carry(message: PaxosMessage, slots: number): 'sent' | 'refusal' | 'lost
     case 'prepare':
       return message.index <= slots ? 'sent' : 'lost'
     case 'promise': {
-      // If somebody has voted under this ballot, phase 1 is over, and the ballot's proposer ignores further promises.
+      // If any node has voted under this ballot, phase 1 has finished, and the ballot's proposer ignores further
+      // promises.
       const isLate = message.slots.some(({ ballot }) => roundText(ballot) === roundText(message.ballot))
       return message.index <= slots && !isLate ? 'sent' : 'lost'
     }

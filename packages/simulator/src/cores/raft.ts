@@ -4,8 +4,8 @@ import type { Dice } from '../world/dice.ts'
 import type { Core, CoreOptions } from './core.ts'
 
 /**
- * The explorer offers no values to the nodes. The first entry of a leader is its no-op, so an offered entry would need
- * a second slot.
+ * How the explorer runs Raft. It offers no values to the nodes, because it explores only one slot, and a leader fills
+ * that slot with its no-op.
  */
 const explored: ExploredCore<RaftMessage> = {
   bounds: { nodes: 3, proposers: 2, values: 0, ballots: 2, rounds: 2, slots: 1 },

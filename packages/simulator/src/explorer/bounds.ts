@@ -5,25 +5,26 @@ export interface Bounds {
   readonly core: Mode
   readonly nodes: number
   /**
-   * The number of nodes that begin rounds and are offered entries. These nodes come first in name order. The other
-   * nodes only answer.
+   * The number of proposers: the nodes that begin rounds and are offered entries. They are the first nodes in name
+   * order. The other nodes only respond to messages.
    */
   readonly proposers: number
   /**
-   * The number of different entries. The first proposer is offered v1, the second one v2, and so on. After the last
-   * value comes v1 again. For its next slot, and after a restart, a proposer is offered the next value.
+   * The number of distinct values (v1, v2, …) that are offered as entries. The first proposer starts with v1, the
+   * second with v2, and so on. A proposer moves on to the next value with each new slot, and after each restart. After
+   * the last value comes v1 again.
    */
   readonly values: number
-  /** The maximum number of rounds that all nodes together may begin, at any slots. */
+  /** The maximum number of rounds that may be started, summed over all nodes and slots. */
   readonly ballots: number
   /** The maximum number of rounds that one node may begin. */
   readonly rounds: number
   readonly slots: number
-  /** The maximum number of crashes of all nodes together. After a crash, the node restarts with what was durable. */
+  /** The maximum number of crashes, summed over all nodes. After a crash, a node restarts from its durable data. */
   readonly crashes: number
   /**
-   * True if a write and the sending of the messages that wait for it are separate steps, so that a crash can come
-   * between them.
+   * True if it takes two separate steps to complete a write and to send the messages that wait for it. A crash can then
+   * happen between the two steps.
    */
   readonly isApart: boolean
   /** True if phase-2 quorums are one node too small. The exploration must then find a violation. */

@@ -1,8 +1,8 @@
 /**
- * Visits every state that a core can reach within bounds, breadth-first. A state consists of the nodes and everything
- * that was ever sent. For every core, this checks that no slot has two decisions, that each decision was offered or is
- * the no-op, and that the core writes as the Protocol port requires. If the core has a specification, this also
- * compares the steps of the core with it.
+ * Visits every state that a core can reach within the bounds, breadth-first. A state consists of the nodes and
+ * everything that was ever sent. For every core, the search checks that no slot has two decisions, that each decided
+ * entry was offered or is the no-op, and that the core writes as the Protocol port requires. If the core has a
+ * specification, the search also compares the core's steps with that specification.
  */
 import { bytesToHex, type NodeId } from '@synod/codec'
 import type { ProtocolDefinition, Quorums } from '@synod/consensus'
@@ -25,19 +25,19 @@ export interface Exploration {
   /** A hash of the node states that were reached. Explorations that reached the same node states have the same hash. */
   readonly nodesHash: string
   /**
-   * The number of node states that were treated as equal to another state and were confirmed to behave the same way. 0
-   * without `checksMerged`.
+   * The number of node states that were merged with an equivalent state, and verified to behave like it. This is 0
+   * unless `checksMerged` is set.
    */
   readonly mergedNodes: number
   /** The number of different sets of messages and decisions that were reached. */
   readonly messageSets: number
   /** All decisions that were reached, by slot and value. */
   readonly decisions: readonly string[]
-  /** Undefined if the core has no specification. */
+  /** The result of the comparison with the specification. Undefined if the core has no specification. */
   readonly specification: Compared | undefined
   readonly seconds: number
   readonly violation: { readonly what: string; readonly trace: readonly string[] } | undefined
-  /** True if the search stopped at `statesMax` states, so that the other states were not checked. */
+  /** True if the search stopped after `statesMax` states, which left the remaining states unchecked. */
   readonly isCut: boolean
 }
 
@@ -51,17 +51,18 @@ export interface ExploreOptions {
   /** Replaces the real core, for example with one that has a fault. */
   readonly definition?: (options: unknown) => ProtocolDefinition<unknown>
   /**
-   * True to explore only one of several equivalent runs (`noticed-steps.ts`). Two states also count as one if they
-   * differ only in the names of nodes that never propose. Default: true.
+   * True to reduce the search. A reduced search explores only one of several equivalent runs (`noticed-steps.ts`). It
+   * also merges states that differ only in the names of the non-proposing nodes. Default: true.
    */
   readonly isReduced?: boolean
   /**
-   * True to check that node states that are treated as equal really behave in the same way. If they do not, an error is
-   * thrown. Default: false.
+   * True to verify that node states that were merged as equivalent really behave the same way. The search throws if
+   * they do not. Default: false.
    */
   readonly checksMerged?: boolean
   /**
-   * The time at which the clocks begin, and the seed of the random generators. The result must not depend on either.
+   * `clockMs` is the time at which the clocks start, and `seed` is the seed of the random generators. The result must
+   * not depend on either.
    */
   readonly clockMs?: number
   readonly seed?: number
@@ -70,8 +71,9 @@ export interface ExploreOptions {
 const reportStates = 1 << 14
 
 /**
- * Explores all states within the bounds, or ends at the first violation. The trace of the violation is as short as
- * possible, counting only the steps that other nodes notice. Throws a RangeError if the core cannot be explored.
+ * Explores all states within the bounds, and stops at the first violation. The trace that leads to the violation is as
+ * short as possible, counting only the steps that send or decide something new. Throws a RangeError if the core cannot
+ * be explored.
  */
 export async function explore(bounds: Bounds, options: ExploreOptions = {}): Promise<Exploration> {
   const core = coreOf(bounds.core)
@@ -89,7 +91,7 @@ export async function explore(bounds: Bounds, options: ExploreOptions = {}): Pro
   return new Search(bounds, setting, options).run()
 }
 
-/** Returns quorums that are one node too small in phase 2. */
+/** Returns a version of `quorums` whose phase-2 quorums are one node too small. */
 function tooSmall(quorums: Quorums): Quorums {
   return { ...quorums, phase2: (nodes) => quorums.members.some((missing) => quorums.phase2(new Set([...nodes, missing]))) }
 }
@@ -105,9 +107,12 @@ class Search {
   readonly #table: StateTable
   readonly #valid: ReadonlySet<string>
   readonly #refinement: Refinement | undefined
-  /** Whether a set of sent messages was checked, by the number of the set. */
+  /** Whether each set of sent messages has been checked, indexed by the set's id. */
   readonly #checked: boolean[] = []
-  /** The possible steps, indexed by the number of the node state, and then by the messages that concern the node. */
+  /**
+   * A cache of the possible steps. The array index is the number that identifies a node state. The map key is the
+   * node's view: the messages that concern it.
+   */
   readonly #steps: Map<string, readonly NodeStep[]>[] = []
   readonly #actions: { readonly node: number; readonly inputs: readonly number[] }[] = []
   readonly #actionNumbers = new Map<string, number>()
@@ -193,7 +198,7 @@ class Search {
     }
   }
 
-  /** True if no more rounds were begun than the bounds allow. */
+  /** True if the number of rounds started is within the bounds. */
   #isWithin({ rounds }: SentSet): boolean {
     const { ballots, rounds: ofEach } = this.#bounds
     if (rounds.size > ballots) return false
@@ -209,7 +214,10 @@ class Search {
     return steps
   }
 
-  /** Returns the inputs that a node can get in its state `number`. `view` has the messages that concern the node. */
+  /**
+   * Returns the inputs that a node can receive in a given state. `number` identifies that state, and `view` contains
+   * the messages that concern the node.
+   */
   #inputsOf(node: number, number: number, view: string): number[] {
     const { proposers, values, crashes } = this.#bounds
     const id = this.#members[node]!
@@ -280,7 +288,10 @@ class Search {
   }
 }
 
-/** Returns all permutations that leave the nodes before `first` in place, except for the identity. */
+/**
+ * Returns all permutations of the nodes from index `first` onwards. The earlier nodes stay in place. The identity
+ * permutation is not included.
+ */
 function exchangesOf(nodes: number, first: number): Exchange[] {
   const fixed = Array.from({ length: Math.min(first, nodes) }, (_, at) => at)
   const rest = Array.from({ length: nodes - fixed.length }, (_, at) => fixed.length + at)

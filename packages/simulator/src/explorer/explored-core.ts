@@ -5,32 +5,40 @@ import type { SpecificationEvent } from '../specification/specification-event.ts
 import type { Bounds } from './bounds.ts'
 
 /**
- * What the explorer needs to know about a core. M is the type of its messages. Time stands still, except for a node
- * that waits: its clock then advances by `waitMs`. So every timeout in the options either never expires (`neverMs`) or
- * is well below `waitMs`.
+ * What the explorer needs to know about a core. M is the type of its messages. A node's clock stands still until the
+ * explorer lets the node wait, which advances the clock by `waitMs`. So each timeout in the options must either be well
+ * below `waitMs`, or never expire (`neverMs`).
  */
 export interface ExploredCore<M> {
   /** The default bounds of `pnpm explore`. A run within them takes a few minutes at most. */
   readonly bounds: Pick<Bounds, 'nodes' | 'proposers' | 'values' | 'ballots' | 'rounds' | 'slots'>
   readonly options: CoreOptions
-  /** True if the core has a leader. If so, only a leader is offered entries, because other nodes would forward them. */
+  /**
+   * True if the core has a leader. In that case, entries are offered only to a leader, because other nodes would just
+   * forward them.
+   */
   readonly hasLeader: boolean
-  /** True if a node can use a decision only with its header, which contains a term. If false, headers are ignored. */
+  /**
+   * True if a node needs a decision's header, which contains a term, in order to use the decision. If false, headers
+   * are ignored.
+   */
   readonly learnsHeaders: boolean
-  /** The messages that a node gets from every other node when it starts. */
+  /** The messages that a starting node receives from each of the other nodes. */
   greetings(boot: number): readonly M[]
   /**
    * Says what happens to a message:
    * - `sent`: it can be delivered from now on at any time, any number of times, or never.
    * - `lost`: it is left out, for example a heartbeat, or a message about an index above `slots`.
-   * - `refusal`: like `sent`, but it is left out if the receiver will not begin another round, because it would change
-   *   nothing.
+   * - `refusal`: like `sent`, unless each node is limited to one round. With that limit, the receiver cannot begin
+   *   another round, so the message would change nothing and is left out.
    * - `beyond`: the node has exceeded the bounds, so the search does not continue from this step.
-   * - An array: every peer answers with these messages at once. The answers must promise and reveal nothing. For
-   *   example, a pre-vote is always granted.
+   * - An array: every peer immediately answers with these messages. The answers must not promise or reveal anything.
+   *   For example, a pre-vote is always granted.
    */
   carry(message: M, slots: number): 'sent' | 'lost' | 'refusal' | 'beyond' | readonly M[]
-  /** Names the round that a message of this node begins. Undefined if it begins none. */
+  /**
+   * If this message from the node `from` begins a round, returns a name for that round. Otherwise returns undefined.
+   */
   roundOf(message: M, from: NodeId): string | undefined
   /**
    * Removes the parts of a digest that are ignored when node states are compared: times, and the state of the random
@@ -42,8 +50,8 @@ export interface ExploredCore<M> {
 }
 
 /**
- * Translates what a node does into events of its specification. If the node breaks a rule about writing, the functions
- * return a message instead.
+ * Translates what a node does into events of its specification. If the node breaks a rule for disk writes, the
+ * functions return an error message instead.
  */
 export interface SpecifiedSteps<M> {
   /** True if a node can propose the no-op. */

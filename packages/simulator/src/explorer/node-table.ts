@@ -20,12 +20,12 @@ export interface Transition {
   readonly broken: string | undefined
 }
 
-/** A permutation of the nodes. If element i is j, member i gets the name of member j. */
+/** A permutation of the members' names. If the element at index i is j, member i gets the name of member j. */
 export type Exchange = readonly number[]
 
 /**
- * At most this many nodes with the same number are compared with each other. Without a limit, there could be very many,
- * because their clocks differ.
+ * The maximum number of equivalent node states that `checkMerged` compares with each other. Equivalent states share one
+ * number in the table. The limit is needed because a great many states may differ only in their clocks.
  */
 const mergedMax = 4
 
@@ -34,14 +34,20 @@ export class NodeTable {
   readonly #sent: SentMessages
   readonly #exchanges: readonly Exchange[]
   readonly #numbers = new Map<string, number>()
-  /** The nodes by number. Undefined if the search reached only a permuted counterpart of the node. */
+  /**
+   * The node states, indexed by number. An element is undefined if the search has not reached that state itself, but
+   * only a permutation of it.
+   */
   readonly #nodes: (ExploredNode | undefined)[] = []
   readonly #transitions: (Transition | undefined)[][] = []
   readonly #images: (number | undefined)[][] = []
   readonly #inputs: NodeInput[] = []
   readonly #inputNumbers = new Map<string, number>()
   readonly #itemImages: (number | undefined)[][] = []
-  /** For each number, the different nodes that share it. Undefined if such nodes are not compared. */
+  /**
+   * For each number, the distinct node states that share it, for `checkMerged` to compare. Undefined if that check is
+   * off.
+   */
   readonly #merged: Map<string, ExploredNode>[] | undefined
 
   constructor(setting: NodeSetting, sent: SentMessages, exchanges: readonly Exchange[], checksMerged: boolean) {
@@ -55,7 +61,9 @@ export class NodeTable {
     return this.#nodes.filter((node) => node !== undefined).length
   }
 
-  /** A hash of all nodes. Explorations that found the same distinct nodes have the same hash. */
+  /**
+   * A hash of all node states in the table. Two explorations that found the same set of node states have the same hash.
+   */
   get textHash(): string {
     const texts = [...this.#numbers].flatMap(([text, number]) => (this.#nodes[number] === undefined ? [] : [text]))
     return hash('sha256', texts.toSorted().join('\n'))
@@ -90,8 +98,9 @@ export class NodeTable {
   }
 
   /**
-   * Checks that nodes with the same number react in the same way to every input that was tried. Returns how many nodes
-   * were compared with the first node that got the same number. Throws an error if two nodes differ.
+   * Checks that nodes with the same number react in the same way to every input that was tried. For each number, the
+   * later nodes are compared with the first one. Returns the number of comparisons. Throws an error if two nodes
+   * differ.
    */
   checkMerged(): number {
     let count = 0
@@ -113,7 +122,7 @@ export class NodeTable {
     return (transitions[input] ??= this.#compute(this.at(number), this.inputAt(input)))
   }
 
-  /** Returns the number of this node's counterpart under the permutation. */
+  /** Returns the number of the node state that results from applying the permutation `exchange` to the given state. */
   image(number: number, exchange: number): number {
     const images = (this.#images[number] ??= [])
     return (images[exchange] ??= this.#numberOf(
@@ -126,14 +135,14 @@ export class NodeTable {
     return (images[exchange] ??= this.#itemOf(this.#exchanged(this.#sent.item(number), exchange)))
   }
 
-  /** Returns what a node sent and decided when it started or took a step, as the numbers of items. */
+  /** Returns the item numbers of everything that a node sent and decided when it started or took a step. */
   itemsOf({ after, sent, decided, events }: NodeOutcome): string {
     const { explored } = this.#setting
     const messages = sent.flatMap(({ to: all, message }) =>
       all.map((to) => this.#itemOf({ kind: 'sent', from: after.id, to, message, round: explored.roundOf(message, after.id) })),
     )
     const decisions = decided.map((decision) => this.#itemOf({ kind: 'decided', ...decision }))
-    // `learned` events are omitted, because the decisions are items already.
+    // `learned` events are omitted, because each decision is already an item of its own.
     const others = events.filter(({ kind }) => kind !== 'learned')
     const seen = others.map((event) => this.#itemOf({ kind: 'event', from: after.id, event }))
     return sorted(String.fromCharCode(...messages, ...decisions, ...seen))

@@ -1,7 +1,7 @@
 /**
  * A node of an exploration: a core, its disk, and its pending writes. It is immutable, because each step is taken on a
  * copy. Writes and messages are handled as in `hosted-loglet.ts`: writes are applied in order, a message waits for the
- * writes emitted before it, and a restarted node gets what was durable.
+ * writes emitted before it, and a restarted node recovers only what was durable.
  */
 import { type Bytes, bytesEqual, bytesToHex, hexToBytes, type NodeId } from '@synod/codec'
 import type { Effect, Input, Protocol, ProtocolDefinition } from '@synod/consensus'
@@ -14,9 +14,9 @@ export type NodeInput =
   | { readonly kind: 'offer'; readonly value: number }
   /** Time passes for this node until all its timeouts have expired. */
   | { readonly kind: 'wait' }
-  /** The oldest write becomes durable, and the messages that waited for it leave. */
+  /** The oldest write becomes durable, and the messages that waited for it are sent. */
   | { readonly kind: 'sync' }
-  /** The node crashes, and restarts with what was durable. */
+  /** The node crashes, and restarts from its durable data. */
   | { readonly kind: 'restart' }
   /** The runtime fetched a decision from a peer. */
   | ({ readonly kind: 'learn' } & Decision)
@@ -24,17 +24,18 @@ export type NodeInput =
 export interface NodeSetting {
   readonly definition: ProtocolDefinition<unknown>
   readonly explored: ExploredCore<unknown>
-  /** Undefined if the core has no specification. */
+  /** Translates the core's steps into events of the specification. Undefined if the core has no specification. */
   readonly specified: SpecifiedSteps<unknown> | undefined
   readonly members: readonly NodeId[]
   readonly slots: number
   /** The maximum number of rounds that one node may begin. */
   readonly rounds: number
   readonly isApart: boolean
-  /** False if nothing ever reads the disk. If so, nodes that differ only in their disks count as equal. */
+  /** False if nothing ever reads the disk. In that case, nodes that differ only in their disks count as equal. */
   readonly isDiskRead: boolean
   /**
-   * The time at which the clocks begin, and the seed of the random generators. The result must not depend on either.
+   * `clockMs` is the time at which the clocks begin, and `seed` seeds the random generators. The result of an
+   * exploration must not depend on either.
    */
   readonly clockMs: number
   readonly seed: number
@@ -101,7 +102,7 @@ export class ExploredNode {
     this.#data = data
   }
 
-  /** Starts a node from its disk, which is empty at first. */
+  /** Starts a node from the contents of its disk. On the first start, the disk is empty. */
   static start(
     setting: NodeSetting,
     id: NodeId,
@@ -180,12 +181,15 @@ export class ExploredNode {
     return ExploredNode.#outcome(this.#setting, stepping)
   }
 
-  /** Returns a string that is equal only for nodes that are identical, including their times. */
+  /**
+   * Returns a key for comparing nodes exactly. Two nodes have the same key only if they are identical, including their
+   * times.
+   */
   exactText(): string {
     return `${this.#data.now} ${this.#data.core.digest()}`
   }
 
-  /** Returns a string that is equal for nodes that will always behave in the same way. */
+  /** Returns a key for comparing nodes. Nodes that will always behave in the same way have the same key. */
   text(rename: (node: NodeId) => NodeId, renamed: (message: unknown) => unknown): string {
     const { id, boot, core, disk, writes, offers, known } = this.#data
     const { explored, isDiskRead } = this.#setting
@@ -207,7 +211,8 @@ export class ExploredNode {
         ]
       : []
     const own = `${rename(id)} ${boot} ${offers} ${[...known].toSorted((left, right) => left - right).join()}`
-    // The core numbers its writes with tokens. Only the order of the pending writes matters, so the tokens are removed.
+    // The core identifies its writes by numeric tokens. Only the order of the pending writes matters, so the tokens are
+    // removed from the digest.
     const digest = explored.timeless(core.digest(rename))
     return [own, onDisk.join(), writes.length, writesText.join(), digest.replaceAll(/\w+Token:\d+/g, '')].join('\n')
   }

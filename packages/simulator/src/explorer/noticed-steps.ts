@@ -1,25 +1,27 @@
 /**
  * Finds the steps that other nodes can notice. Some steps neither send nor decide anything new, for example if a node
  * receives the first of several promises. Such a step can just as well be taken later, because messages can be
- * delivered at any time. So the search takes an unnoticed step only together with the node's next step that sends or
- * decides something, and only if the unnoticed step makes a difference to that next step. The search still reaches
+ * delivered at any time. So the search postpones an unnoticed step until the node's next step that sends or decides
+ * something. Even then, the search takes the unnoticed step only if it affects that next step. The search still reaches
  * every possible message and decision.
  */
 import type { SpecificationEvent } from '../specification/specification-event.ts'
 import type { NodeTable } from './node-table.ts'
 import { freshOf, sorted } from './sent-messages.ts'
 
-/** A step that other nodes can notice, combined with the unnoticed ones before it. */
+/** A step that other nodes can notice, combined with the unnoticed steps that lead up to it. */
 export interface NodeStep {
   readonly to: number
-  /** The items that are new to the node. */
+  /** The items (messages, decisions and events) of this step that are not yet in the node's view. */
   readonly items: string
   readonly events: readonly SpecificationEvent[]
   readonly inputs: readonly number[]
   readonly broken: string | undefined
 }
 
-/** A state that the node can reach without being noticed. */
+/**
+ * A state that the node can reach without sending or deciding anything new. Other nodes cannot notice such a change.
+ */
 interface Quiet {
   readonly number: number
   readonly depth: number
@@ -27,7 +29,10 @@ interface Quiet {
   readonly before: { readonly from: Quiet; readonly input: number }[]
 }
 
-/** Returns the inputs that a node can get when it has seen these items. */
+/**
+ * Returns the inputs that a node can receive. `number` identifies the node's state, and `view` contains the items that
+ * concern the node.
+ */
 type InputsOf = (number: number, view: string) => readonly number[]
 
 /**
@@ -65,8 +70,8 @@ export function noticedSteps(nodes: NodeTable, first: number, view: string, inpu
   return [...steps.values()]
 
   /**
-   * True if `input` has the same effect before `last` as after it, and `last` is still possible and unnoticed
-   * afterwards.
+   * True if the unnoticed input `last` can be postponed until after `input`. This requires that `input` has the same
+   * effect in either order. It also requires that, after `input`, `last` is still possible and still goes unnoticed.
    */
   function isSameLater(from: number, last: number, input: number, to: number, fresh: string): boolean {
     if (!inputsOf(from, view).includes(input)) return false
@@ -79,7 +84,10 @@ export function noticedSteps(nodes: NodeTable, first: number, view: string, inpu
   }
 }
 
-/** True if the node has waited and then did nothing. The search does not continue from such a step. */
+/**
+ * True if the input only lets time pass, and leaves the node with no pending writes. The search does not continue from
+ * such a step.
+ */
 function isIdle(nodes: NodeTable, input: number, to: number): boolean {
   return nodes.inputAt(input).kind === 'wait' && !nodes.at(to).hasWrites
 }

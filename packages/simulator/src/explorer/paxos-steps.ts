@@ -1,6 +1,6 @@
 /**
- * Translates the writes and messages of a Paxos core into events of the specification, and checks the rules about
- * writing.
+ * Translates the writes and messages of a Paxos core into events of the specification, and checks that the core follows
+ * the rules for disk writes.
  */
 import { bytesEqual, type Bytes } from '@synod/codec'
 import { decodeSlotHeader, type Ballot, type PaxosMessage } from '@synod/consensus-paxos'
@@ -42,10 +42,10 @@ export const paxosSteps = (hasNoops: boolean): SpecifiedSteps<PaxosMessage> => (
 })
 
 /**
- * Returns what is wrong with a write to a slot. A decided entry must not be replaced. Before the decision, the promised
- * ballot must not decrease, and the accepted ballot and entry may only change in a vote. A vote is a write in which the
- * accepted ballot equals the promised ballot and has not decreased. So the disk always agrees with the acceptor in the
- * model.
+ * Checks a write to a slot, and returns a description of the problem if it breaks one of these rules. A decided entry
+ * must not be replaced. Before the decision, the promised ballot must not decrease, and the accepted ballot and entry
+ * may only change in a vote. A vote is a write in which the accepted ballot equals the promised ballot and has not
+ * decreased. These rules ensure that the disk always agrees with the acceptor in the model.
  */
 function fallen({ disk, members }: SpecifiedNode, { index, header, entry }: Extract<StoreOperation, { op: 'slot' }>): string | undefined {
   const before = disk.slots.get(index)
@@ -73,8 +73,8 @@ function isPromised({ id, members, disk }: SpecifiedNode, ballot: Ballot, index:
 }
 
 /**
- * Returns the events of the votes that a message reports. A node that knows the decision agrees without a write,
- * because any higher ballot must have the same value.
+ * Returns the specification events for the votes that a message reports. A node that knows the decision may vote
+ * without writing to disk, because any higher ballot must have the same value.
  */
 function eventsOfVotes(
   node: SpecifiedNode,

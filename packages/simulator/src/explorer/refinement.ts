@@ -1,7 +1,7 @@
 /**
- * Compares an exploration with the model of the specification. Each set of messages and events corresponds to a state
- * of the model for each slot. Each step of a core corresponds to some steps of the model, or to none. The model numbers
- * the real ballots in their order. If a new ballot is lower than others, the higher ones get new numbers.
+ * Compares an exploration with the model of the specification. Each set of messages and events maps to one model state
+ * per slot. Each step of a core maps to zero or more steps of the model. The model numbers the real ballots in
+ * ascending order. So when a new ballot appears, any higher ballots are renumbered.
  */
 import { bytesToHex } from '@synod/codec'
 import type { Quorums } from '@synod/consensus'
@@ -14,9 +14,12 @@ import { entryOf, noop } from './node.ts'
 import type { SentSet } from './sent-messages.ts'
 
 export interface Compared {
-  /** Element n counts the core's steps that correspond to n steps of the specification. */
+  /** A histogram: element n counts the core steps that correspond to exactly n steps of the specification. */
   readonly stepCounts: readonly number[]
-  /** Undefined if the model has too many states to enumerate. */
+  /**
+   * How many of the model's reachable states the exploration covered. Undefined if the model has too many states to
+   * enumerate.
+   */
   readonly coverage: { readonly covered: number; readonly states: number } | undefined
 }
 
@@ -29,7 +32,7 @@ interface Projected {
   readonly starts: readonly Start[]
 }
 
-/** A model with more ballots has too many states to enumerate. */
+/** The model's states are enumerated only up to this many ballots. With more ballots, there are too many states. */
 const enumeratedBallotsMax = 3
 
 export class Refinement {
@@ -39,14 +42,14 @@ export class Refinement {
   readonly #members: readonly string[]
   readonly #values = new Map<string, number>()
   /**
-   * The states of the model for each set of messages, by the number of the set. Many sets have the same states, which
-   * are stored only once.
+   * The model states for each set of messages, indexed by the id of the set. Many sets have the same states, and those
+   * states are stored only once.
    */
   readonly #projected: Projected[] = []
   readonly #distinct = new Map<string, Projected>()
   /**
-   * How many model steps correspond to each step of the core. Indexed by the numbers of the sets before and after the
-   * step.
+   * How many model steps correspond to each step of the core. Indexed first by the id of the message set before the
+   * step, and then by the id of the set after it.
    */
   readonly #steps: Map<number, number>[] = []
   readonly #stepCounts: number[] = []
@@ -69,7 +72,10 @@ export class Refinement {
     this.#project(empty, { states: Array.from({ length: bounds.slots }, () => this.#model.initial()), starts: [] })
   }
 
-  /** If an event is not a step of the specification, returns the reason. Otherwise returns undefined. */
+  /**
+   * Checks that each event is a step of the specification. Returns the reason if the check fails, and undefined if it
+   * passes.
+   */
   compare(before: SentSet, after: SentSet, events: readonly SpecificationEvent[]): string | undefined {
     const known = (this.#steps[before.id] ??= new Map())
     const counted = known.get(after.id)
@@ -88,8 +94,8 @@ export class Refinement {
   }
 
   /**
-   * Returns the figures of the comparison. If a state of the model was visited, the states that differ from it only in
-   * the names of nodes, values and ballots also count as visited.
+   * Returns the statistics of the comparison. A state of the model also counts as visited if it differs from a visited
+   * state only in the names of nodes, values and ballots.
    */
   compared(): Compared {
     return { stepCounts: this.#stepCounts, coverage: this.#coverage() }
@@ -117,7 +123,10 @@ export class Refinement {
     this.#stepCounts[steps] = (this.#stepCounts[steps] ?? 0) + 1
   }
 
-  /** Copies the states, adds the ballots that begin now, and numbers all ballots again. */
+  /**
+   * Returns a copy of the states in which the ballots started by `events` have been added and all ballots have been
+   * renumbered.
+   */
   #withStarts(from: Projected, events: readonly SpecificationEvent[]): Projected {
     const starts = [...from.starts]
     for (const event of events)
@@ -128,8 +137,8 @@ export class Refinement {
   }
 
   /**
-   * Performs the event in the model if it concerns this slot. Returns the number of steps, or why the event is not
-   * possible.
+   * Performs the event in the model if it concerns this slot. Returns the number of model steps taken, or the reason
+   * why the event is not possible.
    */
   #take(state: ModelState, index: number, event: SpecificationEvent, starts: readonly Start[]): number | string {
     const model = this.#model
@@ -171,8 +180,8 @@ export class Refinement {
         if (model.proposal(state, ballot) !== this.#values.get(event.value)) return 'that is not the value of the 2a'
         return perform({ kind: 'accept', acceptor, ballot }, isAccepted, 'there is no such 2a, or it has promised a higher ballot')
       case 'says2b': {
-        // The node knows the decision. If this ballot has the chosen value, the vote changes nothing. Otherwise, it
-        // must be a possible step.
+        // The node that sent this vote may already know the decision. If this ballot proposed the chosen value, the
+        // vote changes nothing. Any other vote must be a valid step of the model.
         const isDone = isAccepted || model.chosen(state).has(model.proposal(state, ballot))
         return perform({ kind: 'accept', acceptor, ballot }, isDone, 'there is no such 2a, or it has promised a higher ballot')
       }

@@ -1,7 +1,7 @@
 /**
  * Everything that was sent and decided, as sets that only grow. A message in a set can be delivered at any time, any
- * number of times, or never. Equal sets are stored only once, under a number. So whatever depends on a set is computed
- * only once.
+ * number of times, or never. Each distinct set is stored only once and given an id, so anything derived from a set is
+ * computed only once.
  */
 import type { NodeId } from '@synod/codec'
 import type { SpecificationEvent } from '../specification/specification-event.ts'
@@ -22,17 +22,26 @@ export type Item =
 
 export interface SentSet {
   readonly id: number
-  /** The numbers of the items in ascending order, each encoded as one character. */
+  /**
+   * The items in this set, as a string with one character per item. Each character code is an item's id, and the ids
+   * are in ascending order.
+   */
   readonly items: string
   /** The node that began each round. */
   readonly rounds: ReadonlyMap<string, NodeId>
   /** For each node, the items that concern it: what it sent, what was sent to it, and all decisions. */
   readonly views: readonly string[]
-  /** For each permutation of the nodes, the number of the set that this one becomes. */
+  /**
+   * A cache, indexed by permutation of the nodes. Each element is the `id` of the set that this set becomes under that
+   * permutation.
+   */
   readonly images: (number | undefined)[]
 }
 
-/** The number of an item is stored as a character, and must not be a surrogate. */
+/**
+ * The maximum number of items. Each item's id is stored as a character code, so the ids must stay below the UTF-16
+ * surrogate range.
+ */
 const itemsMax = 0xd7ff
 
 export class SentMessages {
@@ -68,7 +77,7 @@ export class SentMessages {
     return this.#items.filter((item) => item.kind === 'decided')
   }
 
-  /** Returns the number of an item. Items with equal texts have the same number. */
+  /** Returns the item's numeric id, and assigns one if the item is new. Items with the same `text` have the same id. */
   number(item: Item, text: string): number {
     const known = this.#numbers.get(text)
     if (known !== undefined) return known
@@ -98,7 +107,7 @@ export class SentMessages {
     return created
   }
 
-  /** Returns the set in which each item is replaced by another one. */
+  /** Returns the set that results from applying `change` to each item. */
   mapped(set: SentSet, change: (number: number) => number): SentSet {
     return this.add(this.empty, sorted(String.fromCharCode(...numbersOf(set.items).map(change))))
   }
@@ -108,7 +117,7 @@ export function numbersOf(items: string): number[] {
   return Array.from({ length: items.length }, (_, at) => items.charCodeAt(at))
 }
 
-/** Returns the items that are not in `others`. */
+/** Returns the items that are in `items` but not in `others`. */
 export function freshOf(items: string, others: string): string {
   let fresh = ''
   for (let at = 0; at < items.length; at++) if (!others.includes(items[at]!)) fresh += items[at]
@@ -120,7 +129,7 @@ export function sorted(items: string): string {
   return [...new Set(items)].toSorted().join('')
 }
 
-/** Merges two ascending strings that have no item in common. */
+/** Merges two strings of items that are each in ascending order and have no item in common. */
 function merged(left: string, right: string): string {
   let all = ''
   let from = 0

@@ -1,6 +1,6 @@
 /**
- * The states, in the order in which they were found. Each state is a few numbers. The table is an open-addressing hash
- * table in flat arrays. It needs about 40 bytes for a state of three nodes.
+ * The states that the explorer has found, in order of discovery. Each state consists of a few numbers. The states are
+ * stored in an open-addressing hash table made of flat arrays. With three nodes, a state takes about 40 bytes.
  */
 
 const none = -1
@@ -27,8 +27,8 @@ export class StateTable {
   }
 
   /**
-   * Adds a state and returns its number, or returns -1 if the table already has the state. Call `setAction` to record
-   * the action that led to the state.
+   * Adds a state and returns its index in the table. Returns -1 if the table already has the state. Call `setAction` to
+   * record the action that led to the state.
    */
   add(state: Int32Array, parent: number): number {
     const bucket = this.#find(state)

@@ -15,7 +15,7 @@ const twoRounds: Bounds = {
 }
 const crash = { proposers: 1, crashes: 1, isApart: true }
 
-/** The explorations that have to notice planted faults, by name. The first two explore Basic Paxos. */
+/** The explorations that must detect planted faults, keyed by name. The first two explore Basic Paxos. */
 export const explorations: Readonly<Record<string, Bounds>> = {
   'two rounds': twoRounds,
   'two rounds and a crash': { ...twoRounds, ...crash },

@@ -26,7 +26,8 @@ const explored = async (): Promise<ExplorerReport> => {
     const { states, violation } = await explore(bounds, { onProgress: ({ states: now }) => (seen = now) })
     return { states, violation: violation?.what }
   } catch (error) {
-    // The core found the broken invariant itself. The number of states is approximate.
+    // If the core itself found a broken invariant, report it as a violation. In that case, the number of states comes
+    // from the last progress report, so it is approximate.
     if (!(error instanceof Error) || !error.message.startsWith('an invariant of consensus is broken')) throw error
     return { states: seen, violation: error.message }
   }

@@ -1,4 +1,7 @@
-/** Known kinds of faults in features that do not exist yet. They are listed, but not counted. */
+/**
+ * Known kinds of faults that cannot be planted yet, because the features that they affect do not exist. They are
+ * listed, but not counted.
+ */
 import type { FaultNotYet } from './planted-fault.ts'
 
 export const faultsNotYet: readonly FaultNotYet[] = [

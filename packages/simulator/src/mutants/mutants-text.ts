@@ -2,7 +2,7 @@
 import type { FaultNotYet } from './planted-fault.ts'
 import { isSound, type MutantsResult, type Tried } from './run-mutants.ts'
 
-/** Formats the result of one killer as a line. */
+/** Formats the result of one killer (a check that must detect a planted fault) as a line of text. */
 export function triedText({ fault, killer, seconds, trial, error }: Tried): string {
   const name = (fault ?? 'the unchanged product').padEnd(nameWidth)
   const time = `${seconds.toFixed(1)} s`.padStart(8)
@@ -32,7 +32,10 @@ export function resultText(result: MutantsResult, notYet: readonly FaultNotYet[]
 const nameWidth = 42
 const whatMax = 110
 
-/** The name of a fault appears only on its first line. */
+/**
+ * Formats the results for one fault, with one line for each killer. The name of the fault appears only on the first
+ * line.
+ */
 function linesOf(tried: readonly Tried[]): string[] {
   return tried.map((one, at) => (at === 0 ? triedText(one) : ' '.repeat(nameWidth) + triedText(one).slice(nameWidth)))
 }

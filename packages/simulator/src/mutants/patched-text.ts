@@ -5,7 +5,7 @@ export class PatchError extends Error {
   override readonly name = 'PatchError'
 }
 
-/** Applies the patches that belong to `file` to its text. Throws a PatchError if one does not fit. */
+/** Applies the patches for `file` to the file's text. Throws a PatchError if a patch does not apply. */
 export function patchedText(file: string, text: string, patches: readonly Patch[]): string {
   return patches.reduce((before, patch) => (patch.file === file ? replaced(before, patch) : before), text)
 }
@@ -21,7 +21,10 @@ function replaced(text: string, { file, find, replace }: Patch): string {
   return text.replace(pattern, () => replace)
 }
 
-/** Matches the same tokens, however they are formatted: white space, line breaks and trailing commas are ignored. */
+/**
+ * Returns a pattern that matches the tokens of `code`, however they are formatted. White space, line breaks and
+ * trailing commas are ignored.
+ */
 function patternOf(code: string): RegExp {
   const tokens = code.match(/\w+|[^\w\s]/g) ?? []
   const isWord = (token: string | undefined): boolean => token !== undefined && /^\w/.test(token)

@@ -8,7 +8,10 @@ import { patchedText } from './patched-text.ts'
 import type { Patch } from './planted-fault.ts'
 import { pathInRepository } from './repository.ts'
 
-/** Returns the patched files that were not loaded yet. The set shrinks as they are loaded. */
+/**
+ * Installs the patches. Returns the set of their target files that have not been loaded yet. The set shrinks as the
+ * files are loaded.
+ */
 export function plantPatches(patches: readonly Patch[]): ReadonlySet<string> {
   const left = new Set(patches.map(({ file }) => file))
   if (patches.length === 0) return left

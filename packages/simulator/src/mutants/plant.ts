@@ -2,8 +2,8 @@ import { faultNamed } from './all-faults.ts'
 import { plantPatches } from './plant-patches.ts'
 
 /**
- * Plants faults in this thread. Call the returned function when everything is loaded. It throws an error if a patched
- * file was not loaded. `plant` itself throws a RangeError for an unknown name.
+ * Plants faults in this thread. Call the returned function when everything is loaded. That function throws an error if
+ * a patched file was not loaded. `plant` itself throws a RangeError for an unknown name.
  */
 export function plant(names: readonly string[]): () => void {
   const left = plantPatches(names.flatMap((name) => faultNamed(name).patches))

@@ -10,8 +10,8 @@ export interface Patch {
   /** The path from the root of the repository. */
   readonly file: string
   /**
-   * Code that occurs in the file exactly once. Formatting does not matter. If the code does not occur exactly once,
-   * that is an error, so the list stays up to date.
+   * The code to replace. It must occur in the file exactly once, ignoring formatting. Any other count is an error,
+   * which keeps the list of faults up to date.
    */
   readonly find: string
   readonly replace: string
@@ -20,7 +20,7 @@ export interface Patch {
 export type Killer =
   /** One of the seeds from 1 to `seedsMax` ends with a violation. */
   | { readonly by: 'seeds'; readonly mode: Mode; readonly seedsMax: number }
-  /** A state within the bounds violates an invariant. */
+  /** The explorer finds a state within the bounds that violates an invariant. */
   | { readonly by: 'explorer'; readonly bounds: Bounds }
   /**
    * A test fails. `test` is the beginning of its title, and may match several tests. `file` is in the `test` folder of
@@ -33,7 +33,7 @@ export interface PlantedFault {
   /** The rule that the fault breaks, in plain words. */
   readonly breaks: string
   readonly patches: readonly Patch[]
-  /** Each killer has to notice the fault. */
+  /** The checks (seeds, explorations or tests) that must detect the fault. It is not enough if only some of them do. */
   readonly killers: readonly Killer[]
 }
 
@@ -41,6 +41,6 @@ export interface PlantedFault {
 export interface FaultNotYet {
   readonly name: string
   readonly breaks: string
-  /** The missing part of the product. */
+  /** The part of the product that has to be built before this fault can be planted. */
   readonly needs: string
 }

@@ -1,7 +1,8 @@
 /**
- * Tries every killer of every fault, and then the same killers on the unchanged product. A fault that is not noticed
- * means that the harness has a gap. A killer that reports a problem in the unchanged product is wrong. Each killer runs
- * in its own thread or process, and `lanes` of them run at the same time.
+ * Plants each fault and runs its killers, which are the checks that must detect it. Then runs the same killers on the
+ * unchanged product. A fault that is not noticed means that the harness has a gap. A killer that reports a problem in
+ * the unchanged product is wrong. Each killer runs in its own thread or process, and `lanes` of them run at the same
+ * time.
  */
 import { boundsText, type Bounds } from '../explorer/bounds.ts'
 import { canaries, faultNamed } from './all-faults.ts'
@@ -12,9 +13,9 @@ import { seedsUpTo, trySeeds, type SeedToTry } from './try-seeds.ts'
 import { tryTests } from './try-tests.ts'
 
 export interface RunMutantsOptions {
-  /** The names of the faults to try. The canaries are always tried as well. */
+  /** The names of the faults to try. The canaries (faults that test the harness itself) are always tried as well. */
   readonly names: readonly string[]
-  /** How many killers run at the same time. */
+  /** How many killers (checks that must detect a fault) run at the same time. */
   readonly lanes: number
   readonly onTried?: (tried: Tried, done: number, of: number) => void
 }
@@ -30,16 +31,19 @@ export interface Tried {
 }
 
 export interface MutantsResult {
-  /** One result for each killer, in the order of the names. The canaries come first. */
+  /**
+   * One result for each killer of each fault. The canaries (faults that test the harness itself) come first, followed
+   * by the faults in the order of `names`.
+   */
   readonly tried: readonly Tried[]
-  /** The results for the unchanged product. No killer may notice anything. */
+  /** The results for the unchanged product. No killer should report a problem here. */
   readonly unpatched: readonly Tried[]
   readonly seconds: number
 }
 
 /**
- * To save time, the explorer stops after this many states of the unchanged product. The explorer finds its planted
- * faults after far fewer states.
+ * On the unchanged product, the explorer stops after this many states to save time. It needs far fewer states to find
+ * the planted faults.
  */
 const unpatchedStatesMax = 100_000
 const seedsAtATime = 30
@@ -88,7 +92,8 @@ function attempt(killer: Killer, faultsPlanted: readonly string[]): Promise<Tria
 }
 
 /**
- * Returns jobs for the unchanged product. They run the seeds that noticed a fault. These seeds must now find nothing.
+ * Returns jobs that rerun seeds on the unchanged product, where they must find nothing. Only the seeds that detected a
+ * fault are rerun.
  */
 function unpatchedSeeds(tried: readonly Tried[]): Job[] {
   const seeds = new Map<string, SeedToTry>()
@@ -110,7 +115,7 @@ function unpatchedBounds(killers: readonly Killer[]): Job[] {
   }))
 }
 
-/** Groups the tests of a file into one job. */
+/** Returns the jobs that run the killers' tests on the unchanged product, with one job for each test file. */
 function unpatchedTests(killers: readonly Killer[]): Job[] {
   const files = new Map<string, { readonly folder: string; readonly file: string; readonly titles: Set<string> }>()
   for (const killer of killers) {

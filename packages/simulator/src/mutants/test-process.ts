@@ -17,7 +17,7 @@ export interface TestTask {
 }
 
 export interface TestReport {
-  /** Full titles, including those of the groups. */
+  /** The full titles of the tests that passed, including the titles of their groups. */
   readonly passed: readonly string[]
   readonly failed: readonly { readonly title: string; readonly message: string }[]
   /** Errors that occurred outside the tests while they ran. */
@@ -29,7 +29,7 @@ export interface TestReport {
 const testMsMax = 60_000
 const pollMsMax = 10_000
 
-// The parent process has ended.
+// Exit when the parent process ends.
 process.once('disconnect', () => process.exit(1))
 process.once('message', (task: TestTask) => {
   run(task).then(

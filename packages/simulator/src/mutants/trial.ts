@@ -1,15 +1,18 @@
-/** The result of running one killer against one fault. */
+/** The result of running one killer against one planted fault. A killer is a check that has to notice the fault. */
 import type { Mode } from '../cores/index.ts'
 
 export interface Trial {
   /** True if the killer noticed the fault. */
   readonly isKilled: boolean
-  /** The number of seeds, states or tests that were needed, or that were tried without success. */
+  /**
+   * The number of seeds, states or tests that it took to detect the fault. If the fault was not detected, the number
+   * that were tried.
+   */
   readonly count: number
   readonly unit: 'seeds' | 'states' | 'tests'
   /** The killer's finding in one line. Empty if it noticed nothing. */
   readonly what: string
-  /** The seed that noticed the fault. The unchanged product has to pass it. */
+  /** The seed that detected the fault. The same seed must pass on the unchanged product. */
   readonly seed?: { readonly mode: Mode; readonly seed: number }
 }
 
@@ -22,7 +25,11 @@ export class TrialError extends Error {
   override readonly name = 'TrialError'
 }
 
-/** Throws an error if the patched code uses an undefined name. Without this check, the fault would count as noticed. */
+/**
+ * Throws a TrialError if the killer's finding looks like a programming error in the patch: an undefined or redeclared
+ * name, a call of something that is not a function, or a property read on undefined or null. Without this check, a
+ * broken patch would count as a detected fault.
+ */
 export function requireSoundPatch(what: string): void {
   if (/is not defined|is not a function|Cannot read properties of|has already been declared/.test(what))
     throw new TrialError(`the patch itself is broken: ${firstLine(what)}`)

@@ -6,8 +6,8 @@ import { firstLine, requireSoundPatch, TrialError, type Trial } from './trial.ts
 const exploreMsMax = 240_000
 
 /**
- * Explores a core within the bounds, in a thread that has the faults planted. A broken invariant that the core reports
- * itself counts as a violation.
+ * Explores a core within the bounds, in a thread that has the faults planted. If the core itself reports a broken
+ * invariant, that also counts as a violation.
  */
 export async function tryExplorer(bounds: Bounds, faultsPlanted: readonly string[]): Promise<Trial> {
   const { states, violation } = await explored({ bounds, faultsPlanted })
@@ -26,7 +26,7 @@ function explored(task: ExplorerTask): Promise<ExplorerReport> {
     }
     worker.once('message', (report: ExplorerReport) => end(() => resolve(report)))
     worker.once('error', (error) => end(() => reject(new TrialError(String(error), { cause: error }))))
-    // This has no effect if one of the other events came first.
+    // If a `message` or `error` event has already settled the promise, this has no effect.
     worker.once('exit', () => end(() => reject(new TrialError('the thread of the explorer ended early'))))
   })
 }

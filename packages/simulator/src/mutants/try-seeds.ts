@@ -8,7 +8,10 @@ export interface SeedToTry {
   readonly seed: number
 }
 
-/** Runs the seeds one after another until one ends with a violation, in a thread that has the faults planted. */
+/**
+ * Runs the seeds one after another until one ends with a violation. They run in a thread whose code is patched with the
+ * faults in `faultsPlanted`.
+ */
 export async function trySeeds(seeds: Iterable<SeedToTry>, faultsPlanted: readonly string[]): Promise<Trial> {
   let count = 0
   let found: SeedReport | undefined

@@ -5,8 +5,8 @@ import type { TestReport, TestTask } from './test-process.ts'
 const testsMsMax = 180_000
 
 /**
- * Runs those tests in a file whose titles begin with one of `titles`. A title can be given with or without the title of
- * its group. The tests run in a process that has the faults planted.
+ * Runs the tests in `file` that have a title beginning with one of `titles`. A title can be given with or without the
+ * title of its group. The tests run in a process in which the faults have been planted.
  */
 export async function tryTests(folder: string, file: string, titles: readonly string[], faultsPlanted: readonly string[]): Promise<Trial> {
   const { passed, failed, outside, faults } = await reported({ folder, file, titles, faultsPlanted })
@@ -40,7 +40,7 @@ function reported(task: TestTask): Promise<TestReport> {
       resolve(report)
     })
     child.once('error', (error) => reject(new TrialError(String(error), { cause: error })))
-    // This has no effect if a message came first.
+    // If a message has already settled the promise, this rejection has no effect.
     child.once('exit', (code) => {
       clearTimeout(late)
       reject(new TrialError(`${task.folder}/test/${task.file} ended early (${code}): ${errors}`))

@@ -2,7 +2,7 @@ import { ballotText, type Report, type SpecificationEvent } from './specificatio
 
 const shownMax = 24
 
-/** Formats an event for people: `1b n2 2.n1.1, votes 1=1.n3.1:76`. */
+/** Formats an event as human-readable text: `1b n2 2.n1.1, votes 1=1.n3.1:76`. */
 export function eventText(event: SpecificationEvent): string {
   switch (event.kind) {
     case '1a':
@@ -36,7 +36,7 @@ function reportText({ decidedThrough, decided, votes }: Report): string {
   return `${known === '' ? '' : `decided ${known}, `}votes ${said.length === 0 ? 'none' : said.join(' ')}`
 }
 
-/** Formats a value of `valueOf`, as text if it is printable. */
+/** Formats a string that `valueOf` returned: as text if its bytes are printable, and otherwise in hexadecimal. */
 export function valueText(value: string): string {
   const [hex = ''] = value.split('…')
   const bytes = hex.match(/../g)?.map((byte) => Number.parseInt(byte, 16)) ?? []

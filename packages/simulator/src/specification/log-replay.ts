@@ -48,7 +48,7 @@ export class LogReplay {
     return index <= node.learnedThrough || node.learned.has(index)
   }
 
-  /** Returns why the step is not allowed, or undefined. */
+  /** Records that the node applies this slot. Returns the reason if that step is not allowed, or undefined if it is. */
   apply(name: NodeId, index: Index): string | undefined {
     const node = this.#node(name)
     if (!this.knows(name, index)) return 'it does not know that this slot is decided'

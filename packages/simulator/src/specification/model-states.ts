@@ -8,8 +8,8 @@ export interface ModelStates {
 }
 
 /**
- * Enumerates all reachable states, breadth-first. Throws an error if there are more than `statesMax`, or if two values
- * are chosen, which is only possible if some quorums have no node in common.
+ * Enumerates all reachable states, breadth-first. Throws an error if there are more than `statesMax` states, or if two
+ * values are chosen. Two values can be chosen only if some quorums have no node in common.
  */
 export function modelStates(model: PaxosModel, statesMax = 2_000_000): ModelStates {
   const initial = model.initial()

@@ -26,7 +26,7 @@ export interface ModelSize {
 }
 
 /**
- * The numbers of a state, in this order:
+ * A state of the model, as an array of numbers in this order:
  *
  * - the promise of each acceptor
  * - the ballot of each acceptor's vote
@@ -72,7 +72,7 @@ export class PaxosModel {
     return new Int32Array(this.#length)
   }
 
-  /** Equal states have equal keys. */
+  /** Returns a string that identifies the state. Equal states have equal keys. */
   key(state: ModelState): string {
     return String.fromCharCode(...state)
   }
@@ -89,14 +89,17 @@ export class PaxosModel {
     return state[this.#started + ballot - 1] === 1
   }
 
-  /** Returns the vote that the 1b message reported, or undefined if no such message was sent. */
+  /**
+   * Returns the vote that the acceptor reported in its 1b message for this ballot, or undefined if it sent no such
+   * message.
+   */
   report(state: ModelState, acceptor: number, ballot: number): Vote | undefined {
     const report = state[this.#pair(this.#promises, acceptor, ballot)]! - 1
     const values = this.size.values + 1
     return report < 0 ? undefined : { ballot: Math.floor(report / values), value: report % values }
   }
 
-  /** Returns the value of the 2a message, or 0 if there was none. */
+  /** Returns the value proposed in this ballot's 2a message, or 0 if no such message was sent. */
   proposal(state: ModelState, ballot: number): number {
     return state[this.#proposals + ballot - 1]!
   }
@@ -147,7 +150,7 @@ export class PaxosModel {
     }
   }
 
-  /** Returns all possible actions. */
+  /** Yields every action that is enabled in this state. */
   *actions(state: ModelState): Generator<ModelAction> {
     const { acceptors, ballots, values } = this.size
     for (let ballot = 1; ballot <= ballots; ballot++) {
@@ -159,7 +162,7 @@ export class PaxosModel {
     }
   }
 
-  /** A value is chosen if a phase-2 quorum has accepted it under one ballot. */
+  /** Returns the chosen values. A value is chosen if a phase-2 quorum has accepted it under one ballot. */
   chosen(state: ModelState): Set<number> {
     const chosen = new Set<number>()
     for (let ballot = 1; ballot <= this.size.ballots; ballot++) if (this.isChosenAt(state, ballot)) chosen.add(this.proposal(state, ballot))
@@ -200,7 +203,7 @@ export class PaxosModel {
     return named
   }
 
-  /** Renames acceptors. */
+  /** Returns a copy of the state in which each acceptor `a` is renamed to `acceptorOf[a]`. */
   rename(state: ModelState, acceptorOf: readonly number[]): ModelState {
     const { acceptors, ballots } = this.size
     const named = state.slice()

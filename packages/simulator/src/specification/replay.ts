@@ -1,8 +1,9 @@
 /**
- * Replays a recorded run through the specification. Each slot is a state of the Paxos model (A). It is an error if the
- * model does not allow a step, or if a claim is not true in the model at that moment. docs/specification.md lists both.
- * A leader's 1a covers all slots starting at its index, and so do the promises that answer it. `log-replay.ts` checks
- * the log that is built on top of the slots (B).
+ * Replays a recorded run through the specification. Part (A) of the specification is the Paxos model, with one state
+ * for each slot. It is an error if the model does not allow a step. It is also an error if a claim (what a node reports
+ * about its own state) is not true in the model at that moment. docs/specification.md lists the steps and the claims. A
+ * leader's 1a covers all slots starting at its index, and so do the promises that answer it. `log-replay.ts` checks
+ * part (B), the log that is built on top of the slots.
  */
 import type { Quorums } from '@synod/consensus'
 import type { Ballot } from '@synod/consensus-paxos'
@@ -22,7 +23,9 @@ export interface Replayed {
   readonly ballots: number
   /** Steps of the model. One event can be a step for several slots. */
   readonly steps: number
-  /** The number of events that changed no slot: claims, and repeated steps. */
+  /**
+   * The number of events that changed no slot: repeated steps, and claims (what a node reports about its own state).
+   */
   readonly stutters: number
   /** Slots with a chosen value. */
   readonly chosen: number
@@ -43,7 +46,10 @@ export class SpecificationError extends Error {
   }
 }
 
-/** Throws a SpecificationError that quotes the first event that is not allowed. */
+/**
+ * Replays the trace through the specification. If an event is not allowed, throws a SpecificationError that quotes the
+ * first such event.
+ */
 export function replay(trace: readonly SpecificationEvent[], quorums: Quorums): Replayed {
   const replaying = new Replay(trace, quorums)
   for (const [at, event] of trace.entries()) {
@@ -56,9 +62,9 @@ export function replay(trace: readonly SpecificationEvent[], quorums: Quorums): 
 class Replay {
   readonly #quorums: Quorums
   readonly #slots = new Map<Index, SlotReplay>()
-  /** The slots that the 1a of each ballot covers. */
+  /** For each ballot, the range of slots that its 1a (prepare) message covers. */
   readonly #covered = new Map<string, { readonly from: Index; readonly through: Index }>()
-  /** The durable promise of each node, if one promise covers every slot. */
+  /** The durable promise of each node. Used only in runs where a single promise covers every slot. */
   readonly #floors = new Map<NodeId, Ballot>()
   readonly #isSuffix: boolean
   readonly #ballots: number
@@ -204,8 +210,8 @@ class Replay {
   }
 
   /**
-   * A crash changes nothing in the model. All promises and votes of the acceptor must still be there, and so must all
-   * slots that the state machine had applied.
+   * A crash changes nothing in the model. After the restart, all of the acceptor's promises and votes must still be on
+   * its disk, and so must all slots that the state machine had applied.
    */
   #onRestart({ node, promised, decidedThrough, slots }: Event<'restarts'>): string | undefined {
     this.#restarts++
@@ -226,8 +232,9 @@ class Replay {
   }
 
   /**
-   * If one promise covers every slot, the write of a vote also raises this promise. So each vote and each promise that
-   * a node sends must have the ballot of its latest promise.
+   * Checks that the node may send a vote or promise with this ballot. Returns undefined if it may, and otherwise the
+   * reason. The check applies only if a single promise covers every slot. In that case, writing a vote also raises that
+   * promise. So every vote and promise that a node sends must have the ballot of the node's latest promise.
    */
   #belowFloor(node: NodeId, ballot: Ballot): string | undefined {
     if (!this.#isSuffix) return undefined

@@ -1,4 +1,7 @@
-/** One slot of a replay. It is a state of the model, in which the ballots and values of this slot are numbered. */
+/**
+ * Replays one slot. It holds a state of the model, and maps the slot's ballots and values to the numbers that the model
+ * uses.
+ */
 import type { Ballot } from '@synod/consensus-paxos'
 import type { Index } from '@synod/log'
 import type { ModelAction, ModelState, PaxosModel } from './paxos-model.ts'
@@ -48,7 +51,10 @@ export class SlotReplay {
     this.#perform({ kind: 'start', ballot: this.#rank(ballot) })
   }
 
-  /** This method and the following ones return why the step is not allowed, or undefined. */
+  /**
+   * Replays a promise. Like the methods below, it returns the reason why the model does not allow the step, or
+   * undefined if the step is allowed.
+   */
   promise(acceptor: number, ballot: Ballot): string | undefined {
     const rank = this.#rank(ballot)
     if (rank === 0 || !this.#model.isStarted(this.#state, rank)) return `there was no 1a of this ballot for slot ${this.index}`
@@ -74,8 +80,8 @@ export class SlotReplay {
   }
 
   /**
-   * Checks a promise that was sent. It must be durable, and must report the acceptor's vote. If the slot is decided, it
-   * may report the decision instead.
+   * Checks a promise that was sent. The promise must be durable, and must report the acceptor's vote. If the slot is
+   * decided, the promise may report the decision instead.
    */
   comparePromise(acceptor: number, ballot: Ballot, { decidedThrough, decided, votes }: Report): string | undefined {
     if (this.#model.promised(this.#state, acceptor) !== this.#rank(ballot)) return `its promise is not durable for slot ${this.index}`
@@ -93,9 +99,10 @@ export class SlotReplay {
   }
 
   /**
-   * Checks a vote that was sent. The vote must be durable, unless the node knows the decision, in which case the node
-   * agrees without a write. If the ballot is at or above the one that chose the value, the vote changes nothing,
-   * because the value is the same. If the ballot is lower, the model must allow the vote as a new step.
+   * Checks a vote that was sent. The vote must be durable, unless the node knows the decision. In that case, the node
+   * votes without writing to disk, and the check depends on the ballot. If the ballot is at or above the ballot that
+   * chose the value, the vote changes nothing, because the value is the same. If the ballot is lower, the model must
+   * allow the vote as a new step.
    */
   compareVote(acceptor: number, ballot: Ballot, isKnown: boolean): string | undefined {
     const rank = this.#rank(ballot)
@@ -106,8 +113,8 @@ export class SlotReplay {
   }
 
   /**
-   * Compares the disk after a restart with the model, for a slot whose decision the node does not know. If `isSuffix`
-   * is true, promises are not stored for each slot.
+   * After a restart, checks the acceptor's disk against the model. It is called for each slot above the node's
+   * `decidedThrough`. If `isSuffix` is true, one promise covers every slot, so the slot's own promise is not compared.
    */
   compareDisk(acceptor: number, held: HeldSlot | undefined, isSuffix: boolean): string | undefined {
     if (held?.isDecided === true)
@@ -140,7 +147,7 @@ export class SlotReplay {
     return `it has promised ${this.#name(this.#model.promised(this.#state, acceptor))}`
   }
 
-  /** Returns false if the model does not allow the action, or if it was done before. */
+  /** Performs the action. Returns false if the model does not allow the action, or if it was performed before. */
   #perform(action: ModelAction): boolean {
     if (!this.#model.isEnabled(this.#state, action)) return false
     this.#model.perform(this.#state, action)
@@ -148,7 +155,7 @@ export class SlotReplay {
     return true
   }
 
-  /** Returns 0 if nobody began this ballot for this slot. */
+  /** Returns the ballot's number in the model, or 0 if no node began this ballot for this slot. */
   #rank(ballot: Ballot): number {
     return this.#ranks.get(ballotText(ballot)) ?? 0
   }

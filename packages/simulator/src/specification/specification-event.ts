@@ -1,8 +1,9 @@
 /**
- * The events of a run, in the terms of the specification. There are steps and claims. Steps are 1a, 1b, 2a and 2b for
- * each slot, and the entries that were learned and applied. A 1b or 2b happens when the acceptor's write is durable,
- * whether the message is sent or not. Claims change nothing: they are what a node reports about its promises, votes and
- * decisions, and what it has after a restart.
+ * The events of a run, expressed in the terms of the specification. There are two kinds: steps and claims. The steps
+ * are the Paxos phases 1a, 1b, 2a and 2b for each slot, as well as learning and applying an entry. A 1b or 2b happens
+ * when the acceptor's write is durable, whether or not the message is sent. A claim is only an observation, and changes
+ * no state. It records either what a node says about its promises, votes and decisions, or what the node has on disk
+ * after a restart.
  */
 import { ByteReader, type Bytes, bytesToHex, type NodeId } from '@synod/codec'
 import type { Effect } from '@synod/consensus'
@@ -26,7 +27,7 @@ export interface Report {
   readonly votes: readonly ReportedVote[]
 }
 
-/** A slot above the decided prefix, as it is on a disk. */
+/** A slot above the decided prefix, as it is stored on disk. */
 export interface HeldSlot {
   readonly index: Index
   readonly promised: Ballot | undefined
@@ -36,9 +37,12 @@ export interface HeldSlot {
 }
 
 export type SpecificationEvent =
-  /** Covers one slot or, if `scope` is `suffix`, every slot starting at `index`. */
+  /** A prepare request. It covers one slot or, if `scope` is `suffix`, every slot starting at `index`. */
   | { readonly kind: '1a'; readonly ballot: Ballot; readonly scope: 'suffix' | 'slot'; readonly index: Index }
-  /** A promise for the slots that the 1a covers. If the write contains a vote for the slot, `report` has that vote. */
+  /**
+   * A promise for the slots that the 1a covers. If the disk write that stores the promise also contains a vote for the
+   * slot, that vote is in `report`.
+   */
   | { readonly kind: '1b'; readonly node: NodeId; readonly ballot: Ballot; readonly index?: Index; readonly report?: Report }
   | { readonly kind: '2a'; readonly ballot: Ballot; readonly index: Index; readonly value: string }
   | { readonly kind: '2b'; readonly node: NodeId; readonly ballot: Ballot; readonly index: Index; readonly value: string }
@@ -46,7 +50,7 @@ export type SpecificationEvent =
   | { readonly kind: 'applied'; readonly node: NodeId; readonly index: Index }
   /** A promise was sent. */
   | { readonly kind: 'says1b'; readonly node: NodeId; readonly ballot: Ballot; readonly report: Report }
-  /** A vote was sent. A node that knows the decision agrees without a write. */
+  /** A vote was sent. A node that knows the decision votes without writing to disk. */
   | { readonly kind: 'says2b'; readonly node: NodeId; readonly ballot: Ballot; readonly index: Index }
   /** The node reports that every slot up to this one is decided. */
   | { readonly kind: 'saysDecided'; readonly node: NodeId; readonly through: Index }
@@ -79,7 +83,7 @@ export function valueOf(entry: Bytes): string {
   return value
 }
 
-/** Returns the events of a write. They happen when the write is durable. */
+/** Returns the specification events for a write. They count as happening when the write becomes durable. */
 export function eventsOfWrite(node: NodeId, operations: readonly StoreOperation[], members: readonly NodeId[]): SpecificationEvent[] {
   const events: SpecificationEvent[] = []
   let promised: Ballot | undefined
@@ -98,11 +102,11 @@ export function eventsOfWrite(node: NodeId, operations: readonly StoreOperation[
       events.push({ kind: '1b', node, ballot: header.promised, index, report: { decidedThrough: 0, decided: [], votes } })
     }
   }
-  // A promise that covers every slot can be part of the same write as a vote.
+  // One write can contain both a vote and a promise that covers every slot.
   return promised === undefined ? events : [{ kind: '1b', node, ballot: promised }, ...events]
 }
 
-/** Returns the events of a message. They happen when the message is sent. */
+/** Returns the specification events for a message. They count as happening when the message is sent. */
 export function eventsOfMessage(node: NodeId, message: PaxosMessage): SpecificationEvent[] {
   switch (message.kind) {
     case 'prepare':

@@ -1,7 +1,7 @@
 /**
  * Records the steps of cores in the terms of the specification. It wraps a protocol, so any runtime can use it, with
  * real or simulated disks. Promises and votes are recorded when the core learns that they are durable, in the order in
- * which the core emitted them. After a crash, only those that are on the disk are recorded.
+ * which the core emitted them. After a crash, the pending ones are recorded only if they reached the disk.
  */
 import { type Bytes, bytesEqual, type NodeId } from '@synod/codec'
 import type { Effect, Input, Protocol, ProtocolDefinition, ProtocolOptions, Token } from '@synod/consensus'
@@ -19,7 +19,7 @@ import {
 interface OutstandingWrite {
   readonly token: Token
   readonly operations: readonly StoreOperation[]
-  /** The events of the write, and of the messages that wait for it. */
+  /** The specification events for this write, and for the messages that cannot be sent until it is durable. */
   readonly events: SpecificationEvent[]
 }
 
@@ -27,7 +27,7 @@ export class TraceRecorder {
   readonly trace: SpecificationEvent[] = []
   readonly #outstanding = new Map<NodeId, OutstandingWrite[]>()
   readonly #lives = new Map<NodeId, number>()
-  /** The last decided prefix that each node reported. It is recorded only if it has grown. */
+  /** The last decided prefix that each node reported. A report is added to the trace only if the prefix has grown. */
   readonly #prefixes = new Map<NodeId, Index>()
 
   /** Returns the same protocol, with its steps recorded. Use one recorder for each cluster. */
@@ -88,9 +88,10 @@ export class TraceRecorder {
 }
 
 /**
- * Returns how many of these writes are on the disk. A crash loses only the last ones. So if the first n writes
- * survived, each slot and each promise on the disk has the last value that those n writes gave it. The decided prefix
- * alone proves nothing, because an earlier write may have stored it.
+ * Returns how many of these writes reached the disk before a crash. A crash loses only the most recent writes. So if
+ * the first n writes survived, each slot and each promise on the disk has the last value that those n writes gave it.
+ * The decided prefix alone does not prove that a write survived, because an earlier write may have stored the same
+ * prefix.
  */
 function survivors(writes: readonly OutstandingWrite[], recovered: RecoveredEpoch): number {
   for (let count = writes.length; count > 0; count--) {
@@ -108,8 +109,9 @@ function survivors(writes: readonly OutstandingWrite[], recovered: RecoveredEpoc
 }
 
 /**
- * True if the disk contains the result of this operation. `recovered` does not contain the decided slots. The function
- * returns true for a write to a decided slot, because that write may have reached the disk.
+ * True if the disk contains the result of this operation. A write to a decided slot cannot be checked, because
+ * `recovered` does not contain those slots. Such a write may have reached the disk, so the function returns true for
+ * it.
  */
 function isHeld(operation: StoreOperation, recovered: RecoveredEpoch): boolean {
   const isSame = (left: Bytes | undefined, right: Bytes): boolean => left !== undefined && bytesEqual(left, right)
@@ -142,7 +144,7 @@ class WatchedProtocol implements Protocol<PaxosMessage> {
     return effects
   }
 
-  /** The copy is not recorded, because its steps are not part of the run. */
+  /** Returns a copy of the core. The copy's steps are not recorded, because they are not part of the run. */
   fork(): Protocol<PaxosMessage> {
     return this.#core.fork()
   }

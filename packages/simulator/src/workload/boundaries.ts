@@ -1,7 +1,7 @@
 /**
- * Draws the requests of boundary clients: queries, and appends to several streams with checks and conditions. They use
- * only a few types and tags, so they often affect each other. The streams belong to two categories, so filters can
- * distinguish them.
+ * Generates random requests for the clients that test consistency boundaries: queries, and multi-stream appends with
+ * checks and conditions. The requests use only a few types and tags, so they often affect each other. The streams
+ * belong to two categories, so that filters can tell them apart.
  */
 import type { AppendCondition, EventFilter, QueryItem, StreamCheck } from '@synod/events'
 import type { BoundaryAppend } from '../checkers/boundary-appends.ts'
@@ -37,7 +37,7 @@ export function drawFilter(dice: Dice): EventFilter {
   }
 }
 
-/** `head` is a position that the client knows. */
+/** Draws a condition for an append, or none. `head` is a position that the client has seen. */
 export function drawCondition(dice: Dice, head: number): AppendCondition | undefined {
   if (dice.chance(0.35)) return undefined
   const failIfEventsMatch = { items: Array.from({ length: dice.whole(1, 2) }, () => drawItem(dice)) }
@@ -48,8 +48,8 @@ export function drawCondition(dice: Dice, head: number): AppendCondition | undef
 type Write = BoundaryAppend['writes'][number]
 
 /**
- * One append can write to a stream several times, and also check it. `known` contains the latest revision of each
- * stream that the client knows.
+ * Draws the writes and checks of an append. One append can write to a stream several times, and also check it. For each
+ * stream, `known` contains the latest revision that the client knows of.
  */
 export function drawWrites(
   dice: Dice,

@@ -1,6 +1,7 @@
 /**
- * A client that appends to several streams with checks and conditions, and makes filtered reads. Like the other
- * clients, it retries an append at any node if ids or a key make that safe, and records the answers.
+ * A client that makes filtered reads, and appends that span several streams and have checks and conditions. Like the
+ * other clients, it records the answers. It retries an append, at any node, if event ids or an idempotency key make the
+ * retry safe.
  */
 import type { Appended, EventPlace, QueryOptions } from '@synod/events'
 import type { BoundaryAppend } from '../checkers/boundary-appends.ts'
@@ -36,7 +37,7 @@ export class BoundaryClient {
   readonly #options: BoundaryClientOptions
   readonly #revisions = new Map<string, number>()
   readonly #retained: Dice
-  /** Events that the client has read. Some of its appends require that they are still visible. */
+  /** Events that the client has read. Some of the client's appends require these events to still be visible. */
   #read: readonly EventPlace[] = []
   #head = 0
   #count = 0
@@ -118,7 +119,7 @@ export class BoundaryClient {
     for (const [write, { stream }] of writes.entries()) this.#revisions.set(stream, outcome.revisions[write] ?? -1)
   }
 
-  /** Often redirects the write to a stream with limited retention. */
+  /** Randomly redirects many of the writes to a stream with limited retention. */
   #toRetained(write: BoundaryAppend['writes'][number]): BoundaryAppend['writes'][number] {
     const dice = this.#retained
     if (dice.chance(0.4)) return write

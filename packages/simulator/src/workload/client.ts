@@ -1,6 +1,6 @@
 /**
  * A client that performs one operation after another, and records when each is called and when it returns. Appends have
- * event ids, a key, both, or neither. Those with neither are never retried.
+ * event ids, an idempotency key, both, or neither. Those with neither are never retried.
  */
 import { WrongExpectedRevisionError, type Appended, type AppendRequest, type Expected } from '@synod/events'
 import type { AppendOperation, HistoryOperation } from '../checkers/history.ts'
@@ -21,7 +21,10 @@ export interface ClientOptions {
   readonly world: World
   readonly dice: Dice
   readonly plan: WorkloadPlan
-  /** The nodes that the client can use now: all of them, or, in the liveness phase, those that must serve. */
+  /**
+   * The nodes that the client can use now. In the liveness phase, these are the nodes that must serve. Before that,
+   * they are all nodes.
+   */
   readonly nodes: () => readonly SimNode[]
   readonly history: HistoryOperation[]
   readonly trace: Trace
@@ -68,8 +71,8 @@ export class Client {
   }
 
   /**
-   * Makes the client stop after the current operation, including its retries. From now on, nothing is lost between the
-   * client and the nodes.
+   * Makes the client stop after the current operation, including its retries. After this call, no more messages are
+   * lost between the client and the nodes.
    */
   end(): void {
     this.#isOver = true
@@ -218,18 +221,18 @@ export class Client {
     if (reply.kind === 'none') return { kind: 'unknown' }
     const { error } = reply
     if (error instanceof WrongExpectedRevisionError) return { kind: 'rejected', actual: error.actual === 'noStream' ? -1 : error.actual }
-    // The nodes of this seed forget ids or keys, and only the model knows when. So this client cannot tell whether the
-    // nodes were right to refuse an append that reuses ids or a key.
+    // In some runs, the nodes forget event ids or idempotency keys, and only the model knows when they do. In those
+    // runs, this client cannot tell whether an append was rightly refused for reusing an id or a key.
     const isTaken = this.#options.plan.forgets !== 'nothing' && misused.includes(codeOf(error))
     if (!isTaken && !isTemporary(error)) this.#accuse(`append ${identity} failed: ${String(error)}`)
     return { kind: 'unknown' }
   }
 
   /**
-   * Appends with an id or a key that another append has used. In another stream, the id is still free, so the append
-   * succeeds. The append must be refused if it contains a new event and the same stream already has an event with the
-   * id. It must also be refused if the key belongs to another request. If the nodes have forgotten the id or the key,
-   * the append counts as a new one.
+   * Makes an append that reuses the event id or the idempotency key of another append. Ids only have to be unique
+   * within a stream, so reusing one in another stream succeeds. In the same stream, an append that contains both the
+   * used id and a new event must be refused. An append must also be refused if its key belongs to another request. If
+   * the nodes have forgotten the id or the key, the append counts as a new one.
    */
   async #misuse(taken: Asked): Promise<void> {
     const { tally, name, plan } = this.#options
@@ -245,7 +248,8 @@ export class Client {
       ? { ...taken, write: { ...write, events } }
       : { write: { stream: isElsewhere ? `${write.stream}-other` : write.stream, expected: 'any', events } }
     if (isElsewhere || plan.forgets === (isOfKey ? 'keys' : 'ids')) {
-      // Whatever the result is, the ids and the key may now belong to this append. So they are not used again.
+      // Whatever its result, this append may become the new owner of the reused id or key. So the client must not reuse
+      // them again.
       this.#acknowledged = undefined
       await this.#append({ identity, request: asked, isRetried: false, remembersRefusals: false }, { triesMax: 1 })
       return
@@ -305,7 +309,7 @@ export class Client {
   }
 }
 
-/** Returns the first reply that is an answer, or the last reply. */
+/** Returns the first reply of kind `answer`. If there is none, returns the reply that arrives last. */
 async function firstAnswer<T>(calls: readonly Promise<Reply<T>>[]): Promise<Reply<T>> {
   return new Promise((resolve) => {
     let left = calls.length

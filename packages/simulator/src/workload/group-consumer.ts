@@ -1,7 +1,7 @@
 /**
- * A consumer in a group. It connects to any node and handles events: it acknowledges them, rejects them, or does
- * nothing, so that the deadline passes. If the connection breaks, it connects to another node. It records which events
- * were delivered, and which were reported as settled.
+ * A consumer in a group. It connects to any node and handles events: it acknowledges them, rejects them, or ignores
+ * them until their deadline passes. If the connection breaks, it connects to another node. It records which events were
+ * delivered, and which were reported as settled.
  */
 import type { GroupConsumer as Consumer, GroupDefinition, Rejection } from '@synod/events'
 import type { GroupDelivery, GroupHistory } from '../checkers/groups.ts'
@@ -33,12 +33,12 @@ export interface GroupConsumerOptions extends GroupWatched {
 
 const handleMsMean = 5
 /**
- * The mean time to handle an event after `hurry`. It is short, because some seeds append thousands of events with the
- * same key in their last seconds.
+ * The mean time to handle an event once `hurry` has been called. It is short because some simulations append thousands
+ * of events with the same key in their last seconds.
  */
 const hurriedMsMean = 0.5
 
-/** Higher than the number of events that a seed parks. */
+/** A value for `parkedMax` that is higher than the number of events that any seed parks. */
 export const parkedMaxWide = 10_000
 
 export function drawGroup(dice: Dice): GroupWatched {
@@ -76,8 +76,8 @@ export class GroupConsumer {
   }
 
   /**
-   * From now on, the consumer handles events quickly, acknowledges each of them, and leaves its current node, which may
-   * not have been healed.
+   * From now on, the consumer handles events quickly and acknowledges each of them. It also disconnects from its
+   * current node, because that node may not have been healed.
    */
   hurry(): void {
     this.#isCareful = true

@@ -1,4 +1,4 @@
-/** Draws the reads of the clients. */
+/** Generates random reads for the simulated clients. */
 import type { EventStore, RecordedEvent } from '@synod/events'
 import { revealedByAll, revealedByStream, type PageAsked, type Revealed } from '../checkers/revealed.ts'
 import type { Dice } from '../world/dice.ts'
@@ -13,15 +13,15 @@ export interface ReadDrawn {
    */
   readonly operation: (events: readonly RecordedEvent[] | undefined) => Revealed | string
   /**
-   * If the node refuses the start position, the read reveals that the log or the stream has not yet reached the
-   * position just before the start.
+   * The operation to record in the history if the node refuses the read's start position. A refusal reveals that the
+   * log or the stream has not yet reached the position just before the start.
    */
   readonly refused: Revealed
 }
 
 /**
- * `tail` reads only the newest event, linearizably. `mayHide` is true if retention may hide events. In that case, no
- * conclusions can be drawn from a read of all events until the final checks.
+ * Draws a random read. The kind `tail` reads only the newest event, linearizably. `mayHide` is true if retention may
+ * hide events. In that case, the result of `readAll` cannot be interpreted until the final checks.
  */
 export function drawRead(dice: Dice, kind: 'tail' | 'linearizable' | 'local', streams: readonly string[], mayHide: boolean): ReadDrawn {
   const consistency = kind === 'local' ? 'local' : 'linearizable'

@@ -1,5 +1,5 @@
 /**
- * A client's request to a node and its answer, over a network that can lose both. If the node dies, the connection
+ * A client's request to a node and its answer, over a network that can lose either. If the node dies, the connection
  * breaks. A client that has waited too long gives up, and sometimes tells the node.
  */
 import { EventStoreError, type EventStore } from '@synod/events'

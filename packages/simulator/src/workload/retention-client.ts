@@ -1,7 +1,7 @@
 /**
  * A client that changes the retention of streams and deletes some of them. It has its own streams, to which the
- * boundary clients also append. It requests each change only once. If there is no answer, the log shows whether the
- * change was made.
+ * boundary clients (boundary-client.ts) also append. It requests each change only once. If there is no answer, the log
+ * shows whether the change was made.
  */
 import { EventStoreError, type Expected, type StreamMetadata, type StreamMetadataState } from '@synod/events'
 import type { HistoryOperation, PageAsked } from '../checkers/history.ts'
@@ -22,7 +22,10 @@ export interface RetentionClientOptions extends Omit<ClientOptions, 'history' | 
   readonly history: RetentionHistory
 }
 
-/** The streams whose retention is changed. Among the other clients, only boundary clients append to them. */
+/**
+ * The streams whose retention this client changes. The only other clients that append to them are the boundary clients
+ * (boundary-client.ts).
+ */
 export const retainedStreams: readonly string[] = ['gone-1', 'gone-2', 'gone-3', 'gone-4', 'gone-5']
 
 const refusals = ['wrong_expected_revision', 'stream_not_found', 'stream_tombstoned', 'unknown_position']
@@ -151,8 +154,8 @@ export class RetentionClient {
   }
 
   /**
-   * Returns undefined if there was no answer, or if the request was refused. An error that no node should return is a
-   * violation.
+   * Returns the value of a reply, or undefined if there was no answer or the request was refused. Reports a violation
+   * if the reply is an error that no node should return.
    */
   #told<T>(reply: Reply<T>, what: string): T | undefined {
     if (reply.kind === 'answer') return reply.value

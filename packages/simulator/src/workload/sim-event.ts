@@ -1,19 +1,19 @@
 /**
- * The events of the workload. Their data is JSON text that identifies the append: `"identity ordinal padding"`. If an
- * event has a subject, its data may be forgotten, so this text is in its metadata.
+ * The events of the workload. Their data is JSON text that identifies the append: `"identity ordinal padding"`. An
+ * event with a subject carries this text in its metadata instead, because its data may be forgotten.
  */
 import { bytesEqual, type Bytes } from '@synod/codec'
 import { decodeRecord, encodeRecord, parseUuid, type EventToRecord } from '@synod/event-record'
 import type { RecordedEvent, StreamWrite } from '@synod/events'
 import type { SeenEvent } from '../checkers/history.ts'
 
-/** The properties that filters use, except for the stream. */
+/** The properties of an event that a filter can match, apart from its stream. */
 export interface Labels {
   readonly type: string
   readonly tags: readonly string[]
 }
 
-/** If the event has no id, the node generates one. */
+/** An event of the workload. If it has no id, the node generates one. */
 export interface SimEvent extends EventToRecord {
   readonly id?: string
   readonly data: Bytes
@@ -43,7 +43,10 @@ export function personalEvent(identity: string, subject: string): SimEvent {
   return { type, subject, metadata, data: secretOf(metadata) }
 }
 
-/** Says whether the event shows its data or reports its subject as forgotten. Data that is shown must be complete. */
+/**
+ * Checks an event's personal data. Returns `shown` if the data is intact, `forgotten` if the event is marked as
+ * forgotten and has no data, and `wrong` in any other case.
+ */
 export function personalDataOf({ record }: Pick<RecordedEvent, 'record'>): 'shown' | 'forgotten' | 'wrong' {
   const { data, metadata = data, forgotten = false } = decodeRecord(record)
   if (forgotten) return data.length === 0 ? 'forgotten' : 'wrong'
@@ -54,7 +57,7 @@ function secretOf(metadata: Bytes): Bytes {
   return new TextEncoder().encode(JSON.stringify({ about: Buffer.from(metadata).toString() }))
 }
 
-/** Encodes the events. This must be repeated for each attempt, because a node writes into the records. */
+/** Encodes the events. Call it again for each attempt, because a node modifies the records in place. */
 export function toWrite({ events, ...write }: SimWrite): StreamWrite {
   return { ...write, records: events.map((event) => encodeRecord(event, parseUuid(event.id ?? '') ?? new Uint8Array(16), 0)) }
 }

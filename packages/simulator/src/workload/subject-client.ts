@@ -1,6 +1,6 @@
 /**
- * A client that appends data about people, and forgets some of them. It checks what it reads: an event must show its
- * whole data until its person is forgotten, and nothing of it afterwards. The final checks do the same on every node
+ * A client that appends data about people, and forgets some of them. It checks what it reads: an event must show all of
+ * its data until the person is forgotten, and none of it afterwards. The final checks do the same on every node
  * (`checkers/personal-data.ts`).
  */
 import type { AppendOperation } from '../checkers/history.ts'
@@ -10,7 +10,9 @@ import { personalDataOf, personalEvent, seen, toWrite } from './sim-event.ts'
 
 const people = ['ada', 'bob', 'eve']
 const stream = 'people'
-/** Only a few clients append personal data, so they pause only briefly between operations. */
+/**
+ * The upper limit for the mean pause between operations. It is short, because only a few clients append personal data.
+ */
 const thinkMsMax = 200
 
 export class SubjectClient {
@@ -89,7 +91,7 @@ export class SubjectClient {
     }
   }
 
-  /** An error that no node should return is a violation. */
+  /** Sends a request to a random node. Reports a violation if the reply is an error that no node should return. */
   async #call<T>(work: Parameters<typeof request<T>>[1]): Promise<Reply<T>> {
     const { world, dice, plan, nodes, name, onViolation } = this.#options
     const withinMs = dice.between(Math.min(100, plan.callMsMax), plan.callMsMax)

@@ -17,7 +17,7 @@ export interface SubscriberOptions {
   readonly world: World
   readonly dice: Dice
   readonly stream: string | undefined
-  /** The filter of a subscription to all streams. */
+  /** The event filter. It applies only to a subscription to all streams. */
   readonly filter: EventFilter | undefined
   /** How long the subscriber waits after each message, on average. */
   readonly slowMs: number
@@ -50,8 +50,8 @@ export class Subscriber {
   }
 
   /**
-   * Leaves the current node, which may not have been healed. From now on, the subscriber reads quickly, and no longer
-   * leaves a node without a reason.
+   * Disconnects from the current node, because that node may still be affected by faults. From now on, the subscriber
+   * reads quickly, and no longer disconnects at random.
    */
   hurry(): void {
     this.#isSlow = false

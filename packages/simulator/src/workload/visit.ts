@@ -1,6 +1,6 @@
 /**
- * A reader's connection to one process of a node. It ends with the process, when the reader leaves, or when there is
- * nothing more to read.
+ * A reader's connection to one process of a node. The connection ends when the process ends, when the reader leaves, or
+ * when there is nothing more to read.
  */
 import type { Life } from '../world/life.ts'
 import type { World } from '../world/world.ts'

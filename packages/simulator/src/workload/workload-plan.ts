@@ -1,6 +1,9 @@
 import type { Dice } from '../world/dice.ts'
 
-/** The nodes of some seeds forget event ids or idempotency keys early (`verdict-bounds.ts`). */
+/**
+ * What the nodes forget after only a short time in this seed: event ids, idempotency keys, or nothing
+ * (`verdict-bounds.ts`).
+ */
 export type Forgotten = 'ids' | 'keys' | 'nothing'
 
 export interface WorkloadPlan {
@@ -20,11 +23,14 @@ export interface WorkloadPlan {
   readonly lossRate: number
   /** The share of appends that are sent to two nodes at once. */
   readonly hedgeRate: number
-  /** The share of operations for which a client stays with the node that it used last. */
+  /** The share of operations that a client sends to the same node as its previous operation. */
   readonly staysRate: number
   readonly subscribers: number
   readonly slowSubscriberMs: number
-  /** The number of clients that only read. They read so often that several reads are at a node at the same time. */
+  /**
+   * The number of clients that only read. They read so often that a node has several reads in progress at the same
+   * time.
+   */
   readonly readers: number
   readonly readerThinkMsMean: number
   /**
@@ -35,16 +41,22 @@ export interface WorkloadPlan {
   readonly filteredSubscribers: number
   readonly consumers: number
   /**
-   * The number of clients that change retention. If there are any, nodes tick and reclaim space. They require boundary
-   * clients, which write to the same streams.
+   * The number of clients that change retention. If there are any, nodes tick and reclaim space. These clients exist
+   * only in seeds with boundary clients, which write to the same streams.
    */
   readonly retentionClients: number
-  /** The number of clients that append personal data and forget people. If there are any, nodes have keys. */
+  /**
+   * The number of clients that append personal data and forget people. If there are any, the nodes have encryption
+   * keys.
+   */
   readonly subjectClients: number
   readonly forgets: Forgotten
 }
 
-/** True if an append can be retried safely, because it has event ids or a key that the nodes do not forget. */
+/**
+ * True if an append can be retried safely. It must have event ids or an idempotency key, and the nodes of this seed
+ * must not forget them early.
+ */
 export function mayTryAgain(
   { forgets }: WorkloadPlan,
   { hasIds, hasKey }: { readonly hasIds: boolean; readonly hasKey: boolean },
@@ -56,14 +68,15 @@ export const noBoundaries = { boundaryClients: 0, filteredSubscribers: 0, consum
 
 export function drawWorkload(dice: Dice, forgets: Forgotten): Omit<WorkloadPlan, 'largeRate'> {
   const clients = dice.whole(1, 6)
-  // Draws that were added later have their own generators, as in `seed-plan.ts`, so that the other draws stay the same.
+  // Random values that were added to the plan later come from their own generators, as in `seed-plan.ts`. This way,
+  // each seed still draws the same values for everything else.
   const apart = dice.named('reads')
   const boundaries = dice.named('boundaries')
   const hasBoundaries = boundaries.chance(0.4)
   const hasGroup = hasBoundaries && boundaries.chance(0.5)
   const retention = dice.named('retention')
   const hasRetention = hasBoundaries && retention.chance(0.6)
-  // With this generator name, none of the seeds in the regression tests gets a subject client.
+  // The generator's name was chosen so that none of the seeds in the regression tests gets a subject client.
   const subjects = dice.named('forgetting')
   return {
     clients,

@@ -33,8 +33,8 @@ export class Dice {
   }
 
   /**
-   * Returns a number on a logarithmic scale: between 1 and 10 is as likely as between 10 and 100. Both limits must be
-   * above 0.
+   * Returns a random number on a logarithmic scale, so a result between 1 and 10 is as likely as one between 10
+   * and 100. Both limits must be above 0.
    */
   scaled(low: number, high: number): number {
     return low * (high / low) ** this.#next()

@@ -1,6 +1,6 @@
 /**
- * The LogStore on a simulated disk, for one process of a node. A write is durable only when its sync has ended. Writes
- * that wait for a sync share the next one.
+ * The LogStore on a simulated disk, for one process of a node. A write is durable only when its sync has ended. All
+ * writes that are waiting go into the next sync together.
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import {
@@ -33,12 +33,13 @@ interface DiskStoreOptions {
   /** Starts to sync the writes in `store.syncing`. */
   readonly sync: (store: DiskStore) => void
   readonly onFounded: (genesis: Genesis) => void
-  /** `onChain` and `onLife` are called when the new value is durable. */
+  /** `onChain` and `onLife` are called when a new value of the meta key `chain` or `life` has become durable. */
   readonly onChain: (chain: Bytes) => void
   readonly onLife: (life: Bytes) => void
   readonly onReclaim: (epoch: number, slots: readonly StoredSlot[]) => void
   /**
-   * Called when a peer sends this store what is left of reclaimed slots. The slots then also count as reclaimed here.
+   * Called when this store receives slots that a peer has reclaimed, so that only their kept parts arrive. These slots
+   * then count as reclaimed in this store too.
    */
   readonly onKept: (epoch: number, range: Pick<Piece, 'from' | 'to'>) => void
 }
@@ -130,7 +131,8 @@ export class DiskStore implements LogStore {
     await this.#read()
     const { disk, life, onReclaim } = this.#options
     if (!life.calls(true)) return new Promise(() => {})
-    // A piece that was reclaimed before contains only parts of slots. The archive has the whole slots already.
+    // If the piece was reclaimed before, it contains only parts of its slots, and the archive already has the complete
+    // slots.
     const whole = piece.keptBytes === undefined ? disk.slots(epoch, piece.from, piece.to, Number.MAX_SAFE_INTEGER) : []
     disk.reclaim(this.#boot, epoch, piece, kept)
     onReclaim(epoch, whole)
@@ -216,7 +218,7 @@ export class DiskStore implements LogStore {
     this.waiting = []
   }
 
-  /** Waits for the time that reading takes. If the process is dead, the wait never ends. */
+  /** Simulates the delay of a read. If the process is dead, the promise never resolves. */
   async #read(): Promise<void> {
     const { life, readMs } = this.#options
     if (this.#dead !== undefined) throw this.#dead

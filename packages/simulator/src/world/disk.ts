@@ -1,10 +1,10 @@
 /**
- * The disk of one node, with a LogStore on it. A write is durable only when its sync has ended. Writes that wait for a
- * sync share the next one.
+ * The disk of one node, with a LogStore on it. A write is durable only when its sync has ended. All writes that are
+ * waiting go into the next sync together.
  *
  * Power can fail at any moment. Synced data survives. Of the data that is being synced, a prefix may survive.
- * Everything else is lost. A sync may also be slow or fail. After a failure, nobody knows which data is durable, so the
- * store refuses all further calls.
+ * Everything else is lost. A sync may also be slow or fail. After a failed sync, it is unknown which data is durable,
+ * so the store refuses all further calls.
  */
 import { bytesToHex, type Bytes } from '@synod/codec'
 import { EpochChain, StoreError, type Genesis, type LogStore, type StoredSlot } from '@synod/log'
@@ -19,16 +19,16 @@ import type { World } from './world.ts'
 export interface DiskRates {
   readonly syncMsMin: number
   readonly syncMsMean: number
-  /** The share of syncs that take up to `slowSyncMsMax` longer. */
+  /** The fraction of syncs that are slow. A slow sync takes up to `slowSyncMsMax` longer than usual. */
   readonly slowSyncRate: number
   readonly slowSyncMsMax: number
   readonly readMsMean: number
   readonly readBatchBytesMax: number
-  /** The speed at which a sync writes. 0 if the size of the data does not matter. */
+  /** The speed at which a sync writes. 0 means that the size of the data does not affect how long a sync takes. */
   readonly bytesPerSecond: number
 }
 
-/** The highest mean time of a sync on a healed disk. */
+/** The upper limit on the mean sync time after `heal` has been called. */
 const healthySyncMs = 5
 
 /** The state of a disk at one moment. */
@@ -41,7 +41,9 @@ export interface DiskCopy {
   readonly keys: ReadonlyMap<string, Bytes>
 }
 
-/** The incarnation of a disk that was set back, until the node starts a new one. */
+/**
+ * A placeholder for the incarnation of a disk that was set back. It is used until the node starts a new incarnation.
+ */
 const noLife = 'none'
 
 export class Disk {
@@ -70,7 +72,9 @@ export class Disk {
   /** No sync ends before this time. */
   stalledUntil = 0
 
-  /** `pieceBytes` is the size of the pieces that are reclaimed. Default: that of `MemoryDisk`. */
+  /**
+   * `pieceBytes` is the size of the pieces that are reclaimed. If it is omitted, the default of `MemoryDisk` applies.
+   */
   constructor(world: World, dice: Dice, rates: DiskRates, tally: Tally, pieceBytes?: number) {
     this.#pieceBytes = pieceBytes
     this.#disk = this.#blank()
@@ -91,12 +95,12 @@ export class Disk {
     this.#genesis = genesis
   }
 
-  /** Undefined while the disk belongs to no member. */
+  /** The disk's current incarnation. Undefined while the disk belongs to no member. */
   get incarnation(): string | undefined {
     return this.#life ?? this.#genesis?.incarnation
   }
 
-  /** The epochs that the disk knows. */
+  /** The chain of epochs that is stored on the disk. */
   get chain(): EpochChain | undefined {
     return this.#chain ?? (this.#genesis && EpochChain.begin(this.#genesis.configuration))
   }
@@ -150,8 +154,9 @@ export class Disk {
   }
 
   /**
-   * Sets the disk back to an older copy. `why` is the journal's report that acknowledged writes are missing. If `why`
-   * is undefined, the journal is as old as the rest of the disk, and reports nothing.
+   * Sets the disk back to an older copy. `why` is the message with which the journal will report that acknowledged
+   * writes are missing. Pass undefined if the journal is set back together with the rest of the disk, and so cannot
+   * notice the loss.
    */
   setBack({ content, given, genesis, chain, life, keys }: DiskCopy, why: string | undefined): void {
     this.crash()
@@ -172,7 +177,7 @@ export class Disk {
     for (let index = first; index <= Math.min(decidedThrough, first + dice.whole(0, 20)); index++) this.#disk.damage(epoch, index)
   }
 
-  /** True if the next start of the node continues to install a snapshot. */
+  /** True if the node will resume installing a snapshot at its next start. */
   get isInstalling(): boolean {
     return (this.#disk.meta(0).get('installing')?.length ?? 0) > 0
   }

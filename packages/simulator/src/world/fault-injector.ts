@@ -1,6 +1,6 @@
 /**
- * Injects faults at the rates of the seed during the safety phase, repairs them later, and restarts nodes that are
- * down.
+ * Injects faults during the safety phase, at the rates that the seed's plan sets. Repairs the faults later, and
+ * restarts nodes that are down.
  */
 import type { Dice } from './dice.ts'
 import type { FaultRates, SeedPlan } from './seed-plan.ts'
@@ -55,8 +55,8 @@ export class FaultInjector {
 
   end(): void {
     this.#isOver = true
-    // Normally, a damaged slot is fetched from another node. But from now on, the nodes that have it may be frozen, so
-    // the damage is repaired here.
+    // Normally, a damaged slot is fetched from another node. But from now on, the simulator may freeze the nodes that
+    // have an intact copy, so the damage is repaired here.
     for (const { disk } of this.#options.nodes) disk.content.undamage()
   }
 
@@ -88,7 +88,7 @@ export class FaultInjector {
     node.crash(why)
   }
 
-  /** Crashes all nodes at once: either immediately, or just after a randomly chosen node has written something. */
+  /** Crashes all nodes together, either immediately or just after a randomly chosen node has written something. */
   #crashAll(): void {
     const { dice, nodes } = this.#options
     const crash = (): void => {
@@ -134,12 +134,15 @@ export class FaultInjector {
     })
   }
 
-  /** Damages the node's disk only if every quorum still contains a node with an intact disk. That node may be down. */
+  /**
+   * Damages the node's disk, but only if every quorum would still contain a node with an intact disk. The intact node
+   * does not have to be running.
+   */
   #damage(node: SimNode): void {
     if (!node.disk.isDamaged && this.#mayLoseVote()) node.disk.damage(this.#options.dice)
   }
 
-  /** True if one more node may lose its vote or some of its slots, because the others are still a quorum. */
+  /** True if the remaining nodes would still be a quorum after one more node lost its vote or some of its slots. */
   #mayLoseVote(): boolean {
     const { nodes } = this.#options
     return nodes.filter(({ hasLostVote, disk }) => hasLostVote || disk.isDamaged).length < Math.floor((nodes.length - 1) / 2)
@@ -160,8 +163,8 @@ export class FaultInjector {
   }
 
   /**
-   * Clogs the links of a node one after another, and mends them in another order. Then the delayed messages arrive.
-   * For example, a deposed leader gets old answers before it learns that it was replaced.
+   * Clogs the links of a node one after another, and later mends them in a different order, which releases the delayed
+   * messages. For example, a deposed leader gets old answers before it learns that it was replaced.
    */
   #swizzle(): void {
     const { world, dice, network, nodes } = this.#options
@@ -181,8 +184,8 @@ export class FaultInjector {
   }
 
   /**
-   * Makes a node receive everything late, and sometimes also send everything late. It then serves readers while the
-   * other nodes have newer events.
+   * Makes a node receive everything late, and sometimes also send everything late. The node keeps serving readers,
+   * although the other nodes already have newer events.
    */
   #lag(): void {
     const { dice, network, nodes } = this.#options
@@ -244,7 +247,7 @@ export class FaultInjector {
 
   /**
    * Tries to make the cluster lose data that was acknowledged before it was durable. A minority is disconnected while
-   * the other nodes continue. Then one of the other nodes, the victim, loses power just after it has written and sent
+   * the other nodes continue. Then one node of the majority, the victim, loses power just after it has written and sent
    * something. The victim comes back together with the minority, while the remaining nodes are disconnected.
    */
   #strike(): void {
@@ -260,7 +263,7 @@ export class FaultInjector {
       victim.life?.dieAfterWrite(dice.whole(2, 4), () => {
         if (this.#isOver) return
         victim.crash('struck')
-        // The links change only after the victim's last messages have arrived.
+        // Wait for the victim's last messages to arrive before changing the links.
         world.after(plan.network.delayMsMin + 3 * plan.network.delayMsMean, () => {
           if (this.#isOver) return
           this.#split(absent, others, 'mend')

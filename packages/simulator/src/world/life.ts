@@ -1,14 +1,14 @@
 /**
- * One process of a node, with its clock and its turns of the event loop. The clock has its own offset and rate. A pause
- * stops the turns, but not the clock. Death ends everything, even in the middle of a turn. A dead process can still
- * call its ports (the disk and the network), but the calls have no effect.
+ * One process of a node, with its clock and its turns of the event loop. The clock has its own offset and rate. While
+ * the process is paused, no turns run, but its clock keeps going. The process can die at any point, even in the middle
+ * of a turn. A dead process can still call its ports (the disk and the network), but the calls have no effect.
  */
 import type { Scheduler } from '@synod/scheduler'
 import type { World } from './world.ts'
 
 export interface Clock {
   readonly offsetMs: number
-  /** The speed of the clock. 1 is true time. */
+  /** The speed of the clock relative to true time. At 1, the clock does not drift. */
   readonly rate: number
 }
 
@@ -17,7 +17,7 @@ const roundingMs = 1e-6
 
 export class Life implements Scheduler {
   readonly world: World
-  /** For example `n1/3`, the third life of n1. */
+  /** The name of this process. For example, `n1/3` is the third process of node n1. */
   readonly name: string
   readonly #clock: Clock
   readonly #onDeath = new Set<() => void>()
@@ -57,7 +57,10 @@ export class Life implements Scheduler {
     return new Promise((resolve) => void this.world.after(ms, resolve, this))
   }
 
-  /** True if the turn may run now. While the process is paused, its turns are kept until it resumes. */
+  /**
+   * Returns true if the callback `run` may run now. If the process is paused, returns false and queues `run` until the
+   * process resumes.
+   */
   takes(run: () => void): boolean {
     if (!this.#isAlive) return false
     if (this.#waiting === undefined) return true
@@ -76,8 +79,8 @@ export class Life implements Scheduler {
   }
 
   /**
-   * Calls `die` when the process has called its ports this many times. So a process can die inside a turn, between two
-   * sends, or between a write and a send.
+   * Calls `die` when the process has called its ports (the disk and the network) this many times. This lets a process
+   * die in the middle of a turn: between two sends, or between a write and a send.
    */
   dieAfterCalls(calls: number, die: () => void): void {
     this.#callsLeft = calls
@@ -85,8 +88,8 @@ export class Life implements Scheduler {
   }
 
   /**
-   * Like `dieAfterCalls`, but the count begins with the next write. That write is not synced yet, but messages may
-   * already refer to it.
+   * Like `dieAfterCalls`, but the count begins with the next write. This targets the moment when that write is not
+   * synced yet, but messages may already refer to it.
    */
   dieAfterWrite(calls: number, die: () => void): void {
     this.#callsAfterWrite = calls

@@ -3,8 +3,8 @@
  * delayed. Some are delayed for so long that they seem to come from an old connection. Only some seeds deliver frames
  * in order. Links are cut in one direction or both, or clogged. The frames on a clogged link arrive when it is mended.
  *
- * A frame reaches the current process of the receiver if the sender is one of its peers. Two nodes are connected if one
- * of them knows the address of the other, because a real connection carries frames in both directions.
+ * A frame is delivered to the receiver's current process if that process has the sender as a peer. Two nodes are
+ * connected if one of them knows the address of the other, because a real connection carries frames in both directions.
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import { type Transport, TransportError } from '@synod/transport'
@@ -25,7 +25,7 @@ export interface NetworkRates {
   readonly stragglerMsMax: number
   readonly isInOrder: boolean
   readonly frameBytesMax: number
-  /** The speed of a link, which carries one frame after another. 0 if the size does not matter. */
+  /** The speed of a link, which carries one frame at a time. 0 means that a frame's size does not affect its delay. */
   readonly bytesPerSecond: number
 }
 
@@ -39,7 +39,7 @@ interface Link {
   /** The frames that wait while the link is clogged. Undefined if it is not clogged. */
   clogged: Bytes[] | undefined
   lastArrival: number
-  /** The time at which the link has carried all its frames. */
+  /** The time at which the link will have finished carrying the frames sent so far. */
   busyUntil: number
 }
 
@@ -118,7 +118,7 @@ export class Network {
     }
   }
 
-  /** Connects two clusters, so some frames of each also reach the other one. */
+  /** Connects the networks of two clusters, so that some frames of each cluster also reach the other. */
   crossWith(other: Network): void {
     this.#crossed = other
     other.#crossed = this

@@ -1,7 +1,7 @@
 /**
  * Simulates the next version of Synod: a build that knows version 2 of every command, and uses it as soon as the log
- * allows that. The present build stops when it has to apply such a command. So a seed fails if the log allows the new
- * commands before every voter runs the next version.
+ * allows it. The current build stops when it has to apply such a command. So a simulation fails if the log allows the
+ * new commands before all voters have been upgraded.
  */
 import type { Verdict } from '@synod/events'
 import type { Envelope, OrderedLog, StateMachine } from '@synod/log'
@@ -9,14 +9,14 @@ import type { Tally } from './tally.ts'
 
 export const nextCommandVersion = 2
 
-/** Returns the command in the form of version 1. */
+/** Returns the command converted to version 1. */
 export function presentForm(command: Envelope): Envelope {
   return command.version === nextCommandVersion ? { ...command, version: 1 } : command
 }
 
-/** Returns the machine of the next version. */
+/** Wraps a state machine so that it behaves like the one in the next version of Synod. */
 export function upgradedMachine(machine: StateMachine<Verdict>): StateMachine<Verdict> {
-  // The machine recognises prefetched commands by object identity.
+  // Convert each command only once, because the machine recognises prefetched commands by object identity.
   const known = new WeakMap<Envelope, Envelope>()
   const read = (command: Envelope): Envelope => {
     const present = known.get(command) ?? presentForm(command)

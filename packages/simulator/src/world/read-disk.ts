@@ -1,6 +1,6 @@
 /**
- * The read side of one node: like the in-memory one, but with delays and failing flushes. A crash can lose its latest
- * flushes, or all of them, unless they were synced.
+ * The read side of one node: like the in-memory one, but with delays and failing flushes. A crash can lose some or all
+ * of the flushes that have not been synced, starting with the latest.
  */
 import { ReadSideError, type Flush, type ReadSide } from '@synod/events'
 import { memoryReadSide, memoryReadSideStorage, type MemoryReadSideStorage } from '@synod/events/memory'
@@ -33,7 +33,7 @@ export class ReadDisk {
   #base: MemoryReadSideStorage | undefined
   /** The number of flushes that survived the last crash. Undefined if all did. */
   #kept: number | undefined
-  /** The number of flushes that are synced. */
+  /** The number of flushes that have been synced. */
   #synced = 0
   #isHealthy = false
   failsNext = false
@@ -65,7 +65,7 @@ export class ReadDisk {
     this.#kept = Math.max(kept, this.#synced)
   }
 
-  /** Returns a function that restores the current state. */
+  /** Saves the current state, and returns a function that restores it. */
   copy(): () => void {
     const [storage, flushes, base, kept, synced] = [
       structuredClone(this.#storage),
@@ -104,7 +104,7 @@ export class ReadDisk {
     return slowReadSide(this, life)
   }
 
-  /** Returns a read side with the content that the last crash left. */
+  /** Returns a read side with the content that survived the last crash. */
   async recover(settings: string): Promise<ReadSide> {
     if (this.#kept !== undefined) {
       const kept = this.#flushes.slice(0, this.#kept)
@@ -125,7 +125,7 @@ export class ReadDisk {
 
   /** Replaces the storage with a restored snapshot. */
   async restore(name: string, header: Bytes, settings: string): Promise<MachineRestoration> {
-    // The snapshot replaces whatever the last crash left.
+    // The snapshot replaces whatever survived the last crash.
     this.#kept = undefined
     const restoration = await memoryReadSide({ storage: this.#storage }).restore(name, header, settings)
     return {
@@ -189,7 +189,7 @@ function slowReadSide(disk: ReadDisk, life: Life): ReadSide {
     close: () => inner.close(),
   }
   type Ask = (...question: unknown[]) => Promise<unknown>
-  /** Both the question and the answer take time, so the answer may be outdated when it arrives. */
+  /** Wraps a read so that both the request and the answer are delayed. The answer may be outdated when it arrives. */
   const slowly =
     (ask: Ask): Ask =>
     async (...question) => {

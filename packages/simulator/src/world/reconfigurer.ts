@@ -1,7 +1,8 @@
 /**
  * Changes the cluster while it runs, like an operator who sends a request to any node, loses patience and tries another
- * one. It changes the protocol, gives a vote to a node that lost its disk, or removes such a node and adds it again. It
- * removes only members that lost their disks, so the nodes with intact disks are a quorum of every configuration.
+ * node. The reconfigurer changes the protocol, gives a vote to a node that lost its disk, or removes such a node and
+ * adds it again. It removes only members that lost their disks, so the nodes with intact disks are a quorum of every
+ * configuration.
  */
 import type { Change } from '@synod/log'
 import { cores } from '../cores/index.ts'
@@ -20,7 +21,7 @@ export interface ReconfigurerOptions extends Pick<Surroundings, 'world' | 'netwo
   readonly nodes: readonly SimNode[]
 }
 
-/** The errors with which a node may answer such a request. Any other error is a violation. */
+/** The errors with which a node may answer a request to reconfigure. Any other error is a violation. */
 const expected = ['unavailable', 'refused', 'aborted', 'closed', 'busy']
 
 export class Reconfigurer {
@@ -53,7 +54,10 @@ export class Reconfigurer {
     for (const patience of this.#patience) patience.abort()
   }
 
-  /** Returns true if the change was made. Returns false if the node died, refused, or took too long. */
+  /**
+   * Asks the node to make the change. Returns true if the change was made, and false if the node died, refused, or took
+   * too long.
+   */
   async ask({ id, serving }: SimNode, change: Change, forMs: number): Promise<boolean> {
     const { world, trace, tally, onViolation } = this.#options
     if (serving === undefined) return false

@@ -22,7 +22,7 @@ export interface RetainingOptions {
   readonly wall: () => number
 }
 
-/** Starts nothing if no client changes retention. */
+/** Makes a node send ticks and reclaim disk space. Does nothing if this seed has no clients that change retention. */
 export function startRetaining({ plan, onViolation }: Surroundings, options: RetainingOptions): Retaining {
   if (plan.workload.retentionClients === 0) return {}
   const { self, nonce, life, log, machine, wall } = options

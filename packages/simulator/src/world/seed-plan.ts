@@ -19,9 +19,9 @@ import { drawVerdictBounds, type VerdictBounds } from './verdict-bounds.ts'
 /** How often each fault happens, per second. The rates are per node, unless a comment says “per cluster”. */
 export interface FaultRates {
   readonly crash: number
-  /** Crashes in the middle of a turn, between two calls of ports. */
+  /** Crashes a node in the middle of a turn, between two calls to its ports (the disk and the network). */
   readonly crashInTurn: number
-  /** Per cluster. */
+  /** Per cluster: crashes all nodes together. */
   readonly crashAll: number
   readonly stop: number
   readonly pause: number
@@ -37,13 +37,16 @@ export interface FaultRates {
   readonly cutLink: number
   readonly clogLink: number
   readonly partition: number
-  /** Per cluster: a partition, a crash and another partition, which are meant to destroy data that was not durable. */
+  /**
+   * Per cluster: a partition, then a crash, then another partition. This sequence tries to destroy data that was not
+   * durable.
+   */
   readonly strike: number
-  /** Per cluster: clogs the links of a node one after another, and repairs them in another order. */
+  /** Per cluster: clogs the links of a node one after another, and repairs them in a different order. */
   readonly swizzle: number
   /** Per cluster: delays everything that is sent to a node, and sometimes what it sends. */
   readonly lag: number
-  /** Per cluster: one machine or all of them come back with new addresses. */
+  /** Per cluster: restarts one machine, or all of them, with new addresses. */
   readonly move: number
 }
 
@@ -51,7 +54,7 @@ export interface SeedPlan {
   readonly mode: Mode
   readonly nodes: number
   readonly safetyMs: number
-  /** The maximum deviation of a clock's speed from that of true time, which is 1. */
+  /** The maximum drift of a clock: how far its speed may differ from 1, the speed of true time. */
   readonly driftMax: number
   readonly network: NetworkRates
   readonly disk: DiskRates
@@ -67,17 +70,17 @@ export interface SeedPlan {
   readonly workload: WorkloadPlan
   /** How many changes to the protocol or the members are requested per second. */
   readonly changeRate: number
-  /** The number of changes that must succeed after the healed quorum serves again. */
+  /** The number of configuration changes that must succeed once a quorum has been healed and serves requests again. */
   readonly changesAfter: number
   /** True if a node's whole disk, including the journal, is replaced by an older copy at the end. */
   readonly restoresCopy: boolean
   /** True if a majority is lost at the end, and an operator ends the epoch by force. */
   readonly losesMajority: boolean
-  /** True if nodes are upgraded to the next version at some of their starts. */
+  /** True if a node has a chance of being upgraded to the next version each time it starts. */
   readonly upgrades: boolean
   /** True if another cluster with the same id is on the same network. */
   readonly hasStrangers: boolean
-  /** Used if clients change retention. */
+  /** The settings for wall clocks and for reclaiming space. Used if this seed has clients that change retention. */
   readonly retention: RetentionRates
 }
 
@@ -86,9 +89,12 @@ export interface RetentionRates {
   readonly clockMsMax: number
   /** The additional error of the first node's wall clock. 0 if it has none. */
   readonly wildMs: number
-  /** True if this error is drawn again at each reading of the clock. */
+  /** True if the `wildMs` error is drawn again each time the clock is read. */
   readonly isWildAnew: boolean
-  /** The size of the jumps that most clocks make together. 0 if there are none. */
+  /**
+   * The size of the first clock jump, or 0 if clocks never jump. Most wall clocks jump together. Later jumps are
+   * multiples of this size.
+   */
   readonly jumpMs: number
   readonly jumpEveryMs: number
   /** The size of the pieces in which a disk is reclaimed. */
@@ -104,8 +110,8 @@ export function drawPlan(dice: Dice, mode: Mode): SeedPlan {
     const value = dice.scaled(low, high)
     return dice.chance(isQuiet ? probability / 5 : probability) ? value : 0
   }
-  // Faults that were added later have their own generator. So the other draws stay the same, and the seeds in
-  // regression tests keep their meaning.
+  // Faults that were added to the simulator later use a separate random generator. This leaves the other draws
+  // unchanged, so the seeds in regression tests keep their meaning.
   const apart = dice.named('faults')
   const bounds = drawVerdictBounds(dice.named('verdict bounds'))
   const changeRate = drawChangeRate(dice.named('changes'))
@@ -154,7 +160,8 @@ export function drawPlan(dice: Dice, mode: Mode): SeedPlan {
       failSync: sometimes(0.25, 0.005, 0.1),
       failFlush: sometimes(0.2, 0.005, 0.1),
       wipe: sometimes(0.2, 0.01, 0.05),
-      // After this fault, a node needs a membership change to get its vote back.
+      // After this fault, a node needs a membership change to get its vote back. So the fault is used only in seeds
+      // that have such changes.
       setBack: changeRate > 0 ? drawSetBackRate(dice.named('set back')) : 0,
       damage: dice.named('damage').chance(0.15) ? dice.named('damage').scaled(0.05, 0.5) : 0,
       cutLink: sometimes(0.4, 0.02, 1),

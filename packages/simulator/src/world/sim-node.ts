@@ -1,7 +1,7 @@
 /**
- * A simulated node. It has a disk, and runs one life (a process) after another. Each life consists of the same parts
- * as a real process, but the disk, the network and the clock are simulated. Whatever ends a real process, such as a
- * failed store or a broken invariant, ends a life.
+ * A simulated node. It has a disk, and runs one life (a process) after another. Each life consists of the same parts as
+ * a real process, but the disk, the network and the clock are simulated. Anything that would end a real process, such
+ * as a failed store or a broken invariant, also ends a life.
  */
 import { createEventMachine, openEventStore, type EventMachine, type EventStore, type ReadSideError, type Verdict } from '@synod/events'
 import { openVirtualLog, type Genesis, type LogError, type OrderedLog, type StateMachine, type StoreError } from '@synod/log'
@@ -24,9 +24,9 @@ export interface Serving extends Retaining {
   readonly events?: EventStore
 }
 
-/** The time within which a clean stop has to end. */
+/** The time limit for a clean stop. */
 const stopMsMax = 30_000
-/** The time within which a node has to end after a failed sync. */
+/** The time limit for a node to exit after a failed sync. */
 const failMsMax = 5_000
 
 export class SimNode {
@@ -44,11 +44,11 @@ export class SimNode {
   #isWiped = false
   #isSetBack = false
   #isStopping = false
-  /** True if the node has asked for a restart (the LogError `restart`). If so, it starts again at once. */
+  /** True if the node has asked for a restart (the LogError `restart`). If so, it restarts immediately. */
   #isRestarting = false
-  /** True if the node runs the next version of Synod whenever it starts again. */
+  /** True if the node will run the next version of Synod from its next start on. */
   #isUpgraded = false
-  /** True if the present life runs the next version. */
+  /** True if the node's current process runs the next version of Synod. */
   #runsNextVersion = false
   /** True if the node is to be restarted automatically, shortly after it ends. */
   isKeptUp = false
@@ -79,12 +79,12 @@ export class SimNode {
     return this.#life !== undefined
   }
 
-  /** True if the node has lost its disk and its new disk has no vote. */
+  /** True if the node has lost its disk, and has not been made a voter again since. */
   get isWiped(): boolean {
     return this.#isWiped && !this.#hasVote
   }
 
-  /** True if the node has lost all or some data of its disk, and has not received a new vote since. */
+  /** True if the node has lost some or all of the data on its disk, and has not been made a voter again since. */
   get hasLostVote(): boolean {
     return (this.#isWiped || this.#isSetBack) && !this.#hasVote
   }
@@ -112,7 +112,7 @@ export class SimNode {
     }, life)
   }
 
-  /** Ends the process like kill -9 and a power failure together. */
+  /** Ends the process as if kill -9 and a power failure happened at the same time. */
   crash(why: string): void {
     const life = this.#life
     if (life === undefined) return
@@ -136,7 +136,7 @@ export class SimNode {
 
   /**
    * Crashes the node, and replaces its disk with an older copy. If `why` is set, the journal reports that writes are
-   * missing.
+   * missing, and gives `why` as the reason.
    */
   setBack(copy: DiskCopy, why?: string): void {
     this.crash('set back')
@@ -299,10 +299,10 @@ export class SimNode {
     if (!life.isAlive) return
     const message = error instanceof Error ? error.message : String(error)
     if ((error as LogError).code === 'restart') this.#isRestarting = true
-    // If a node needs a damaged slot to start, and no peer provides it for a while, the node ends itself.
+    // A node exits if it needs a damaged slot in order to start, and no peer provides that slot in time.
     const isForDamage = this.disk.isDamaged && (error as StoreError).code === 'damaged'
-    // The other nodes upgrade without waiting for a node that has no vote. If that node still runs the present version,
-    // it notices the upgrade when it next learns entries from them.
+    // The cluster raises its formats without waiting for nodes that have no vote. If such a node has not been upgraded,
+    // it fails with `unknown_version` the next time it learns entries from the others.
     const isOutdated = !this.#runsNextVersion && !this.#hasVote && (error as LogError).code === 'unknown_version'
     if (isOutdated) this.#isUpgraded = true
     // The disk was set back while a snapshot was being restored. The next start must continue the restoration.

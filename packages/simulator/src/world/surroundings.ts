@@ -19,7 +19,7 @@ export interface Surroundings {
   readonly trace: Trace
   readonly tally: Tally
   readonly agreement: Agreement
-  /** Records the steps of the cores for the specification. */
+  /** Records the steps of the consensus cores, so that they can be checked against the specification. */
   readonly recorder: TraceRecorder
   /** The streams outside the cluster that the `jetstream` loglet reads. */
   readonly streams: Streams

@@ -11,7 +11,10 @@ export interface TraceLine {
   readonly detail: string
 }
 
-/** Always computes a hash, so that two runs of a seed can be compared. Keeps the lines only if they are needed. */
+/**
+ * The trace of a run. It always computes a hash, so that two runs of a seed can be compared. It keeps the lines only if
+ * they are needed.
+ */
 export class Trace {
   readonly lines: TraceLine[] = []
   readonly #isKept: boolean
@@ -36,7 +39,7 @@ export class Trace {
     if (this.#isKept) this.lines.push({ time, who, event, detail })
   }
 
-  /** Adds a number to the hash only, for events that are too frequent to be shown. */
+  /** Mixes `value` into the trace's hash without adding a line. Used for events that are too frequent to be shown. */
   number(value: number): void {
     this.#float[0] = value
     this.#mix(this.#words[0] ?? 0)

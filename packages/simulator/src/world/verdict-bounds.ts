@@ -1,10 +1,10 @@
 /**
- * The limits that affect the results of commands (the verdicts). They are low enough to be reached. They are drawn
- * once, because every node of a cluster must have the same ones.
+ * The limits that affect the results of commands (the verdicts). The limits are low enough for a run to reach them.
+ * They are chosen at random once per run, because every node of a cluster must have the same limits.
  *
- * The nodes recognise a retried append by its event ids or by its key. In some seeds they soon forget the ids, in
- * others the keys, but never both. The clients retry an append only if it has ids or a key that the nodes do not
- * forget.
+ * The nodes recognise a retried append by its event ids or by its idempotency key. Some seeds make the nodes forget ids
+ * quickly, and others make them forget keys quickly. No seed does both. The clients retry an append only if the nodes
+ * will still recognise it, by its ids or by its key.
  */
 import type { EventMachineLimits } from '@synod/events'
 import type { Forgotten } from '../workload/workload-plan.ts'
@@ -15,7 +15,7 @@ export interface VerdictBounds {
   readonly machine: Pick<EventMachineLimits, 'idWindow' | 'keysMax' | 'conditionWindow'>
 }
 
-/** Higher than any seed reaches. */
+/** Limits that are too high for any seed to reach. */
 const wide: VerdictBounds['machine'] = { idWindow: 1_000_000, keysMax: 100_000, conditionWindow: 65_536 }
 
 export function drawVerdictBounds(dice: Dice): VerdictBounds {

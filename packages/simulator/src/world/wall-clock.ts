@@ -1,7 +1,7 @@
 /**
  * Wall clocks, each of which is slightly wrong. The first node's clock may be wrong by years, sometimes by a different
- * amount at each reading. In some seeds, the clocks of all nodes but the last one jump together and come back, like the
- * clocks of machines that share an NTP server.
+ * amount at each reading. In some seeds, the clocks of all nodes but the last one jump together and later return to the
+ * right time, like the clocks of machines that share an NTP server.
  */
 import type { Dice } from './dice.ts'
 import type { Surroundings } from './surroundings.ts'
@@ -9,11 +9,11 @@ import type { Surroundings } from './surroundings.ts'
 /** Milliseconds since 1970 at the start of a run. */
 export const beginning = 1_700_000_000_000
 
-/** The duration of a jump, as a share of the time between two jumps. */
+/** How long a clock stays wrong after a jump, as a fraction of the time between two jumps. */
 const jumpShare = 0.2
 
 export interface WallOptions {
-  /** The speed of the clock. 1 is true time. */
+  /** The speed of the clock relative to true time. At 1, the clock does not drift. */
   readonly rate: number
   /** The index of the node among the members. */
   readonly at: number
@@ -28,8 +28,8 @@ export function drawWall({ world, plan }: Pick<Surroundings, 'world' | 'plan'>, 
   return () => {
     const right = beginning + world.now * rate + offset
     const jump = Math.ceil(world.now / jumpEveryMs)
-    // Each jump is larger than the one before. Otherwise, a node that believed the first jump would not react to the
-    // next.
+    // Each jump is larger than the one before, because a node that accepted the wrong time during one jump would not
+    // react to a second jump of the same size.
     if (jumps && jump * jumpEveryMs - world.now < jumpEveryMs * jumpShare) return right + jump * jumpMs
     return isWild ? right + wildMs * (isWildAnew ? dice.between(-1, 1) : 1) : right
   }

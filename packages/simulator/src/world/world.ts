@@ -1,10 +1,11 @@
 /**
- * Virtual time for many simulated processes in one real process. Nothing waits: the clock jumps to the next timer.
- * Between two turns, all promises settle without a real turn of the event loop. This works because a callback that a
- * microtask passes to `nextTick` runs when no microtask is left. So a turn takes about a microsecond, which is much
- * less than with `setImmediate`.
+ * Virtual time for many simulated processes in one real process. No real time is spent waiting: the clock jumps to the
+ * next timer. Between two turns, all promises settle without a real turn of the event loop. This relies on `nextTick`:
+ * if a microtask calls it, the callback runs only after the microtask queue is empty. So a turn takes about a
+ * microsecond, which is much less than with `setImmediate`.
  *
- * Tasks that belong to a life (a process of a node) run only while it lives. While it is paused, they wait in order.
+ * Tasks that belong to a life (a process of a node) run only while that process is alive. While the process is paused,
+ * its tasks are queued in order.
  */
 import { TimerHeap } from '@synod/scheduler/virtual'
 import type { Life } from './life.ts'
@@ -17,10 +18,13 @@ interface Timer {
   run: (() => void) | undefined
 }
 
-/** After this many turns, the real event loop gets a turn, for progress messages and signals. */
+/**
+ * After this many simulated turns, the world yields to the real event loop, so that progress messages and signals are
+ * handled.
+ */
 const turnsWithoutBreath = 20_000
 
-/** `resolved.then` queues a microtask in a fraction of the time that Node's `queueMicrotask` takes. */
+/** Used to queue microtasks: `resolved.then` is much faster than Node's `queueMicrotask`. */
 const resolved = Promise.resolve()
 
 export class World {
@@ -32,7 +36,10 @@ export class World {
   #deferred: { readonly life: Life | undefined; readonly run: () => void }[] = []
   #deferredAt = 0
   readonly #requests = new Set<AbortController>()
-  /** Called for an uncaught error in a life, which would end a real process. */
+  /**
+   * Called when a task of a simulated process (a `Life`) throws an uncaught error. Such an error would end a real
+   * process.
+   */
   onCrash: (life: Life | undefined, error: unknown) => void = (_, error) => {
     throw error
   }
@@ -88,7 +95,7 @@ export class World {
     this.#requests.delete(request)
   }
 
-  /** Ends the run: aborts the requests that are still open, and lets everything that waited for them settle. */
+  /** Ends the run. Aborts the requests that are still open, and lets the promises that were waiting for them settle. */
   async end(): Promise<void> {
     for (const request of this.#requests) request.abort('the run has ended')
     await new Promise((resolve) => setImmediate(resolve))
@@ -98,7 +105,10 @@ export class World {
     return new Promise((resolve) => void this.after(ms, resolve))
   }
 
-  /** Returns true when the condition holds. Returns false after `forMs`, or if nothing is left to run. */
+  /**
+   * Runs the simulation until the condition holds, and then returns true. Returns false after `forMs`, or if nothing is
+   * left to run.
+   */
   runUntil(condition: () => boolean, forMs: number): Promise<boolean> {
     const deadline = this.#now + forMs
     return new Promise((resolve, reject) => {

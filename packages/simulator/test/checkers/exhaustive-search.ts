@@ -1,8 +1,9 @@
 /**
- * The search of Wing and Gong, with Lowe's cache of visited states, for small histories. It looks for an order of the
- * operations that respects time, that a sequential store explains, and that has the appends in the order of the
- * witness. Unlike `linearizability.ts`, it does not compute where operations are in the log, so a test can compare the
- * results of the two. It takes exponential time: at most 24 operations are possible.
+ * Wing and Gong's linearizability search, with Lowe's cache of visited states, for small histories. It looks for an
+ * order of the operations that meets three conditions: it respects real time, a sequential store could have produced
+ * it, and its appends are in the same order as in the witness. Unlike `linearizability.ts`, it does not compute where
+ * operations are in the log, so a test can use it as an independent check. It takes exponential time, and is limited to
+ * 24 operations.
  */
 import { isAsExpected, type HistoryOperation, type Witness } from '@synod/simulator/checkers'
 
@@ -31,8 +32,8 @@ export function hasLinearization(history: readonly HistoryOperation[], witness: 
 }
 
 /**
- * Returns how many appends of the witness have taken effect after this operation. Undefined if the operation is not
- * possible here.
+ * Returns how many of the witness's appends have taken effect after this operation. Returns undefined if the operation
+ * is impossible at this point.
  */
 function step(operation: HistoryOperation, appended: number, witness: Witness): number | undefined {
   const head = witness.appends[appended - 1]?.position ?? 0

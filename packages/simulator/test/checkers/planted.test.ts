@@ -1,4 +1,4 @@
-/** Plants one violation of each kind in a history, and checks that it is found under its name. */
+/** Plants one violation of each kind in a history, and checks that the checker reports that kind. */
 import {
   Agreement,
   checkHistory,

@@ -19,8 +19,8 @@ import {
 import { describe, expect, test } from 'vitest'
 
 /**
- * The events are in the streams `kept` and `gone` in turn. Readers that have seen a position above 6 must not see the
- * first two events of `gone`.
+ * The events alternate between the streams `kept` and `gone`. Readers that have seen a position above 6 must not see
+ * the first two events of `gone`.
  */
 const events: readonly (WitnessEvent & SeenEvent)[] = Array.from({ length: 10 }, (_, at) => {
   const stream = at % 2 === 0 ? 'kept' : 'gone'

@@ -4,7 +4,7 @@ import { numberedFrame } from './frames.ts'
 import { Inbox } from './inbox.ts'
 import type { TransportConformance } from './transport-world.ts'
 
-/** Tests with peers that are down, start later, return, are slow, or run twice. */
+/** Tests with peers that are down, start late, restart, are slow, or have two instances running. */
 export function absenceCases(subject: TransportConformance): void {
   describe('peers that are down', () => {
     let cluster: Cluster
@@ -54,7 +54,7 @@ export function absenceCases(subject: TransportConformance): void {
       const length = Math.min(n1.frameBytesMax, Math.ceil(subject.queueBytesMax / 16))
       const frame = numberedFrame(7, length)
       const count = Math.ceil((subject.queueBytesMax / length) * 3)
-      // All frames are sent in one turn of the event loop, so that none can leave in the meantime.
+      // All frames are queued in one turn of the event loop, so that the queue cannot drain in the meantime.
       for (let number = 0; number < count; number++) n1.send('n2', frame)
       expect(dropped(n1) - droppedBefore).toBeGreaterThanOrEqual(Math.floor(count / 2))
       const taken = counter(n1, 'framesSent') - sentBefore

@@ -35,19 +35,21 @@ export class Cluster {
     return address
   }
 
-  /** Opens a member. `moved` overrides the addresses at which it expects some nodes. */
+  /**
+   * Opens the transport of a member. `moved` overrides the addresses at which this member expects to find some nodes.
+   */
   async open(self: NodeId, moved: Readonly<Record<NodeId, string>> = {}, options?: unknown): Promise<Transport> {
     const addresses = new Map([...this.addresses, ...Object.entries(moved)])
     return this.#openWith({ self, addresses, options: options === undefined ? this.#world.options : options })
   }
 
-  /** Opens a member that knows only these peers. */
+  /** Opens the transport of a member that knows only these peers. */
   async openKnowing(self: NodeId, peers: readonly NodeId[], onLink: TransportOptions['onLink'] = () => {}): Promise<Transport> {
     const addresses = new Map([self, ...peers].map((node) => [node, this.addressOf(node)]))
     return this.#openWith({ self, addresses, options: this.#world.options, onLink })
   }
 
-  /** Expects that a member cannot be opened, and returns the error. */
+  /** Expects that opening a member's transport fails, and returns the error. */
   async refusal(self: NodeId, moved: Readonly<Record<NodeId, string>>, options?: unknown): Promise<TransportError> {
     const outcome = await this.open(self, moved, options).catch((error: unknown) => error)
     expect(outcome).toBeInstanceOf(TransportError)
@@ -73,7 +75,7 @@ export class Cluster {
   }
 }
 
-/** Whether `Cluster.connect` has sent this frame. Such frames may still arrive after that call has resolved. */
+/** Whether this frame is a probe sent by `Cluster.connect`. Probes may still arrive after that call has resolved. */
 export function isProbe(frame: Uint8Array): boolean {
   return new TextDecoder().decode(frame.subarray(0, probe.length)) === probe
 }

@@ -75,7 +75,7 @@ export function deliveryCases(subject: TransportConformance): void {
       const received = () => inbox.received.filter(({ frame }) => !isProbe(frame))
       const arrived = () => new Set(received().map(({ frame }) => numberOf(frame))).size
       await vi.waitFor(() => expect(arrived()).toBeGreaterThanOrEqual(count * 0.9), { timeout: cluster.reachedMsMax })
-      // The frames are compared only now, to detect a transport that reuses their buffers.
+      // Check the frames only at the end, to catch a transport that reuses a frame's buffer after delivering it.
       for (const { from, frame } of received()) {
         const number = numberOf(frame)
         expect(number).toBeLessThan(count)

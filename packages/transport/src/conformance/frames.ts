@@ -1,6 +1,9 @@
 import type { Bytes } from '@synod/codec'
 
-/** Returns bytes that depend on the number, so that a test notices if any parts of two frames are mixed up. */
+/**
+ * Returns a frame whose bytes are all derived from `number`, so that a test notices if parts of two frames get mixed
+ * up.
+ */
 export function numberedFrame(number: number, length: number): Bytes {
   const frame = new Uint8Array(length)
   let state = (number + 1) * 0x9e37_79b1

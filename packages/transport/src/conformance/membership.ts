@@ -118,7 +118,7 @@ export function membershipCases(subject: TransportConformance): void {
         n1.connect('n2', [cluster.addressOf('n2')])
         await cluster.connect(n1, 'n2', inbox2)
         end()
-        // A transport without links never reports anything.
+        // `told` may be empty, because a transport that has no links never reports a peer as up or down.
         expect(told).toEqual(told.length === 0 ? [] : Array.from({ length: at + 1 }, () => ['n2 up', 'n2 down']).flat())
       }
     })
@@ -155,7 +155,7 @@ export function membershipCases(subject: TransportConformance): void {
 /** The length of the frames that `keepSending` sends. No other frame has this length. */
 const keptFrameBytes = 11
 
-/** Keeps sending for long enough that a frame will arrive if it can. */
+/** Keeps sending frames for long enough that one will arrive if delivery is possible at all. */
 async function keepSending(sender: Transport, to: NodeId): Promise<void> {
   for (let number = 0; number < 20; number++) {
     sender.send(to, numberedFrame(number, keptFrameBytes))

@@ -13,19 +13,19 @@ export interface LinkFaults {
   readonly lossRate: number
   /** The share of frames that arrive twice, 0 to 1. Each copy has its own delay. */
   readonly duplicateRate: number
-  /** The minimum delay of a copy, in milliseconds. Different delays also change the order. */
+  /** The minimum delay of each copy of a frame, in milliseconds. Frames with different delays may also be reordered. */
   readonly delayMsMin: number
-  /** The maximum delay of a copy. A value below `delayMsMin` is treated as `delayMsMin`. */
+  /** The maximum delay of each copy of a frame. A value below `delayMsMin` is treated as `delayMsMin`. */
   readonly delayMsMax: number
   /**
-   * The share of copies that are delayed by up to `stragglerMsMax` more, 0 to 1. If `stragglerMsMax` is hours, these
-   * copies are like replays of old frames.
+   * The share of copies that get an extra delay of up to `stragglerMsMax`, 0 to 1. If `stragglerMsMax` is set to hours,
+   * these copies act like replays of old frames.
    */
   readonly stragglerRate: number
   readonly stragglerMsMax: number
   /** The speed of the link, which carries one frame after another. 0 means no limit. */
   readonly bytesPerSecond: number
-  /** No frame arrives, not even one that has already been sent. */
+  /** If true, no frame arrives, not even one that has already been sent. */
   readonly cut: boolean
 }
 
@@ -61,7 +61,8 @@ export class Faults {
   readonly #seed: string
   readonly #kindOf: ((frame: Bytes) => string) | undefined
   /**
-   * One rule for each selector, in the order in which they were set. A later rule overrides the fields that it names.
+   * The fault rules, one per selector, in the order in which they were set. A later rule overrides earlier ones, but
+   * only in the fields that it sets.
    */
   readonly #rules = new Map<string, { readonly on: LinkSelector; readonly faults: Partial<LinkFaults> }>()
   readonly #merged = new Map<string, LinkFaults>()
@@ -109,13 +110,13 @@ export class Faults {
     return this
   }
 
-  /** Removes all faults. The random numbers continue where they left off. */
+  /** Removes all faults. The random number generators are not reset. */
   heal(): this {
     this.#rules.clear()
     return this.#changed()
   }
 
-  /** Whether any fault is set. If not, a transport can skip the other calls. */
+  /** Whether any fault is set. If none is, a transport does not need to call the other methods. */
   get active(): boolean {
     return this.#rules.size > 0
   }
@@ -124,7 +125,7 @@ export class Faults {
     return this.active && this.#of(from, to, frame).cut
   }
 
-  /** How long one copy keeps the link busy, in milliseconds. */
+  /** How long one copy of the frame keeps the link busy, in milliseconds. */
   transmissionMs(from: NodeId, to: NodeId, frame: Bytes): number {
     const { bytesPerSecond } = this.active ? this.#of(from, to, frame) : none
     return bytesPerSecond === 0 ? 0 : (frame.length * 1000) / bytesPerSecond
@@ -182,7 +183,10 @@ function selector(from: NodeId | undefined, to: NodeId | undefined): LinkSelecto
   return { ...(from === undefined ? {} : { from }), ...(to === undefined ? {} : { to }) }
 }
 
-/** `*` stands for an absent part. Node ids contain neither `*` nor spaces, so every selector has its own key. */
+/**
+ * Returns the map key for a selector. `*` stands for an omitted part. Node ids contain neither `*` nor spaces, so every
+ * selector has its own key.
+ */
 function keyOf(from: NodeId | undefined, to: NodeId | undefined, kind: string | undefined): string {
   return `${from ?? '*'} ${to ?? '*'} ${kind ?? '*'}`
 }

@@ -15,12 +15,15 @@ export interface FaultyTransportOptions {
   readonly self: NodeId
   readonly faults: Faults
   /**
-   * The initial peers. A frame to any other node is refused immediately, even if it would have been lost or delayed.
+   * The initial peers. A frame to any other node is refused immediately, even if a fault would otherwise have dropped
+   * or delayed it.
    */
   readonly peers?: ReadonlySet<NodeId>
   /** Defaults to the system's clock and timers. */
   readonly scheduler?: Scheduler
-  /** The maximum number of bytes in delayed frames, with 64 extra bytes for each frame. Default 256 MiB. */
+  /**
+   * The maximum total size of the delayed frames, in bytes. Each frame counts as its length plus 64. Default 256 MiB.
+   */
   readonly heldBytesMax?: number
 }
 
@@ -50,7 +53,10 @@ export function faultyFactory(factory: TransportFactory, options: Omit<FaultyTra
 }
 
 class FaultyTransport implements Transport {
-  /** The method of the inner transport, if it has one. Its counters do not include the frames that are lost here. */
+  /**
+   * Forwards to the inner transport's `peerCounters`, if it has that method. The counters do not include the frames
+   * that this wrapper drops.
+   */
   readonly peerCounters?: NonNullable<Transport['peerCounters']>
   readonly refusals?: NonNullable<Transport['refusals']>
   readonly #inner: Transport
@@ -60,7 +66,9 @@ class FaultyTransport implements Transport {
   readonly #scheduler: Scheduler
   readonly #heldBytesMax: number
   readonly #held = new Set<Held>()
-  /** The time at which each link will have carried all of its frames. Used only for links with a limited speed. */
+  /**
+   * The time at which each link will finish transmitting its queued frames. Used only for links with a limited speed.
+   */
   readonly #busyUntil = new Map<NodeId, number>()
   readonly #counts = {
     droppedByFault: 0,

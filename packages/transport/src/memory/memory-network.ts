@@ -23,8 +23,8 @@ export interface MemoryNetworkOptions {
   /** Default 4 MiB. */
   readonly frameBytesMax?: number
   /**
-   * The maximum number of bytes that may wait on one link, with 64 extra bytes for each frame. Beyond this, new frames
-   * are dropped. Default 32 MiB.
+   * The maximum number of bytes that may wait on one link, counting an overhead of 64 bytes per frame. Beyond this, new
+   * frames are dropped. Default 32 MiB.
    */
   readonly queueBytesMax?: number
 }
@@ -44,8 +44,8 @@ export function memoryNetwork(options: MemoryNetworkOptions = {}): MemoryNetwork
   let onTheWay: Parcel[] = []
 
   /**
-   * Frames that are sent during a delivery belong to the next turn. If a listener throws, the other frames are still
-   * delivered.
+   * Delivers the frames that are in transit. Frames sent during this call are delivered in the next turn. If a listener
+   * throws, the other frames are still delivered.
    */
   function deliver(): void {
     const parcels = onTheWay

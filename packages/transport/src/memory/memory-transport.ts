@@ -1,7 +1,7 @@
 import type { Bytes, NodeId } from '@synod/codec'
 import { TransportError, type Transport } from '../transport.ts'
 
-/** A frame on its way. `bytes` counts towards the limit of its link's queue. */
+/** A frame in transit. `bytes` counts towards the queue limit of its link. */
 export interface Parcel {
   readonly from: MemoryTransport
   readonly to: NodeId
@@ -92,7 +92,8 @@ export class MemoryTransport implements Transport {
   }
 
   /**
-   * The network calls this on the sender's transport. `found` contains the transports at the addresses of the parcel.
+   * The network calls this on the sender's transport when a parcel arrives. `found` contains the transports that listen
+   * at the parcel's addresses.
    */
   arrived(parcel: Parcel, found: readonly MemoryTransport[]): void {
     this.#queuedBytes.set(parcel.to, (this.#queuedBytes.get(parcel.to) ?? 0) - parcel.bytes)

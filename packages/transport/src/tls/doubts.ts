@@ -1,16 +1,19 @@
-/** These functions say what is wrong with a certificate, for messages to operators. */
+/** These functions describe what is wrong with a certificate. The texts are used in messages to operators. */
 import type { NodeId } from '@synod/codec'
 
 /**
- * Returns undefined if a certificate names `expected`. `alternativeNames` is the certificate's `subjectaltname` in
- * Node.js.
+ * Checks that a certificate names `expected`. Returns undefined if it does, and otherwise a description of the problem.
+ * `alternativeNames` is the certificate's `subjectaltname` in Node.js.
  */
 export function nameDoubt(alternativeNames: string | undefined, expected: string): string | undefined {
   const names = (alternativeNames ?? '').split(', ').flatMap((name) => (name.startsWith('URI:') ? [name.slice('URI:'.length)] : []))
   return names.includes(expected) ? undefined : `its certificate names ${names.join(', ') || 'nobody'} instead of ${expected}`
 }
 
-/** `code` is the reason for which `node:tls` refused the certificate. */
+/**
+ * Returns the message for a certificate that has expired or has the wrong issuer. `code` is the reason why `node:tls`
+ * refused the certificate.
+ */
 export function issuerDoubt(code: string): string {
   return `its certificate has expired, or is not from the authority of this cluster (${code})`
 }

@@ -5,7 +5,10 @@ import type { NodeId } from '@synod/codec'
 import type { Certificates, Credentials } from '../transport.ts'
 import { issuerDoubt, nameDoubt } from './doubts.ts'
 
-/** Returns undefined if the connection has proven that it comes from the node `from`. If not, returns the reason. */
+/**
+ * Checks that a connection has proven that it comes from the node `from`. Returns undefined if it has, and otherwise
+ * the reason why the check failed.
+ */
 export type Doubt = (from: NodeId) => string | undefined
 
 export interface TlsServerOptions {
@@ -40,8 +43,8 @@ export class TlsServer {
 }
 
 /**
- * Gives a server its certificates. Returns a function that replaces them if they were renewed. Call that function
- * before every handshake.
+ * Installs the current certificates in a server. Returns a function that installs the new ones after a renewal. Call
+ * that function before every handshake.
  */
 export function renewing(
   server: Pick<Server, 'setSecureContext'>,

@@ -33,7 +33,7 @@ interface Options {
   readonly upgradeFrom?: string
 }
 
-/** The path of `main.ts` in the build that the cluster begins with. */
+/** With `--upgrade-from`, this environment variable holds the path of the earlier build's `main.ts`. */
 const formerVariable = 'SYNOD_CHAOS_FORMER'
 
 const width = Math.max(...faults.map(({ name }) => name.length))
@@ -67,7 +67,10 @@ Examples:
 const whyShared = whyNoNamespaces()
 process.exitCode = isInside ? await chaos(options, process.env[formerVariable]) : await begin(options)
 
-/** Installs the earlier build before entering the namespaces, because no registry can be reached from inside them. */
+/**
+ * Starts the run. The earlier build is installed before the run enters the namespaces, because no package registry can
+ * be reached from inside them.
+ */
 async function begin({ upgradeFrom, ...rest }: Options): Promise<number> {
   if (upgradeFrom !== undefined) process.stderr.write(`installing ${upgradeFrom}\n`)
   const former = upgradeFrom === undefined ? undefined : await checkOutBuild(upgradeFrom, new AbortController().signal)

@@ -16,22 +16,23 @@ export const isInside = process.env[variable] === '1'
 export async function runInside(environment: Readonly<Record<string, string>>): Promise<number> {
   const own = [process.execPath, ...process.execArgv, ...process.argv.slice(1)]
   const namespaces = ['--net', '--mount', '--pid', '--fork', '--kill-child', '--mount-proc']
-  // The shell is the first process inside, so it also adopts the children of processes that were killed.
+  // The shell is the first process (PID 1) in the namespace, so it also adopts the orphaned children of killed
+  // processes.
   const child = spawn('unshare', [...namespaces, 'sh', '-c', '"$@"; exit $?', 'sh', ...own], {
     env: { ...process.env, ...environment, [variable]: '1' },
     stdio: ['inherit', 'inherit', 'inherit', 'ipc'],
   })
-  // A terminal sends Ctrl-C to the program inside as well. Other signals have to be forwarded.
+  // A terminal delivers Ctrl-C to the child process too. Other signals have to be forwarded to it.
   for (const name of endingSignals) process.on(name, () => child.connected && child.send(name))
   return new Promise((resolve) => child.once('exit', (code) => resolve(code ?? 1)))
 }
 
-/** Prepares the namespaces for this process. */
+/** Runs inside the namespaces, and prepares them for this process. */
 export async function settleInside(): Promise<void> {
   process.on('disconnect', () => process.exit(1))
   process.channel?.unref()
   await run('mount', '--make-rprivate', '/')
-  // `ip netns` keeps its names here. They must not be visible outside.
+  // `ip netns` keeps the names of network namespaces here. They must not be visible outside our private namespaces.
   mkdirSync('/run/netns', { recursive: true })
   await run('mount', '-t', 'tmpfs', 'none', '/run/netns')
 }

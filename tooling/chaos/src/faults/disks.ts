@@ -1,4 +1,4 @@
-/** Faults of disks. Only one machine at a time loses data that it had synced. */
+/** Disk faults. Only one machine at a time loses data that it had synced. */
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -99,8 +99,8 @@ export const diskFaults: readonly Fault[] = [
 async function cutPower(machine: Machine): Promise<void> {
   await machine.holdDown()
   await machine.disk.cutPower()
-  // The Postgres lock file may have reappeared on the disk, with the id of this process in it. After a real restart, no
-  // process would have that id.
+  // The power cut may have brought back the Postgres lock file, which contains the id of this process. Remove the file,
+  // because after a real restart no process would have that id.
   rmSync(join(machine.data, 'postgres.lock'), { force: true })
   machine.keep()
 }

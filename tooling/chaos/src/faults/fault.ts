@@ -3,11 +3,11 @@ import type { Cluster } from '../machines/cluster.ts'
 
 export interface Fault {
   readonly name: string
-  /** Describes the fault in the help. */
+  /** The description of the fault in the help text. */
   readonly does: string
   /** True if the fault needs machines that have their own network and disk. */
   readonly needsIsolation?: true
-  /** Whether the fault is possible on this host. Default: it is. */
+  /** Whether the fault is possible on this host. Default: true. */
   readonly isPossible?: () => boolean
   /**
    * Injects the fault and reverts it. The cluster may still be recovering when the promise resolves. The recovery time

@@ -6,7 +6,10 @@ import { processFaults } from './processes.ts'
 
 const single: readonly Fault[] = [...processFaults, ...networkFaults, ...diskFaults, ...operationFaults]
 
-/** These faults do not touch the data of any machine, so nothing may be lost even if two of them happen at once. */
+/**
+ * The faults that can be combined. None of them touches a machine's data, so the cluster must not lose anything even if
+ * two of them happen at the same time.
+ */
 const combined = [...processFaults, ...networkFaults, ...operationFaults.filter(({ name }) => name === 'clock-jump')]
 
 const several: Fault = {

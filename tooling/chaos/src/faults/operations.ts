@@ -1,4 +1,4 @@
-/** Changes that operators make under load, and changes to the clocks. */
+/** Faults in which an operator changes the cluster under load, and faults that change the clocks. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { wipe } from '../machines/disk-damage.ts'
 import { ownProgram } from '../machines/machine.ts'

@@ -1,4 +1,4 @@
-/** Faults of processes, which are killed or paused. */
+/** Faults that kill or pause processes. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Fault } from './fault.ts'
 import { follower } from './victims.ts'

@@ -1,6 +1,6 @@
 /**
- * Clients that compete for names. Each name may be claimed once. A condition on all streams ensures this: no event may
- * have the name's tag yet.
+ * Clients that compete for names. Each name may be claimed once. An append condition enforces this: the append fails if
+ * an event in any stream already has the name's tag.
  */
 import { randomUUID } from 'node:crypto'
 import { ConditionFailedError } from '@synod/client'
@@ -10,7 +10,10 @@ import type { Pace } from './pace.ts'
 
 export const claimed = 'NameClaimed'
 
-/** The competitors share `names`, which contains the next name to claim, as a number. */
+/**
+ * Runs one client that competes for names. The names are numbers. All competing clients share the counter `names`,
+ * which says which name to claim next.
+ */
 export async function claim(
   name: string,
   client: ChaosClient,

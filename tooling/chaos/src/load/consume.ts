@@ -3,7 +3,7 @@ import type { Dice } from '@synod/simulator/dice'
 import { seen, type ChaosClient, type History } from './history.ts'
 
 export const group = 'readers'
-/** The consumers reject no event, and the limit on attempts is so high that none is ever parked. */
+/** The consumers never reject an event, and the limit on attempts is so high that no event is ever parked. */
 export const definition: GroupDefinition = { partitions: 4, attemptsMax: 1_000_000 }
 
 /** Consumes from a group for the whole run, and sometimes leaves it for a moment. */

@@ -1,4 +1,4 @@
-/** What all clients of a run saw, in the form that the checkers of the simulator take. */
+/** What all clients saw during a run, in the format that the simulator's checkers expect. */
 import { closeSync, openSync, writeSync } from 'node:fs'
 import type {
   AllRead,
@@ -11,7 +11,7 @@ import type {
 } from '@synod/simulator/checkers'
 import type { Client, RecordedEvent } from '@synod/client'
 
-/** The data of every event. It names the append that the event belongs to. */
+/** An event in a chaos run. Its data identifies the append that it belongs to. */
 export interface ChaosEvent {
   readonly type: string
   readonly data: { readonly identity: string; readonly ordinal: number }
@@ -35,7 +35,7 @@ export class History {
   }
   /** When each acknowledgement arrived and when its call was made (`performance.now()`), in order of arrival. */
   readonly acknowledged: { readonly at: number; readonly called: number }[] = []
-  /** Errors that no fault explains, such as a client that gave up or contradicted its documentation. */
+  /** Errors that no fault explains, for example when a client gave up or did not behave as documented. */
   readonly surprises: string[] = []
   backups = 0
 
@@ -52,7 +52,7 @@ export function seen({ position, stream, revision, data, type, tags }: RecordedE
   return { position: Number(position), stream, revision: Number(revision), identity: data.identity, ordinal: data.ordinal, type, tags }
 }
 
-/** Writes everything that the clients saw to a file, one operation or message in each line. */
+/** Writes everything that the clients saw to a file, one operation or message per line. */
 export function saveHistory({ appends, claims, reads, followed, group }: History, file: string): void {
   const output = openSync(file, 'w')
   for (const [what, items] of Object.entries({ appends, claims, reads, followed, deliveries: group.deliveries }))

@@ -1,4 +1,4 @@
-/** The mixed load of a run: what it consists of, and how it ends. */
+/** The mixed load of a chaos run: which clients it consists of, and how they are stopped. */
 import { mkdirSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { connect } from '@synod/client'
@@ -39,7 +39,7 @@ export class Load {
     return load
   }
 
-  /** Ends the appends. Every append has an answer when this resolves. */
+  /** Stops appending. Resolves once every append has been answered. */
   async endAppends(): Promise<void> {
     this.#writing.abort()
     await Promise.all(this.#writers)
@@ -78,8 +78,8 @@ export class Load {
   }
 
   /**
-   * It is a violation if a client ends early, because only an error that the client's documentation rules out can cause
-   * that.
+   * Records a violation if a client stops early. That only happens if the client throws an error that its documentation
+   * rules out.
    */
   #watched(running: Promise<void>): Promise<void> {
     return running.catch((error: unknown) => void this.history.surprises.push(`a client ended: ${(error as Error).stack ?? String(error)}`))

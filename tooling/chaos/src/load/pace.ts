@@ -14,16 +14,16 @@ export class Pace {
     this.#over = over
   }
 
-  /** Waits for a moment. Returns false when the load is over. */
+  /** Waits for a moment. Returns false when the load has ended. */
   async next(): Promise<boolean> {
     await sleep(this.#milliseconds, undefined, { signal: this.#over }).catch(() => undefined)
     return !this.#over.aborted
   }
 
   /**
-   * Appends again, with the same event ids, until the outcome is known. The client itself gives up after its timeout,
-   * and a fault may last longer than that. Returns undefined if there is still no answer a minute after the load has
-   * ended.
+   * Retries an append, with the same event ids, until the outcome is known. The client itself gives up after its
+   * timeout, and a fault may last longer than that. Returns undefined if there is still no answer a minute after the
+   * load has ended.
    * @throws whatever else `append` throws
    */
   async untilKnown<T>(append: () => Promise<T>): Promise<T | undefined> {

@@ -49,8 +49,9 @@ async function append(
     if (!(error instanceof WrongExpectedRevisionError)) throw error
     const actual = error.actual === 'noStream' ? -1 : Number(error.actual)
     known.set(stream, Math.max(0, actual))
-    // If an earlier attempt has taken effect, a later one with the same ids gets the same answer, not a refusal.
-    // However, the refusal may have overtaken an attempt that is still in progress.
+    // A refusal shows that no earlier attempt has taken effect yet, because a retry with the same ids would have got
+    // that attempt's answer. However, an earlier attempt may still be in progress, and may take effect after this
+    // refusal.
     history.appends.push({ ...operation, returned: performance.now(), outcome: { kind: 'rejected', actual }, mayFollowRefusal: true })
   }
 }
@@ -67,7 +68,8 @@ async function read(name: string, client: ChaosClient, history: History, dice: D
     const read = stream === undefined ? client.readAll(page) : client.readStream(stream, page)
     const events = (await Array.fromAsync(read)).map(seen)
     const common = { client: name, call, returned: performance.now(), consistency: page.consistency, events, page }
-    // Retention may have hidden some events, so the final checks have to work out what this page proves.
+    // Retention may have hidden some events, so the page may not show where the log or the stream ends. Record the
+    // weakest bound here. The final checks work out a tighter one.
     if (stream === undefined) history.reads.push({ ...common, kind: 'readAll', head: { atLeast: 0 } })
     else history.reads.push({ ...common, kind: 'readStream', stream, revision: { atLeast: -1 } })
   } catch (error) {

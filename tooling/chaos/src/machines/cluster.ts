@@ -1,4 +1,4 @@
-/** Founds, inspects and changes the cluster that the machines of a run form. */
+/** The cluster formed by the machines of a run, with methods to found, inspect and change it. */
 import { randomBytes } from 'node:crypto'
 import { chmodSync, mkdirSync } from 'node:fs'
 import { join } from 'node:path'
@@ -35,7 +35,10 @@ export interface ClusterOptions {
   readonly consensus: Consensus
   /** The path of `main.ts` in the build that the nodes run at first. Default: the current build. */
   readonly program?: string | undefined
-  /** The way in which one node damages its events. The run has to notice the damage. */
+  /**
+   * If set, one node deliberately applies this kind of damage to the events it returns. The run has to detect the
+   * damage.
+   */
   readonly damage?: Damage | undefined
 }
 
@@ -178,7 +181,10 @@ interface Place {
   readonly operating: number
 }
 
-/** Machines that share the network of the host have different ports instead of different addresses. */
+/**
+ * Returns the address and ports of a machine. Machines that share the host's network all have the same address, so they
+ * get different ports.
+ */
 async function placeOf(id: string, network: Network | undefined): Promise<Place> {
   if (network !== undefined) {
     const host = network.hostOf(id)

@@ -12,8 +12,8 @@ export interface WalEnd {
 }
 
 /**
- * Overwrites 64 bytes shortly before the end of the write-ahead log. Postgres then starts without its last
- * transactions, and without an error.
+ * Overwrites 64 bytes shortly before the end of the write-ahead log. Postgres then loses its last transactions, but
+ * starts without reporting an error.
  */
 export function damageWal(folder: string, { file, offset }: WalEnd): void {
   overwrite(join(folder, 'postgres', 'pg_wal', file), Math.max(0, offset - 512), 64)
@@ -39,7 +39,10 @@ export async function copyData(folder: string): Promise<void> {
   await run('cp', '-a', ...data.map((name) => join(folder, name)), join(folder, 'copy'))
 }
 
-/** Replaces everything with the copy, as if an old backup of the machine were restored. */
+/**
+ * Replaces all of the node's data with the copy made by `copyData`, as if an old backup of the machine had been
+ * restored.
+ */
 export async function setBack(folder: string): Promise<void> {
   wipe(folder)
   for (const name of data) if (existsSync(join(folder, 'copy', name))) await run('mv', join(folder, 'copy', name), folder)

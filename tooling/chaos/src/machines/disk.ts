@@ -1,14 +1,17 @@
 /**
- * The disk of one machine: a file system in an image. Its power can be cut, which loses everything that was not synced,
- * and it can be full or slow without affecting the host.
+ * The disk of one machine: a file system in an image file. A test can cut its power, which loses everything that was
+ * not synced. It can also fill the disk or slow it down, without affecting the host.
  */
 import { existsSync, mkdirSync, rmdirSync, rmSync, statfsSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { run } from './run-program.ts'
 
-/** The size of the image. It takes up only as much space as its files do. */
+/** The size of the disk image. The image is sparse, so it takes up only as much space as the files in it. */
 const gigabytes = 8
-/** EXT4_IOC_SHUTDOWN with EXT4_GOING_FLAGS_NOLOGFLUSH: the file system stops without writing anything more. */
+/**
+ * A Perl script that calls the ioctl EXT4_IOC_SHUTDOWN with EXT4_GOING_FLAGS_NOLOGFLUSH. This stops the file system
+ * without writing anything more.
+ */
 const shutDown = 'open(my $folder, "<", $ARGV[0]) or die $!; my $flags = pack("L", 2); ioctl($folder, 0x8004587D, $flags) or die $!'
 const throttle = '/sys/fs/cgroup/blkio'
 
@@ -22,7 +25,7 @@ export class Disk {
     this.#image = `${folder}.ext4`
   }
 
-  /** Creates the image next to `folder`, and mounts it there. */
+  /** Creates the image file next to `folder`, and mounts it on `folder`. */
   static async create(folder: string): Promise<Disk> {
     const disk = new Disk(folder)
     mkdirSync(folder)
@@ -32,7 +35,7 @@ export class Disk {
     return disk
   }
 
-  /** Loses everything that was not synced. No process may be using the disk. */
+  /** Simulates a power cut, which loses everything that was not synced. No process may be using the disk. */
   async cutPower(): Promise<void> {
     await run('perl', '-e', shutDown, this.folder)
     for (let attempt = 1; ; attempt++) {
@@ -47,11 +50,11 @@ export class Disk {
     await this.#mount()
   }
 
-  /** Leaves no free space. */
+  /** Fills the disk until no free space is left. */
   async fill(): Promise<void> {
     const { bavail, bsize } = statfsSync(this.folder)
     await run('fallocate', '-l', String(Math.max(1, bavail * bsize - 2 * 1024 * 1024)), this.#ballast)
-    // The allocation cannot take the last blocks, so write until there is no space.
+    // `fallocate` cannot allocate the last few blocks, so write to a second file until the disk is full.
     await run('dd', 'if=/dev/zero', `of=${this.#ballast}2`, 'bs=64k').catch(() => undefined)
   }
 
@@ -59,12 +62,12 @@ export class Disk {
     for (const path of [this.#ballast, `${this.#ballast}2`]) rmSync(path, { force: true })
   }
 
-  /** Whether `slow` works on this host. It needs the control group `blkio` of Linux. */
+  /** Whether `slow` works on this host. It needs the Linux `blkio` cgroup. */
   static get canBeSlow(): boolean {
     return existsSync(`${throttle}/blkio.throttle.write_iops_device`)
   }
 
-  /** Limits the writes per second of these processes, and of those that they start. */
+  /** Limits the disk writes per second of these processes, and of any processes that they start. */
   slow(writesPerSecond: number, processes: readonly number[]): void {
     const group = this.#group
     mkdirSync(group, { recursive: true })

@@ -1,6 +1,6 @@
 /**
- * One machine: a node and its Postgres on a disk of their own. If either of them ends, it is started again after a
- * second, as systemd would do, unless a fault holds it down.
+ * One machine: a node and its Postgres on their own disk. If either process exits, it is restarted after a second, as
+ * under systemd. A fault can prevent the restart with `holdDown`.
  */
 import { spawn, type ChildProcess } from 'node:child_process'
 import { appendFileSync, chmodSync, closeSync, existsSync, mkdirSync, openSync, writeFileSync } from 'node:fs'
@@ -26,12 +26,15 @@ export interface MachineOptions {
   readonly on: readonly string[]
   /** The config of the node, without the databases and the journal. */
   readonly config: object
-  /** Damage that the run has to notice. */
+  /** Makes the node deliberately corrupt the events that it returns. The chaos run must detect this damage. */
   readonly damage?: Damage | undefined
 }
 
 const restartMilliseconds = 1_000
-/** Three servers share the host, and checkpoints are part of what is tested. */
+/**
+ * Postgres settings. The values are low, because three servers share the host and Postgres checkpoints should occur
+ * during the test.
+ */
 const settings = { shared_buffers: '32MB', max_wal_size: '256MB', checkpoint_timeout: '1min' }
 const clockModule = join(import.meta.dirname, 'shifted-clock.ts')
 const damageModule = join(import.meta.dirname, 'planted-damage.ts')
@@ -97,7 +100,7 @@ export class Machine {
 
   async #startPostgres(): Promise<void> {
     if (this.#postgres !== undefined) return
-    // A node in a network of its own reaches its Postgres through a socket file.
+    // A node in its own network namespace reaches its Postgres through a Unix socket.
     const isReachable = this.#options.disk === undefined
     const dataDir = join(this.data, 'postgres')
     const isNew = !existsSync(dataDir)
@@ -105,7 +108,8 @@ export class Machine {
       dataDir,
       settings: { ...settings, ...(!isReachable && { listen_addresses: '', unix_socket_directories: this.#sockets }) },
     })
-    // A new database may be a copy that was not synced, which the next power cut would damage.
+    // A new database may have been copied from a template without being synced. Sync it now, so that the next simulated
+    // power cut does not damage it.
     if (isNew && !isReachable) await run('sync', '--file-system', this.data)
     this.#postgres = postgres
     void postgres.exited.then(() => {
@@ -205,10 +209,10 @@ export class Machine {
     const [command = '', ...given] = [...this.#options.on, process.execPath, ...own]
     const env = {
       ...process.env,
-      // The network is in a namespace of its own, so nobody else reaches the node.
+      // This is safe, because the network has its own namespace, so nothing outside the run can reach the node.
       SYNOD_INSECURE: 'true',
-      // `--import` goes here, because in tests a node starts slowly if `--import` is among its arguments
-      // (vitest.processes.ts).
+      // `--import` is passed in `NODE_OPTIONS`, because in tests a node starts slowly if it has `--import` on its
+      // command line (see vitest.processes.ts).
       NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} --import=${pathToFileURL(clockModule).href}`,
       [clockVariable]: this.#clock,
       ...(damage !== undefined && { [damageVariable]: damage }),

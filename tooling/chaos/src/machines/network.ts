@@ -61,7 +61,7 @@ export class Network {
   }
 
   async unslow(id: string): Promise<void> {
-    // There may be no limit to remove.
+    // Ignore a failure, because there may be no speed limit to remove.
     await run('ip', 'netns', 'exec', id, 'tc', 'qdisc', 'delete', 'dev', 'eth0', 'root').catch(() => undefined)
   }
 

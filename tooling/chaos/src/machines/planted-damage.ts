@@ -1,6 +1,6 @@
 /**
- * Damages the events that one node returns, to prove that a run notices it. The node loads this module before its own
- * program.
+ * Corrupts the events that one node returns, to prove that a chaos run detects the damage. The node loads this module
+ * before its own program.
  */
 import { plantPatches } from '@synod/simulator/plant-patches'
 
@@ -10,7 +10,9 @@ const found = 'const shown = backward ? visible.toReversed() : visible'
 const theThird = "stream === 'order-0' && revision === 2"
 const theFourth = "stream === 'order-0' && revision === 3"
 
-/** The code that replaces `found`. Each kind of damage affects one acknowledged event. */
+/**
+ * For each kind of damage, the code that replaces the source line in `found`. Each kind affects one acknowledged event.
+ */
 const damages = {
   lost: `const shown = (backward ? visible.toReversed() : visible).filter(({ stream, revision }) => !(${theThird}))`,
   reordered: `const shown = (backward ? visible.toReversed() : visible).map((event) => {

@@ -1,6 +1,6 @@
 /**
  * Shifts the wall clock of a process by the number of milliseconds in a file. A node loads this module before its own
- * program. Monotonic clocks and timers are not affected, as on a machine whose clock is set.
+ * program. Monotonic clocks and timers are not affected, just as when someone changes the clock of a real machine.
  */
 import { readFileSync } from 'node:fs'
 

@@ -27,7 +27,7 @@ export function checkAccessFile(path: string): void {
 }
 
 const entryShape = rightsShape.extend({
-  /** The SHA-256 of each token. With two tokens at a time, one can be replaced without an interruption. */
+  /** The SHA-256 of each token. Listing two tokens at the same time lets you rotate a token without an interruption. */
   tokens: z
     .array(z.string().regex(/^sha256:[0-9a-f]{64}$/, 'must be sha256: and 64 hexadecimal digits, as "synod access" writes them'))
     .max(100)
@@ -59,7 +59,7 @@ export interface AccessFileOptions {
   readonly path: string
   /** Recognises the other nodes of the cluster. */
   readonly passes: Pick<NodePasses, 'holderOf'>
-  /** The cluster's id, which is in the certificates of its clients. */
+  /** The cluster's id. Client certificates contain this id. */
   readonly cluster: string
   readonly warn: (message: string) => void
 }
@@ -114,7 +114,7 @@ export class AccessFile implements Access {
     return known.caller
   }
 
-  /** Verifies a token that is either another node's pass or a token from the identity provider. */
+  /** Verifies a token that is either another node's pass (node-passes.ts) or a token from the identity provider. */
   async #verify(token: string, hash: string): Promise<Caller> {
     const isSigned = /^[\w-]+\.[\w-]+\.[\w-]*$/.test(token)
     const node = isSigned ? await this.#with.passes.holderOf(token) : undefined
@@ -151,8 +151,8 @@ export class AccessFile implements Access {
   }
 
   /**
-   * Replaces the content in use. A caller whose entry has not changed remains the same object, so its requests
-   * continue.
+   * Switches to the given contents of the access file. If a caller's entry has not changed, its `Caller` object is
+   * kept, so its open requests continue.
    */
   #take({ names: entries, jwt }: Contents): void {
     const provider = jwt && openProvider(jwt, this.#with.path)

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http'
 import { anyone, type Caller } from './caller.ts'
 
-/** Finds out who sends a request. */
+/** Identifies the sender of a request. */
 export interface Access {
   /** Throws or rejects with an HttpError 401 `unauthenticated` if the request has no valid credential. */
   identify(request: Pick<IncomingMessage, 'headers' | 'socket'>): Caller | Promise<Caller>

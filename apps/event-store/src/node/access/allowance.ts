@@ -1,4 +1,4 @@
-/** An amount per second, of which up to one second's worth can be saved up (a token bucket). */
+/** A rate limit, implemented as a token bucket. It refills at a fixed rate and holds at most one second's worth. */
 export class Allowance {
   readonly #perSecond: number
   #left: number
@@ -14,8 +14,9 @@ export class Allowance {
   }
 
   /**
-   * Returns false if nothing is left. If the amount is larger than what is left, it is still taken, and later requests
-   * have to wait.
+   * Takes `amount` from the allowance, or returns false if nothing is left. If some allowance is left but not enough,
+   * the full amount is still taken. The balance is then negative, and later calls return false until it is positive
+   * again.
    */
   take(amount: number): boolean {
     if (!this.isLimited) return true
@@ -27,7 +28,7 @@ export class Allowance {
     return true
   }
 
-  /** Takes the amount even if nothing is left. */
+  /** Takes `amount` from the allowance, even if nothing is left. */
   owe(amount: number): void {
     if (this.isLimited) this.#left -= amount
   }

@@ -23,9 +23,9 @@ export class Audit {
   }
 
   /**
-   * A caller who is denied repeatedly is logged every ten seconds, with the number of requests that were denied since
-   * the previous line. If too many callers are denied at the same time, the log does not name the additional callers,
-   * and only counts their requests.
+   * Logs a denied request. A caller who is denied repeatedly is logged every ten seconds, with the number of requests
+   * that were denied since the previous line. If too many callers are denied at the same time, the extra callers are
+   * not named, and their requests are only counted.
    */
   denied(asked: Asked, why: string): void {
     const who = `${asked.name} ${asked.address}`

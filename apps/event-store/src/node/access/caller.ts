@@ -1,4 +1,4 @@
-/** A caller represents whoever sends a request, together with that sender's rights. */
+/** A caller represents the sender of a request, together with that sender's rights. */
 import type { RecordedEvent } from '@synod/events'
 import { busy, HttpError } from '../http/http-error.ts'
 import { Allowance } from './allowance.ts'
@@ -7,14 +7,20 @@ import { covers, type Rights } from './rights.ts'
 export interface CallerOptions {
   /** Stored as the principal of everything that the caller appends or changes. */
   readonly name: string
-  /** Undefined if there is no access control, so that everybody may do everything. */
+  /** Undefined if there is no access control, in which case everything is allowed. */
   readonly rights: Rights | undefined
-  /** The rate limits, in requests and in bytes of events. All requests under this name at this node share them. */
+  /**
+   * The rate limits: requests per second, and bytes of events per second. All requests that this node receives under
+   * the caller's name count against the same limits.
+   */
   readonly requestsPerSecond?: number | undefined
   readonly bytesPerSecond?: number | undefined
 }
 
-/** These rights cover the streams or groups whose names begin with certain prefixes. */
+/**
+ * The rights that are granted by name prefix. Each applies to the streams or groups whose names begin with one of its
+ * prefixes.
+ */
 type NamedRight = 'read' | 'append' | 'manage' | 'groups'
 
 const actions: Readonly<Record<NamedRight | 'monitor' | 'operate', string>> = {
@@ -38,7 +44,7 @@ export class Caller {
    */
   readonly ended: AbortSignal
 
-  /** If `of` is given, the new caller shares the limits of that caller, and ends when that caller does. */
+  /** If `of` is given, the new caller shares its rate limits with `of`, and ends when `of` ends. */
   constructor({ name, rights, requestsPerSecond = Infinity, bytesPerSecond = Infinity }: CallerOptions, of?: Caller) {
     this.name = name
     this.rights = rights
@@ -48,7 +54,9 @@ export class Caller {
     this.ended = of === undefined ? signal : AbortSignal.any([of.ended, signal])
   }
 
-  /** Returns a caller with another name, who shares the rights and limits of this one, and can be ended separately. */
+  /**
+   * Returns a new caller with a different name. It shares this caller's rights and limits, but can be ended separately.
+   */
   as(name: string): Caller {
     return new Caller({ name, rights: this.rights }, this)
   }
@@ -75,13 +83,16 @@ export class Caller {
     throw this.#forbidden(action, `"" in "${right}", which means all streams`)
   }
 
-  /** Counts a request. @throws HttpError 503 `busy` if the caller has sent too much */
+  /** Counts a request against the caller's rate limits. @throws HttpError 503 `busy` if the caller has sent too much */
   spend(bytes: number): void {
     if (this.#requests.take(1) && this.#bytes.take(bytes)) return
     throw busy(`${this.name} has reached its limit of requests or bytes per second at this node: send less, or raise the limit`)
   }
 
-  /** Counts events that were sent to the caller. If they exceed the limit, the next requests are refused. */
+  /**
+   * Counts the bytes of events sent to the caller against the caller's rate limit. If that exceeds the limit, the
+   * caller's next requests are refused.
+   */
   charge(events: readonly RecordedEvent[]): void {
     if (!this.#bytes.isLimited) return
     for (const { record } of events) this.#bytes.owe(record.length)
@@ -92,5 +103,5 @@ export class Caller {
   }
 }
 
-/** The caller for every request to a node without access control. */
+/** The caller that is used for all requests if the node has no access control. */
 export const anyone = new Caller({ name: '', rights: undefined })

@@ -2,8 +2,9 @@ import type { IncomingMessage } from 'node:http'
 import { tokenSubprotocol } from '@synod/client-protocol'
 
 /**
- * Returns the token that a request carries: after `Authorization: Bearer`, as the password of `Authorization: Basic`, or
- * among the subprotocols of a WebSocket, because browsers cannot set headers there.
+ * Returns the token that a request carries. The token may follow `Authorization: Bearer`, or be the password of
+ * `Authorization: Basic`. It may also be among the subprotocols of a WebSocket, because browsers cannot set headers on
+ * a WebSocket.
  */
 export function tokenOf({ headers }: Pick<IncomingMessage, 'headers'>): string | undefined {
   const [, scheme = '', value = ''] = /^(bearer|basic) +(\S+) *$/i.exec(headers.authorization ?? '') ?? []

@@ -1,7 +1,7 @@
 import type { Caller } from './caller.ts'
 
 const callersMax = 10_000
-/** A timer that is set for longer than this fires immediately. */
+/** The longest delay that a timer supports. A timer with a longer delay fires immediately. */
 const timerMillisecondsMax = 2 ** 31 - 1
 
 /**

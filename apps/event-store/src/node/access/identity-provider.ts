@@ -6,7 +6,10 @@ import { z } from 'zod'
 import { isLoopback } from '../../config/is-loopback.ts'
 import { unauthenticated, unavailable } from '../http/http-error.ts'
 
-/** The keys must not be fetched over plain HTTP, because whoever can change them can issue tokens. */
+/**
+ * The location of the provider's public keys. Plain HTTP is allowed only for loopback addresses, because anyone who can
+ * tamper with the keys in transit can forge tokens.
+ */
 const keysShape = z.string().refine((text) => {
   const url = URL.parse(text)
   return url?.protocol !== 'http:' || isLoopback(url.hostname)
@@ -19,8 +22,8 @@ export const providerShape = z.strictObject({
   /** Where the provider's public keys are, as a JSON Web Key Set: a URL, or a file relative to the access file. */
   keys: keysShape,
   /**
-   * The claim that contains a name from the access file, or a list that includes such names. `a.b` means the field `b`
-   * of the claim `a`.
+   * The token claim that identifies the caller. Its value is either a name from the access file or a list that includes
+   * such names. `a.b` means the field `b` of the claim `a`.
    */
   claim: z.string().min(1).default('sub'),
 })
@@ -31,7 +34,10 @@ export type ProviderSettings = z.infer<typeof providerShape>
 export interface Proven {
   /** The names in the token's claim, in the order in which the token lists them. */
   readonly names: readonly string[]
-  /** The `sub` of the token, if the names are those of groups. */
+  /**
+   * The token's `sub` claim, which identifies the person. Set only if the configured claim is a list. In that case,
+   * `names` is taken to be the groups that the person belongs to.
+   */
   readonly person: string | undefined
   readonly expiresAt: Date
 }
@@ -39,17 +45,17 @@ export interface Proven {
 const keySetShape = z.looseObject({ keys: z.array(z.looseObject({ kty: z.string() })).min(1) })
 
 /**
- * Only algorithms whose signing key is private to the provider. If the provider and the nodes shared a secret, a node
- * could issue tokens.
+ * The accepted algorithms. All are asymmetric, so only the provider has the signing key. If the provider and the nodes
+ * shared a secret, a node could issue tokens.
  */
 const algorithms = ['RS256', 'RS384', 'RS512', 'PS256', 'PS384', 'PS512', 'ES256', 'ES384', 'ES512', 'EdDSA', 'Ed25519']
-/** Keys that the provider no longer lists are accepted for this long. */
+/** How long fetched keys are cached. A key that the provider no longer lists is still accepted for up to this long. */
 const keysMillisecondsMax = 600_000
 const clockSecondsMax = 30
 
 export class IdentityProvider {
   readonly #settings: ProviderSettings
-  /** Undefined if the keys are fetched. */
+  /** The keys that were read from a file. Undefined if the keys are fetched from a URL. */
   readonly #given: z.infer<typeof keySetShape> | undefined
   #keys: Promise<JWTVerifyGetKey> | undefined
 
@@ -63,7 +69,7 @@ export class IdentityProvider {
     this.#given = isFetched ? undefined : keySetShape.parse(JSON.parse(readFileSync(resolve(folder, settings.keys), 'utf8')))
   }
 
-  /** A string that changes whenever a setting changes that affects which tokens are valid. */
+  /** A fingerprint of the settings that determine which tokens are valid. It changes whenever one of them does. */
   get text(): string {
     return JSON.stringify([this.#settings, this.#given])
   }
@@ -110,7 +116,10 @@ export class IdentityProvider {
   }
 }
 
-/** The names of some claims have dots themselves, such as `https://shop.example/roles`. */
+/**
+ * Returns the value of a claim. Tries `claim` as a literal name before treating it as a dotted path, because some claim
+ * names contain dots, such as `https://shop.example/roles`.
+ */
 function claimOf(payload: JWTPayload, claim: string): unknown {
   if (Object.hasOwn(payload, claim)) return payload[claim]
   return claim.split('.').reduce<unknown>((value, key) => (value as Record<string, unknown> | undefined)?.[key], payload)

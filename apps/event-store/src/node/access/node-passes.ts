@@ -1,8 +1,8 @@
 /**
  * Nodes ask each other for their state over HTTP. A pass proves which node is asking. It is a JSON web token that
  * contains the node's certificate (`x5c` of RFC 7515) and is signed with that certificate's key. Unlike a client
- * certificate, a pass also reaches a node that has no HTTPS or is behind a proxy. A pass is valid for one node and for
- * a short time, and only lets its holder ask for the state.
+ * certificate, a pass also works if the target node has no HTTPS or is behind a proxy. A pass is valid for one target
+ * node and for a short time, and only lets its holder ask for that node's state.
  */
 import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto'
 import { isTrusted, parseCertificates } from '@synod/certificates'
@@ -11,7 +11,10 @@ import type { Credentials } from '@synod/transport'
 import { nameDoubt } from '@synod/transport/tls'
 
 const validSeconds = 60
-/** The clocks of two nodes may differ by this much. If they differ more, the nodes cannot show each other's state. */
+/**
+ * The maximum clock skew between two nodes. With more skew, passes are rejected, and the nodes cannot report each
+ * other's state.
+ */
 const clockSecondsMax = 600
 const chainMax = 5
 
@@ -24,7 +27,7 @@ export class NodePasses {
     this.#credentials = credentials
   }
 
-  /** Returns a pass with which this node can ask the node `to` for its state. */
+  /** Returns a pass that lets this node request the state of the node `to`. */
   async issue(to: NodeId): Promise<string> {
     const { SignJWT } = await jose()
     const { cert, key } = this.#credentials.current()
@@ -61,7 +64,7 @@ export class NodePasses {
   }
 }
 
-/** Loads the library on first use, because most nodes that are started just to try Synod never need it. */
+/** Loads the library on first use. Most nodes that are started just to try out Synod never need it. */
 const jose = () => import('jose')
 
 function chainIn(x5c: unknown): readonly X509Certificate[] {

@@ -3,8 +3,8 @@ import type { Caller } from './caller.ts'
 import { covers, coversFilter, type Rights } from './rights.ts'
 
 /**
- * Restricts the consumer groups to the caller's rights. The caller may use a group only if its name is permitted and
- * the caller may read everything that the group delivers.
+ * Restricts the consumer groups to the caller's rights. The caller may use a group only if it has a right to the
+ * group's name and may read everything that the group delivers.
  */
 export function permittedGroups(groups: ConsumerGroups, caller: Caller, rights: Rights): ConsumerGroups {
   const requireGroup = (group: string): void => {
@@ -12,8 +12,9 @@ export function permittedGroups(groups: ConsumerGroups, caller: Caller, rights: 
     caller.spend(0)
   }
   /**
-   * If somebody with more rights has created the group, its definition may name types and tags that the caller must not
-   * see.
+   * Returns the group's status if the caller may read everything that the group delivers. The check is needed because
+   * the group may have been created by someone with more rights, so its definition may name types and tags that the
+   * caller must not see.
    */
   const readable = async (group: string): Promise<GroupStatus> => {
     requireGroup(group)
@@ -65,7 +66,10 @@ export function permittedGroups(groups: ConsumerGroups, caller: Caller, rights: 
   }
 }
 
-/** Also checks each event, because the group may be deleted and created again with another filter in the meantime. */
+/**
+ * Yields the consumer's messages if the caller may read the group. Also checks the right to read each event, because
+ * the group may be deleted and recreated with a different filter after the first check.
+ */
 async function* permittedMessages(
   consumer: GroupConsumer,
   requireReadable: () => Promise<unknown>,

@@ -1,7 +1,7 @@
 /**
- * The event store, restricted to the rights of one caller. Every request of a client passes through here before
- * anything is proposed, whether it came over HTTP or over a client connection. So a proposed command has the same
- * outcome on every node, and no check can be forgotten.
+ * The event store, restricted to the rights of one caller. Every client request passes through here, whether it came
+ * over HTTP or over a client connection, so no check can be forgotten. Rights are checked before anything is proposed,
+ * so a proposed command has the same outcome on every node.
  */
 import type {
   AppendRequest,
@@ -19,7 +19,7 @@ import type { Caller } from './caller.ts'
 import { permittedGroups } from './permitted-groups.ts'
 import { narrowed } from './rights.ts'
 
-/** Returns the store itself if the caller may do everything. */
+/** Restricts the store to the caller's rights. If the caller may do everything, returns the store unwrapped. */
 export function permittedStore(store: EventStore, caller: Caller): EventStore {
   const { rights } = caller
   if (rights === undefined) return store
@@ -27,7 +27,8 @@ export function permittedStore(store: EventStore, caller: Caller): EventStore {
   const narrowedFilter = (filter: EventFilter): EventFilter => {
     if (readsAll) return filter
     const prefixes = narrowed(rights.read, filter.prefixes)
-    // An empty list would mean all streams.
+    // If the caller is not allowed to read any of the requested streams, refuse the request. The empty list must not be
+    // passed on, because a filter with no prefixes matches all streams.
     if (prefixes.length === 0) caller.requireName('read', filter.prefixes?.[0] ?? '')
     return { ...filter, prefixes }
   }
@@ -87,7 +88,7 @@ export function permittedStore(store: EventStore, caller: Caller): EventStore {
     },
     subjects: {
       async forget(subject, options) {
-        // The events of a subject can be in any stream, so the caller needs the right to all of them.
+        // A subject's events can be in any stream, so the caller needs the `manage` right for all streams.
         caller.requireAll('manage', 'forget a subject')
         caller.spend(0)
         return store.subjects.forget(subject, { ...options, principal: caller.name })
@@ -100,16 +101,16 @@ export function permittedStore(store: EventStore, caller: Caller): EventStore {
 
 function requireAppend(caller: Caller, { writes, checks = [], condition, visible = [] }: AppendRequest): void {
   for (const { stream } of writes) caller.requireName('append', stream)
-  // The answers to these checks reveal something about the streams.
+  // These checks require the right to read, because their outcome reveals something about the streams.
   for (const { stream } of [...checks, ...visible]) caller.requireName('read', stream)
-  // A condition finds events by type and tags, whatever stream they are in.
+  // A condition matches events in any stream, so the caller needs the right to read all streams.
   if (condition !== undefined) caller.requireAll('read', 'append with a condition')
 }
 
 /**
- * Reads a page of what the caller may read. A filtered read searches in steps, and a step may find nothing even though
- * more events follow. The caller would take an empty page for the end, so this function continues until it finds an
- * event or reaches the real end.
+ * Reads a page of the events that the caller is allowed to see. A filtered read searches in steps, and a step may find
+ * nothing even though more events follow. The caller would mistake an empty page for the end, so this function
+ * continues until it finds an event or reaches the real end.
  */
 async function readPermitted(
   query: (options: QueryOptions) => Promise<QueryPage>,
@@ -118,12 +119,15 @@ async function readPermitted(
   for (let asked: QueryOptions = { ...options, filter: {} }; ;) {
     const { events, considered, isEnd } = await query(asked)
     if (events.length > 0 || isEnd) return events
-    // This node has applied everything that the first step had to see, so the next steps can read locally.
+    // The first step made sure that this node has applied every event that the read must see. So the remaining steps
+    // can read locally.
     asked = { ...asked, from: options.direction === 'backward' ? considered - 1 : considered + 1, consistency: 'local' }
   }
 }
 
-/** Ends when the caller's rights change, so that the client has to subscribe again with the new rights. */
+/**
+ * A subscription that ends when the caller's rights change. The client then has to subscribe again with its new rights.
+ */
 async function* permittedSubscription(
   store: EventStore,
   caller: Caller,

@@ -14,11 +14,14 @@ export const rightsShape = z.strictObject({
   append: prefixes,
   /** The streams that can be deleted, and whose metadata can be set. */
   manage: prefixes,
-  /** The consumer groups that can be used, created and deleted. A group only delivers events that can be read. */
+  /**
+   * The consumer groups that the caller may use, create and delete. A group only delivers events that the caller may
+   * read.
+   */
   groups: prefixes,
-  /** Whether metrics and checkups can be read. These name all streams and groups. */
+  /** Whether the caller may read metrics and checkups. Note that they reveal the names of all streams and groups. */
   monitor: z.boolean().default(false),
-  /** Whether the cluster can be changed and backed up. A backup has all events. */
+  /** Whether the caller may change the cluster and back it up. Note that a backup contains all events. */
   operate: z.boolean().default(false),
 })
 
@@ -30,15 +33,15 @@ export function covers(prefixes: readonly string[], name: string): boolean {
   return prefixes.some((prefix) => name.startsWith(prefix))
 }
 
-/** Whether everything that passes the filter is in streams with one of the prefixes. */
+/** Whether the filter can only match events in streams whose names have one of the `allowed` prefixes. */
 export function coversFilter(allowed: readonly string[], { prefixes = [], categories = [] }: EventFilter): boolean {
   const isCovered = (names: readonly string[]): boolean => names.length > 0 && names.every((name) => covers(allowed, name))
   return allowed.includes('') || isCovered(prefixes) || isCovered(categories)
 }
 
 /**
- * Intersects two lists of prefixes. The result covers the names that have both a prefix in `asked` and a prefix in
- * `allowed`. If `asked` is empty, returns `allowed`. An empty result means that there are no such names.
+ * Intersects two lists of prefixes. A name matches the result if it matches both a prefix in `asked` and a prefix in
+ * `allowed`. If `asked` is empty, returns `allowed`. An empty result means that no name matches both lists.
  */
 export function narrowed(allowed: readonly string[], asked: readonly string[] = []): readonly string[] {
   if (asked.length === 0) return allowed

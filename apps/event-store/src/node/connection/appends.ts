@@ -1,7 +1,7 @@
 /**
  * The appends of one frame. They are proposed in one turn of the event loop, so that they share a slot, and each is
- * answered when its outcome is known. All of them share one deadline and one signal, because a timer and a signal for
- * each would cost more than the append itself.
+ * answered when its outcome is known. All of them share one deadline and one signal, because a separate timer and
+ * signal per append would cost more than the append itself.
  *
  * There is no idempotency key: a client that retries sends the same records, and their ids identify the append. A
  * cancelled append continues, but is not answered. If the client is gone, its appends are not offered to the log again.
@@ -93,10 +93,10 @@ class FrameAppends implements OpenRequest {
     this.#controller.abort()
   }
 
-  /** Does nothing: the append may still be carried out, and its bytes are in use until then. */
+  /** Does nothing, because a cancelled append may still be carried out. Its bytes stay in use until it ends. */
   cancel(): void {}
 
-  /** @throws the error of an append that is refused immediately */
+  /** Starts an append. Throws synchronously if the append is refused immediately. */
   #append(message: AppendMessage): Promise<Appended> {
     const { limits, requests, bytes } = this.#parts
     if (requests.size >= limits.connectionRequestsMax) throw tooManyRequests(limits.connectionRequestsMax)
@@ -108,7 +108,7 @@ class FrameAppends implements OpenRequest {
     return this.#store.append(message, { signal })
   }
 
-  /** Returns whether the client still waits for the answer. */
+  /** Closes the request. Returns whether the client is still waiting for the answer. */
   #settle(request: RequestNumber): boolean {
     if (!this.#open.delete(request)) return false
     const isAwaited = this.#parts.requests.close(request, this)
@@ -124,8 +124,8 @@ class FrameAppends implements OpenRequest {
   }
 
   /**
-   * Tells the store to give up, so that the store rejects the appends with its own explanation. If the store does not
-   * react, the requests are answered here a little later.
+   * Aborts the appends, so that the store rejects them with its own error message. If the store does not react within a
+   * grace period, this method answers the requests itself.
    */
   #onDeadline(): void {
     this.#deadline = this.#parts.graces.begin(() => {

@@ -1,7 +1,7 @@
 /**
- * Counts the milliseconds during which this process attended to its connections. A process that was suspended, or too
- * busy to check them, has not read what its clients sent. So that time does not count as client silence. The clock only
- * advances when the connections are checked, so frequent checks make it more precise.
+ * A clock that counts only the milliseconds during which this process was able to serve its connections. While the
+ * process is suspended or too busy, it does not read what its clients send, so that time must not count as client
+ * silence. The clock only advances when the connections are checked, so frequent checks make it more precise.
  */
 export class AwakeClock {
   readonly #stepMillisecondsMax: number

@@ -1,6 +1,7 @@
 /**
- * The rarely used methods, which share one message kind: a method name, and an argument as JSON. Each does the same as
- * an HTTP route and uses the same parsers and error texts. docs/client-protocol.md lists them.
+ * Implements calls: rarely used methods that all share one kind of message, which holds a method name and a JSON
+ * argument. Each method does the same as an HTTP route and uses the same parsers and error texts.
+ * docs/client-protocol.md lists the methods.
  */
 import { streamOrders } from '@synod/event-record'
 import { z } from 'zod'
@@ -97,7 +98,7 @@ export async function call(
     throw invalidArgument(`unknown method ${JSON.stringify(named.slice(0, 64))}: the methods are ${known}`)
   }
   const result = await found.run(access, argument, jsonDepthMax, signal)
-  // Only methods that read can give such a large result, so nothing has been changed.
+  // Only read-only methods can return such a large result, so the failed call has not changed anything.
   if (Buffer.byteLength(result) > resultBytesMax)
     throw tooLarge(`the result is larger than ${resultBytesMax} bytes: ask over HTTP, or for less`)
   return result

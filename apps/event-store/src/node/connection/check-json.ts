@@ -1,6 +1,7 @@
 /**
- * Checks that data and metadata without a content type are JSON. Nothing checks them later, and HTTP answers include
- * them unchanged. The rules are the same as for the body of an HTTP request, including the maximum depth.
+ * Checks that an event's data and metadata are valid JSON, unless they have a content type. Nothing checks them later,
+ * and HTTP answers include them unchanged. The rules are the same as for the body of an HTTP request, including the
+ * maximum depth.
  */
 import { unlessMalformed, type Bytes } from '@synod/codec'
 import { decodeRecordBody } from '@synod/event-record'
@@ -10,9 +11,9 @@ import { parseJson } from '../http/json-body.ts'
 import { JsonParts } from '../http/json-members.ts'
 
 /**
- * Stops checking if a record is malformed, or if the append has too many events or tags, because the store will refuse
- * the whole append anyway.
- * @throws HttpError 400 that names the event, counted over all writes, and the field
+ * Checks the JSON in the events of an append. Stops early if a record is malformed, or if the append has too many
+ * events or tags. The store will refuse such an append anyway.
+ * @throws HttpError 400 that names the field and the event's index, counted across all writes
  */
 export function checkJson(writes: readonly StreamWrite[], depthMax: number): void {
   const parts = new JsonParts()

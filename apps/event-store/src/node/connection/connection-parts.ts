@@ -16,9 +16,12 @@ export interface SharedParts {
   readonly bytes: BytesInFlight
   readonly subscriptions: OpenSubscriptions
   readonly clock: AwakeClock
-  /** The time after which an append or a read is told to give up. */
+  /** The timeouts for appends and reads. When one expires, the append or read is told to give up. */
   readonly answers: Deadlines
-  /** The additional time after which the append or read is answered, even if the store has not reacted. */
+  /**
+   * The grace period that follows a timeout in `answers`. When it ends, the append or read is answered with an error,
+   * even if the store has not reacted.
+   */
   readonly graces: Deadlines
 }
 

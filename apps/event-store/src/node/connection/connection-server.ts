@@ -32,7 +32,7 @@ export interface ConnectionServerOptions {
   readonly bytes: BytesInFlight
   readonly subscriptions: OpenSubscriptions
   readonly logger: Pick<FastifyBaseLogger, 'warn'>
-  /** Defaults to letting everybody do everything. */
+  /** Access control. By default, every caller may do everything. */
   readonly access?: Access
   readonly audit?: Pick<Audit, 'denied'> | undefined
   readonly onRefused: (code: string) => void
@@ -55,7 +55,7 @@ export class ConnectionServer {
   })
   readonly #shared: SharedParts
   readonly #budget: SendBudget
-  /** Clients' mistakes must not fill the log. */
+  /** Rate-limits warnings, so that misbehaving clients cannot flood the log. */
   readonly #seldom = new SeldomWarning(undefined, 10_000)
   readonly #connections = new Set<Connection>()
   readonly #ended: Record<EndKind, number> = {
@@ -87,7 +87,7 @@ export class ConnectionServer {
     this.#checking = setInterval(() => this.#check(), checkMilliseconds).unref()
   }
 
-  /** Answers requests for the connection's path that are not a valid handshake. */
+  /** Adds the route that handles requests to the WebSocket path that are not valid handshakes. */
   route(app: App): void {
     app.get(
       connectionPath,
@@ -95,7 +95,8 @@ export class ConnectionServer {
         exposeHeadRoute: false,
         schema: {
           operationId: 'connect',
-          // No credential is needed: real handshakes never reach this route, and its answer only says how to make one.
+          // No credential is needed: real handshakes never reach this route, and the route only tells the caller how to
+          // make a valid handshake.
           isOpen: true,
           summary: 'Opens a client connection: a WebSocket with the subprotocol synod.v1 (docs/client-protocol.md)',
           answers: { 101: { description: 'The connection is now a WebSocket.' } },
@@ -134,7 +135,7 @@ export class ConnectionServer {
       })
   }
 
-  /** Returns who the client is, or the error with which it is refused. */
+  /** Returns the client's identity, or the error to refuse the client with. */
   async #identify(request: IncomingMessage): Promise<Caller | HttpError> {
     try {
       return await (this.#options.access ?? openAccess).identify(request)
@@ -143,7 +144,10 @@ export class ConnectionServer {
     }
   }
 
-  /** A browser does not tell its page why a handshake failed, but it does pass on the reason why a WebSocket was closed. */
+  /**
+   * Refuses a client by closing its WebSocket after the handshake. A browser does not tell a page why a handshake
+   * failed, but it does pass on the reason why a WebSocket was closed.
+   */
   #refuse(webSocket: WebSocket, { status, code, message }: HttpError, address: string, socket: Duplex): void {
     this.#options.onRefused(code)
     this.#options.audit?.denied({ name: '', address, what: 'a client connection' }, message)
@@ -152,7 +156,7 @@ export class ConnectionServer {
     socket.on('data', (chunk: Buffer) => closing.onChunk(chunk.length))
   }
 
-  /** The names of the counters become metric labels. */
+  /** Returns the server's counters. Their names become metric labels. */
   counters(): Readonly<Record<string, number>> {
     const open = {
       connections: this.#connections.size,
@@ -166,7 +170,7 @@ export class ConnectionServer {
     return { ...open, opened: this.#opened, sendBytes: this.#budget.bytes, sendBytesMax: this.#options.limits.sendBytesMax, ...ended }
   }
 
-  /** Tells every client that this node no longer serves, answers the open requests, and closes the connections. */
+  /** Tells every client that this node is no longer serving, answers the open requests, and closes the connections. */
   async close(): Promise<void> {
     if (this.#isStopping) return
     this.#isStopping = true
@@ -191,8 +195,8 @@ export class ConnectionServer {
     this.#opened++
     this.#checkTopology()
     this.#connections.add(connection)
-    // This listener runs after the WebSocket's own listener. So the frames that the chunk completes have already been
-    // handed over.
+    // This listener runs after the WebSocket's own listener, so any frames that this chunk completes have already been
+    // delivered.
     socket.on('data', (chunk: Buffer) => connection.onChunk(chunk.length))
     webSocket.once('close', () => {
       this.#connections.delete(connection)
@@ -228,8 +232,8 @@ export class ConnectionServer {
   }
 
   /**
-   * Called when too many bytes are waiting on all connections together. Closes the connection that has read no data for
-   * the longest time.
+   * Called when too many bytes are waiting to be sent, in total over all connections. Closes the connection whose
+   * client has gone longest without reading.
    */
   #dropSlowest(): boolean {
     let slowest: Connection | undefined
@@ -249,7 +253,10 @@ const countedNames = ['requests', 'subscriptions', 'framesIn', 'framesOut'] as c
 
 const key = /^[A-Za-z0-9+/]{22}==$/
 
-/** Returns why a request for the connection is not a valid handshake of this protocol, or undefined if it is. */
+/**
+ * Checks that the request is a valid handshake of the client protocol. Returns the error if it is not, and undefined if
+ * it is.
+ */
 function handshakeRefusal({ headers, method }: Pick<IncomingMessage, 'headers' | 'method'>): HttpError | undefined {
   if (headers.upgrade?.toLowerCase() !== 'websocket') {
     return new HttpError(

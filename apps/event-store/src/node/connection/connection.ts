@@ -36,7 +36,10 @@ export interface ConnectionOptions {
   readonly onUnforeseen: (error: unknown) => void
 }
 
-/** How much longer than `answerMillisecondsMax` to wait for open requests to be answered. */
+/**
+ * When the connection stops, it waits for open requests to be answered. It waits at most `answerMillisecondsMax` plus
+ * this grace period.
+ */
 const answerGraceMilliseconds = 250
 
 export class Connection {
@@ -92,7 +95,10 @@ export class Connection {
     return this.#outbox.stalledSince
   }
 
-  /** Called with the length of each chunk from the socket, after the frames that it completed were handled. */
+  /**
+   * Called with the length of each chunk read from the socket. Any frames that the chunk completed have already been
+   * handled.
+   */
   onChunk(length: number): void {
     if (this.#isEnded) return this.#closing?.onChunk(length)
     this.#heardAt = this.#options.shared.clock.now
@@ -113,8 +119,8 @@ export class Connection {
     if (stalledSince !== undefined && now - stalledSince > subscriberStallMillisecondsMax) return this.drop('stalled')
     if (this.#intake.since !== undefined && now - this.#intake.since > requestMillisecondsMax)
       return this.#end('slowFrame', 1008, 'a frame did not arrive in time: send smaller ones')
-    // While the node does not read from the socket, it cannot hear the client. During that time, the only sign that the
-    // client is alive is that it keeps reading data.
+    // While the socket is paused, the node cannot hear the client, so skip the check for silence. During that time, the
+    // only sign that the client is alive is that it keeps reading data.
     if (this.#isPaused) return
     const silence = now - this.#heardAt
     if (silence > connectionSilenceMillisecondsMax) return this.drop('silent')
@@ -124,7 +130,7 @@ export class Connection {
     }
   }
 
-  /** Closes the connection without a message, because nobody would read it. */
+  /** Closes the connection without sending a message, because the client would not read it. */
   drop(kind: 'stalled' | 'silent'): void {
     if (this.#isEnded) return
     this.#isEnded = true
@@ -250,8 +256,8 @@ export class Connection {
   }
 
   /**
-   * Called when the operating system reports, while sending, that the connection is broken. The WebSocket would notice
-   * this only later, when it reads.
+   * Called when a send fails because the operating system reports a broken connection. The WebSocket would notice this
+   * only later, when it reads.
    */
   #onLost(): void {
     this.#isEnded = true
@@ -289,8 +295,8 @@ function begins(message: ClientMessage): message is Extract<ClientMessage, { req
 }
 
 /**
- * Returns the same memory as a plain Uint8Array. `slice` of a Buffer would return a view instead of a copy, and views
- * of a Buffer take longer to create.
+ * Returns a plain Uint8Array over the same memory. A Buffer is avoided because its `slice` returns a view instead of a
+ * copy, and because views of a Buffer take longer to create.
  */
 function plainBytes({ buffer, byteOffset, length }: Buffer): Bytes {
   return new Uint8Array(buffer, byteOffset, length)

@@ -1,13 +1,13 @@
 /**
- * Decides how many bytes of records may be sent to a reader: as many as its client has given credit for, while the
- * connection has room. The code that produces the records asks before each batch, and waits until there is room. So no
- * page is held in memory for a client that reads nothing.
+ * Decides how many bytes of records may be sent to a reader. Sending requires both credit from the client and room in
+ * the connection's outbox. The code that produces the records calls `ask` before each batch, and waits until there is
+ * room. So no page of events is held in memory for a client that reads nothing.
  */
 import type { Outbox } from './outbox.ts'
 
 /**
  * The maximum number of bytes of records in one message. It is enough for hundreds of events, and small enough that
- * other requests get their turn.
+ * other requests still get their turn.
  */
 const batchBytesMax = 65_536
 

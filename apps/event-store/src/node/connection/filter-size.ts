@@ -2,13 +2,15 @@ import type { EventFilter } from '@synod/event-record'
 import { tooLarge } from '../http/http-error.ts'
 
 /**
- * The largest size of a filter: the number of characters in all its texts, plus 16 for each text and item. There is a
- * limit because a filter stays in memory as long as its request is open, and thousands of requests may be open.
+ * The maximum size of a filter. The size is the number of characters in all its strings, plus 16 for each string and
+ * each item. There is a limit because a filter stays in memory as long as its request is open, and thousands of
+ * requests may be open.
  */
 const filterSizeMax = 131_072
 
 /**
- * Protects the node's memory until the store checks the filter, with stricter limits and more precise errors.
+ * A rough size check that protects the node's memory. The store checks the filter again later, with stricter limits and
+ * more precise errors.
  * @throws HttpError 413
  */
 export function checkFilterSize({ items = [], prefixes = [], categories = [] }: EventFilter): void {

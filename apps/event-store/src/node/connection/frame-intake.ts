@@ -1,8 +1,8 @@
 /**
  * Counts the bytes of large frames while they arrive. The WebSocket hands over a frame only when it is complete, and a
  * frame may be 16 MiB long. Until then, its bytes take up memory, so they count towards the same limit as the bodies of
- * HTTP requests. The first 64 KiB of a frame do not count: a socket may buffer that much anyway, and the headers of
- * fragments make the count a little too high.
+ * HTTP requests. The first 64 KiB of a frame do not count, because a socket may buffer that much anyway. This allowance
+ * also makes up for fragment headers, which inflate the count slightly.
  */
 import type { BytesInFlight } from '../http/bytes-in-flight.ts'
 import type { AwakeClock } from './awake-clock.ts'
@@ -15,7 +15,7 @@ export class FrameIntake {
   /** Bytes that have arrived since the last complete frame. */
   #pending = 0
   #counted = 0
-  /** The size of the frames that were completed by the chunk being read. */
+  /** The total size of the frames that end in the chunk being read. */
   #ended = 0
   #since = 0
 
@@ -24,7 +24,7 @@ export class FrameIntake {
     this.#clock = clock
   }
 
-  /** The time at which a large frame began to arrive. Undefined if there is none. */
+  /** The time at which the current large frame began to arrive. Undefined if no large frame is arriving. */
   get since(): number | undefined {
     return this.#counted > 0 ? this.#since : undefined
   }
@@ -32,13 +32,13 @@ export class FrameIntake {
   /** Called with the length of each complete frame, without its header. */
   onFrame(length: number): void {
     this.#ended += length + (length < 126 ? 6 : length < 65_536 ? 8 : 14)
-    // From now on, the code that uses the frame counts its bytes.
+    // Stop counting the frame here. From now on, the code that handles the frame accounts for its bytes.
     this.#count(0)
   }
 
   /**
-   * Called after each chunk, once the frames that it completed have been passed to `onFrame`. Returns false if there is
-   * no room for so many bytes.
+   * Called for each chunk from the socket, after `onFrame` has been called for any frames that end in that chunk.
+   * Returns false if the bytes of the incomplete frame would exceed the limit.
    */
   onChunk(length: number): boolean {
     this.#pending += length - this.#ended

@@ -33,7 +33,7 @@ export class OpenRequests {
 
   /**
    * Closes a request that is about to be answered. Returns false if the request is no longer open, or if its number now
-   * belongs to another one. In both cases, the caller must not send the answer.
+   * belongs to another request. In both cases, the caller must not send the answer.
    */
   close(request: RequestNumber, as: OpenRequest): boolean {
     if (!this.isOpen(request, as)) return false
@@ -43,8 +43,8 @@ export class OpenRequests {
   }
 
   /**
-   * Cancelling a request that is not open does nothing, because the cancellation and the answer may have crossed in
-   * transit.
+   * Closes and cancels a request. Does nothing if the request is not open, because the cancellation and the answer may
+   * have crossed in transit.
    */
   cancel(request: RequestNumber): void {
     const open = this.#open.get(request)

@@ -1,11 +1,11 @@
 /**
  * The messages that a connection sends. Messages added during one turn of the event loop are sent together at the end
- * of that turn, as one frame, or as several if there is much to send.
+ * of that turn, as one frame, or as several if there is a lot to send.
  *
  * Bytes wait here until the operating system accepts them. Small answers can always be added. The code that produces
  * large messages, such as pages and batches of events, asks for room first, so that a client that reads nothing takes
- * up only about `bytesMax` of memory. A large frame is sent in fragments: a client that accepts some of the fragments
- * is slow but not gone.
+ * up only about `bytesMax` of memory. A large frame is sent in fragments, so that a slow client can be told from a dead
+ * one: a slow client still accepts some fragments.
  */
 import type { Bytes } from '@synod/codec'
 import { nodeFrameWriter, type NodeMessage } from '@synod/client-protocol'
@@ -14,8 +14,8 @@ import type { AwakeClock } from './awake-clock.ts'
 import type { SendBudget } from './send-budget.ts'
 
 /**
- * A frame with at least this many bytes is complete, and the next message begins a new one. So only the last message of
- * a frame can be as large as a page. If that message is a batch of events, the frame still has less than 256 KiB.
+ * Once a frame reaches this size, the next message starts a new frame. A very large message, such as a page of read
+ * results, is therefore always the last in its frame. A frame that ends with a batch of events stays below 256 KiB.
  */
 const frameBytes = 160 * 1024
 const fragmentBytes = 256 * 1024
@@ -133,7 +133,7 @@ export class Outbox {
   #send(frame: Bytes): void {
     this.#frames++
     if (this.#waiting === 0) this.#progressAt = this.#options.clock.now
-    // Count the whole buffer, not only the part that is written: a small frame may have a large buffer.
+    // Count the whole buffer, not only the part in use: a small frame may have a large buffer.
     let unused = frame.buffer.byteLength - frame.length
     for (let at = 0; at < frame.length; at += fragmentBytes) {
       const part = frame.subarray(at, at + fragmentBytes)

@@ -45,7 +45,10 @@ export class Reads {
     this.#pump()
   }
 
-  /** Checks the limits. Returns the number of bytes that the read holds until it ends. @throws HttpError */
+  /**
+   * Checks the request against the limits, and reserves memory for it until it ends. Returns the number of bytes
+   * reserved. @throws HttpError
+   */
   #admit(message: ReadMessage): number {
     const { requests, limits, bytes } = this.#parts
     if (requests.size >= limits.connectionRequestsMax) throw tooManyRequests(limits.connectionRequestsMax)
@@ -150,7 +153,7 @@ class Read {
     return { kind: 'page', request, events: await (stream === undefined ? store.readAll(options) : store.readStream(stream, options)) }
   }
 
-  /** Releases what the read holds, whether or not it was still waiting to run. */
+  /** Releases the read's resources, whether or not the read has started. */
   #end(): void {
     this.#onEnd()
     this.#parts.bytes.release(this.#heldBytes)
@@ -159,8 +162,8 @@ class Read {
 
   #onDeadline(): void {
     const { answers, graces, outbox, requests, refuse } = this.#parts
-    // The read waits for the client to take earlier answers. That is not this node's fault, so it does not count as a
-    // timeout.
+    // This read is still waiting because the client has not consumed the earlier responses. That is not this node's
+    // fault, so restart the deadline instead of timing out.
     if (!this.#isBegun && !outbox.hasRoom) {
       this.#deadline = answers.begin(() => this.#onDeadline())
       return

@@ -4,11 +4,11 @@ import { toHttpError } from '../http/to-http-error.ts'
 
 export interface Refusal {
   readonly message: Extract<NodeMessage, { kind: 'refused' }>
-  /** Whether the error is unexpected and therefore belongs in the log. */
+  /** Whether the error is unexpected and should therefore be logged. */
   readonly isUnforeseen: boolean
 }
 
-/** Converts any error to a refusal with the code and text of the HTTP API. */
+/** Converts any error to a refusal, using the same error code and message as the HTTP API. */
 export function refusalOf(request: RequestNumber, error: unknown): Refusal {
   const known = toHttpError(error)
   const { code, message, details } = known ?? new HttpError(500, 'internal', 'this node failed to answer: see its log')

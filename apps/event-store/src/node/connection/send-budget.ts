@@ -4,7 +4,10 @@ export class SendBudget {
   readonly #makeRoom: () => boolean
   #bytes = 0
 
-  /** `makeRoom` closes one connection. It returns false if there is none to close. */
+  /**
+   * `makeRoom` is called while the total exceeds `bytesMax`. It closes one connection, or returns false if there is
+   * none to close.
+   */
   constructor(bytesMax: number, makeRoom: () => boolean) {
     this.#bytesMax = bytesMax
     this.#makeRoom = makeRoom

@@ -54,8 +54,8 @@ export class Subscriptions {
   }
 
   /**
-   * Credit for a request that is not an open subscription is ignored, because the subscription may have ended while the
-   * credit was in transit.
+   * Adds credit to a subscription. If the request is not an open subscription, the credit is ignored, because the
+   * subscription may have ended while the credit was in transit.
    */
   credit({ request, bytes }: MessageOf<'credit'>): void {
     const open = this.#parts.requests.get(request)
@@ -63,8 +63,8 @@ export class Subscriptions {
   }
 
   /**
-   * Answers from a consumer that is not open are ignored, because the consumer may have ended while they were in
-   * transit.
+   * Passes the client's answer to its consumer. If the consumer is not open, the answer is ignored, because the
+   * consumer may have ended while the answer was in transit.
    */
   answer(message: MessageOf<'begin' | 'acknowledge' | 'reject'>): void {
     const open = this.#parts.requests.get(message.request)
@@ -83,7 +83,7 @@ abstract class Feed implements OpenRequest {
   readonly #parts: ConnectionParts
   readonly #request: RequestNumber
   readonly #controller: AbortController
-  /** Tells the client what to do when this node stops. */
+  /** The advice that the client gets in the error message when this node stops. */
   readonly #advice: string
 
   constructor(parts: ConnectionParts, { request, creditBytes }: SubscribeMessage, controller: AbortController, advice: string) {
@@ -102,7 +102,10 @@ abstract class Feed implements OpenRequest {
     this.#controller.abort()
   }
 
-  /** Never rejects, because errors are sent to the client. */
+  /**
+   * Sends the feed's messages to the client until the feed ends. Never rejects, because errors are sent to the client
+   * too.
+   */
   async run(store: EventStore): Promise<void> {
     const { requests, refuse } = this.#parts
     let why: unknown = unavailable(`this node is stopping: ${this.#advice}`)
@@ -164,7 +167,7 @@ class Consumption extends Feed {
     this.#message = message
   }
 
-  /** Passes the client's answer to the group, which reports the outcome as a message. */
+  /** Passes the client's answer to the group. The group reports the outcome in a message of its own. */
   answer(message: MessageOf<'begin' | 'acknowledge' | 'reject'>): void {
     if (message.kind === 'begin') this.#consumer?.begin(message.generation, message.positions)
     else if (message.kind === 'acknowledge') this.#consumer?.acknowledge(message.generation, message.positions)

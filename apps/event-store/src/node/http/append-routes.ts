@@ -72,8 +72,8 @@ export function appendRoutes(app: App, node: NodeView, limits: HttpLimits, bodie
 }
 
 /**
- * Returns the idempotency key, if there is one. Repeated headers are refused, because Node joins them to "a, b", which
- * would look like a valid key.
+ * Returns the idempotency key, if there is one. Repeated headers are refused, because Node joins them into "a, b",
+ * which would look like a valid key.
  * @throws HttpError 400
  */
 function idempotencyKeyOf({ raw: { headers, headersDistinct } }: FastifyRequest): string | undefined {

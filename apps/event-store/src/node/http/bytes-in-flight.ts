@@ -1,6 +1,6 @@
 /**
  * Counts the bytes of requests that have arrived at this node and are not answered yet, over HTTP and on client
- * connections. They share one limit.
+ * connections. Both kinds of request share one limit.
  */
 export class BytesInFlight {
   readonly #max: number
@@ -18,7 +18,7 @@ export class BytesInFlight {
     return this.#bytes + bytes <= this.#max
   }
 
-  /** Counts the bytes and returns true, or returns false if they exceed the limit. */
+  /** Adds `bytes` to the count and returns true. If that would exceed the limit, adds nothing and returns false. */
   take(bytes: number): boolean {
     if (!this.fits(bytes)) return false
     this.#bytes += bytes

@@ -10,8 +10,8 @@ const slot = integerFrom(0)
 const version = z.string().describe('The version of Synod that the node runs.')
 const appended = integerFrom(0).describe('The number of appends that this process has acknowledged.')
 
-// States, roles and URLs are described, but not checked when an answer is read, because a newer node may report other
-// values.
+// The shapes document the expected values of states and roles, and the format of URLs. They do not enforce these when
+// parsing an answer, because a newer node may report other values.
 
 /** The answer to `GET /node`. */
 export const nodeShape = z
@@ -80,7 +80,7 @@ export const clusterShape = z
 export type ClusterAnswer = z.infer<typeof clusterShape>
 export type ClusterNode = ClusterAnswer['nodes'][number]
 
-/** The current protocol and members, which is the answer to every change. */
+/** The current protocol and members. Every request to change the cluster gets this as its answer. */
 export const configurationShape = z
   .object({
     epoch: integerFrom(1),

@@ -11,7 +11,7 @@ import { HttpError } from './http-error.ts'
 import type { App } from './http-listener.ts'
 import { WebFiles } from './web-files.ts'
 
-/** The names of these files change with their content. */
+/** These files can be cached indefinitely, because their names change whenever their content does. */
 const assetCaching = 'public, max-age=31536000, immutable'
 
 export function consoleRoutes(app: App, node: NodeView): void {
@@ -44,8 +44,8 @@ function servePage(app: App, node: NodeView, files: WebFiles, path: string, fold
 }
 
 /**
- * The page may load its own files and nothing else, and it may only connect to the cluster's nodes. In particular it
- * cannot reach their operating ports.
+ * Returns the Content-Security-Policy. It allows the page to load only its own files, and to connect only to the
+ * cluster's nodes. In particular, the page cannot reach their operating ports.
  */
 function contentSecurityPolicy({ members }: Pick<NodeView, 'members'>): string {
   const nodes = members.flatMap(({ url }) => {

@@ -1,6 +1,7 @@
 /**
- * Builds answers from bytes. Data and metadata that are JSON text are not parsed, so that a number with twenty digits
- * comes back as it was sent. Other bytes become base64. Reads and subscriptions use the same encoding.
+ * Builds JSON responses directly from the stored bytes. Data and metadata that are JSON text are copied without being
+ * parsed, so that a number with twenty digits comes back as it was sent. Other bytes become base64. Reads and
+ * subscriptions use the same encoding.
  */
 import type { Bytes } from '@synod/codec'
 import { decodeRecord } from '@synod/event-record'
@@ -14,8 +15,8 @@ const comma = Buffer.from(',')
 
 /**
  * Encodes `{stream, revision, position, id, type, data, metadata, tags, subject?, principal?, recordedAt}` as UTF-8
- * without line breaks. Bytes with a content type have other keys (payload-fields.ts). Forgotten data is replaced by
- * `forgotten: true`.
+ * without line breaks. Data or metadata that has a content type uses different JSON keys (see payload-fields.ts).
+ * Forgotten data is replaced by `forgotten: true`.
  */
 export function encodeEvent({ stream, revision, position, record }: RecordedEvent): Buffer {
   const event = decodeRecord(record)
@@ -44,7 +45,7 @@ export function encodePage(events: readonly RecordedEvent[]): Buffer {
   return encodeList('{"events":[', events.map(encodeEvent), ']}')
 }
 
-/** Encodes the result of a query, with the position up to which events were considered. */
+/** Encodes the result of a query, including `considered`, the position up to which the log was searched. */
 export function encodeQueryPage({ events, considered, isEnd }: QueryPage): Buffer {
   return encodeList('{"events":[', events.map(encodeEvent), `],"considered":${considered},"isEnd":${isEnd}}`)
 }
@@ -60,7 +61,10 @@ export function encodeList(before: string, parts: readonly Buffer[], after: stri
   return Buffer.concat(list)
 }
 
-/** JSON escapes line breaks inside strings, so any other line break is white space and can be replaced with a space. */
+/**
+ * Puts JSON on one line. This is safe because JSON escapes line breaks inside strings, so a raw line break is always
+ * white space and can be replaced with a space.
+ */
 function oneLine(json: Bytes): Buffer {
   const bytes = Buffer.from(json.buffer, json.byteOffset, json.byteLength)
   if (!bytes.includes(lineFeed) && !bytes.includes(carriageReturn)) return bytes

@@ -1,4 +1,4 @@
-/** The shapes of events as JSON, in the HTTP API and in the lines of the command line. */
+/** The JSON shapes of events, both in the HTTP API and in the lines that the command-line tool reads or prints. */
 import { z } from 'zod'
 import { positionShape, revisionShape, textShape, wellFormedShape } from './json-shapes.ts'
 

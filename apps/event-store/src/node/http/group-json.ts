@@ -81,14 +81,16 @@ export const parkedShape = z
   })
   .meta({ id: 'Parked' })
 
-/** Returns the status as lists of groups show it: without the partitions, of which a group may have a thousand. */
+/**
+ * Returns a group's status without its partitions, for use in lists of groups. A group may have a thousand partitions.
+ */
 export function withoutPartitions({ partitions: _partitions, ...status }: GroupStatus): Omit<GroupStatus, 'partitions'> {
   return status
 }
 
 /** The maximum number of parked events in one answer. */
 export const parkedMax = 256
-/** The maximum number of bytes in one answer, unless its first event alone is larger. */
+/** The maximum number of bytes in one answer. The first event is always included, even if it is larger. */
 const parkedBytesMax = 8_388_608
 
 /**

@@ -1,4 +1,7 @@
-/** Routes for creating, inspecting and repairing consumer groups. Consuming needs a client connection. */
+/**
+ * Routes for creating, inspecting and repairing consumer groups. Consuming events requires a client connection
+ * (WebSocket).
+ */
 import type { FastifyReply } from 'fastify'
 import { z } from 'zod'
 import type { HttpLimits } from '../../config/node-config.ts'

@@ -47,7 +47,7 @@ declare module 'fastify' {
   interface FastifySchema {
     /** Whether the route answers without a credential. Only routes that reveal nothing about events may do this. */
     readonly isOpen?: boolean
-    /** The right that every request needs, whatever it asks for. */
+    /** The right that the caller needs for any request to this route. */
     readonly right?: 'monitor' | 'operate'
   }
 }
@@ -58,20 +58,20 @@ export interface ListenerOptions {
   readonly host: string
   /** 0 means any free port. */
   readonly port: number
-  /** With certificates, the listener uses HTTPS. */
+  /** If certificates are given, the listener uses HTTPS. */
   readonly certificates?: Pick<Credentials, 'current'> | undefined
   /** Whether clients may present a certificate instead of a token. Defaults to false. */
   readonly clientCertificates?: boolean | undefined
   readonly node: NodeView
   readonly limits: HttpLimits
   readonly logger: FastifyBaseLogger
-  /** Defaults to letting everybody do everything. */
+  /** Access control. By default, every caller may do everything. */
   readonly access?: Access | undefined
   /** Logs who was denied a request, and who has changed the cluster. By default, nothing is logged. */
   readonly audit?: Pick<Audit, 'denied' | 'operated'> | undefined
   /**
-   * Origins whose web pages may send any request, in addition to the cluster's own, for example `https://app.example`.
-   * Defaults to none.
+   * Additional origins whose web pages may send any request, for example `https://app.example`. The cluster's own
+   * origins are always allowed. Defaults to none.
    */
   readonly origins?: readonly string[] | undefined
   /** Host names that requests may use, in addition to those in the members' URLs. Defaults to none. */
@@ -93,7 +93,7 @@ export interface ListenerParts {
   readonly register: (app: App) => void | Promise<void>
   /** Whether a valid request may be upgraded to another protocol. By default none may. */
   readonly accepts?: (request: IncomingMessage) => boolean
-  /** Called when the listener closes, to end answers that would never end on their own. */
+  /** Called when the listener closes, to end responses that would otherwise stay open forever. */
   readonly onClose?: () => Promise<void>
 }
 
@@ -102,14 +102,18 @@ const connectionsCheckMilliseconds = 2_000
 const headersMillisecondsMax = 10_000
 
 /**
- * A cluster may allow stream names of 2,048 bytes, and a percent-encoded byte takes three characters. With this margin,
- * a name that is too long gets an error about the name instead of "no such route".
+ * The maximum length of a URL parameter. A cluster may allow stream names of 2,048 bytes, and a percent-encoded byte
+ * takes three characters. The limit is well above that, so a name that is too long gets an error about the name instead
+ * of "no such route".
  */
 const paramLengthMax = 16_384
 
 /** When the listener closes, requests in progress have this long to finish. Then their connections are closed. */
 const closeMillisecondsMax = 5_000
-/** The listener cannot close before every TLS handshake has ended. */
+/**
+ * The time limit for a TLS handshake. Without it, a stalled handshake would block shutdown, because the listener cannot
+ * close until every handshake has ended.
+ */
 const handshakeMillisecondsMax = 3_000
 
 /** @throws what `listen` throws: `EADDRINUSE`, `EACCES`… */
@@ -123,11 +127,12 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     connectionsCheckingInterval: connectionsCheckMilliseconds,
     headersTimeout: Math.min(headersMillisecondsMax, limits.requestMillisecondsMax),
     requireHostHeader: false,
-    // All other requests are handled as plain HTTP, whatever upgrade they ask for.
+    // Upgrade only valid requests that `accepts` allows. All other requests are handled as plain HTTP, even if they ask
+    // for an upgrade.
     shouldUpgradeCallback: (request: IncomingMessage) => refusalOf(request) === undefined && accepts(request),
   }
-  // Whether a certificate is needed is decided for each request. With a TLS session ticket, a client could resume an
-  // earlier connection, and its certificate would not be checked again.
+  // Ask clients for a certificate, but do not require one: each request is checked separately. Turn off TLS session
+  // tickets, because a client could use one to resume an earlier session without having its certificate checked again.
   const [shown, secureOptions] =
     access === openAccess || !clientCertificates ? [{}, 0] : [{ requestCert: true, rejectUnauthorized: false }, constants.SSL_OP_NO_TICKET]
   const app = fastify({
@@ -135,10 +140,11 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     logController: new LogController({ disableRequestLogging: true }),
     exposeHeadRoutes: true,
     forceCloseConnections: 'idle',
-    // Requests that arrive while the server closes are refused by `refusalOf`, with an error of this API.
+    // Turn off fastify's own 503. While the server closes, `refusalOf` refuses new requests with an error in this API's
+    // format.
     return503OnClosing: false,
     requestTimeout: limits.requestMillisecondsMax,
-    // An HTTPS server is used in the same way as an HTTP server, but has another type.
+    // An HTTPS server is used in the same way as an HTTP server, but has a different TypeScript type.
     ...(certificates === undefined
       ? { http: serverOptions }
       : ({ https: { ...serverOptions, ...shown, handshakeTimeout: handshakeMillisecondsMax } } as object)),
@@ -213,7 +219,7 @@ function askedBy({ caller, ip, method, url }: FastifyRequest): Asked {
   return { name: (caller as Caller | undefined)?.name ?? '', address: ip, what: `${method} ${url.slice(0, 256)}` }
 }
 
-/** Returns why a request is refused regardless of its route. */
+/** Makes the checks that apply to all routes. Returns the error to answer with, or undefined if the request passes. */
 function generalRefusal({ headers, httpVersion }: IncomingMessage, closing: boolean): HttpError | undefined {
   if (closing) return unavailable('this node is stopping: ask another node')
   if (headers.host === undefined && httpVersion === '1.1') return invalidArgument('the Host header is missing: HTTP/1.1 requires it')
@@ -226,7 +232,7 @@ function unused(): never {
 
 const noParameters = z.strictObject({})
 
-/** Declares the routes. Returns the methods of each. */
+/** Declares the routes. Returns the HTTP methods of each route, by URL. */
 async function registerAll(app: App, register: ListenerParts['register']): Promise<ReadonlyMap<string, readonly string[]>> {
   const routes = new Map<string, readonly string[]>()
   app.addHook('onRoute', (route) => {
@@ -238,9 +244,9 @@ async function registerAll(app: App, register: ListenerParts['register']): Promi
 }
 
 /**
- * Returns a function that finds the methods which are allowed at a URL. Fastify only looks for a route with the method of
- * the request. Declaring all other methods too, so that they are refused, would take a twentieth of a node's start-up
- * time.
+ * Returns a function that finds the HTTP methods allowed at a URL. Fastify cannot tell, because it only looks for a
+ * route that matches the request's method. The alternative is to declare routes that refuse all other methods, but that
+ * would take a twentieth of a node's start-up time.
  */
 function methodFinder(routes: ReadonlyMap<string, readonly string[]>): (url: string) => readonly string[] | undefined {
   const router = findMyWay({ maxParamLength: paramLengthMax })
@@ -274,7 +280,7 @@ function send(response: ServerResponse<IncomingMessage>, error: HttpError): void
     'content-type': 'application/json; charset=utf-8',
     'content-length': Buffer.byteLength(body),
     ...(error.status === 503 && { 'retry-after': '1' }),
-    // Browsers then ask for a name and a password. The password can be a token.
+    // This header makes browsers prompt for a user name and a password. The password can be a token.
     ...(error.status === 401 && { 'www-authenticate': 'Bearer, Basic realm="synod"' }),
     ...(error.status === 405 && { allow: String(error.details.allow) }),
     // The rest of the body may still arrive, so the connection cannot be reused.
@@ -286,7 +292,7 @@ function send(response: ServerResponse<IncomingMessage>, error: HttpError): void
 
 function onUnknownExpectation(request: IncomingMessage, response: ServerResponse<IncomingMessage>): void {
   const expected = JSON.stringify(String(request.headers.expect).slice(0, 64))
-  // The client may hold back the body until its expectation is met, so the connection cannot be reused.
+  // The client may be holding back the body until its `Expect` header is satisfied, so the connection cannot be reused.
   response.setHeader('connection', 'close')
   send(
     response,
@@ -294,9 +300,9 @@ function onUnknownExpectation(request: IncomingMessage, response: ServerResponse
   )
 }
 
-/** Answers data that is not a valid HTTP request, and closes the connection. */
+/** Sends an error response to a client whose data is not a valid HTTP request, and closes the connection. */
 function onClientError(error: Error & { code?: string }, socket: Socket): void {
-  // Without a TLS connection, there is nobody who could read an answer.
+  // After a TLS error there is no working connection, so the client could not read an answer.
   const isTlsError = /^ERR_(SSL|TLS)_/.test(error.code ?? '')
   if (error.code === 'ECONNRESET' || isTlsError || socket.destroyed || !socket.writable) return void socket.destroy()
   const [status, reason] =
@@ -311,6 +317,6 @@ function onClientError(error: Error & { code?: string }, socket: Socket): void {
   socket.write(
     `HTTP/1.1 ${status} ${reason}\r\ncontent-type: application/json; charset=utf-8\r\ncontent-length: ${Buffer.byteLength(body)}\r\nconnection: close\r\n\r\n${body}`,
   )
-  // The client may never close its side of the connection.
+  // Destroy the socket, because the client might never close its side of the connection.
   socket.destroySoon()
 }

@@ -35,7 +35,10 @@ export interface HttpServerOptions extends ListenerOptions {
   readonly metrics?: NodeMetrics
 }
 
-/** Closing the server also ends its subscriptions. @throws what `listen` throws: `EADDRINUSE`, `EACCES`… */
+/**
+ * Creates the HTTP server with all its routes, and starts listening. Closing the server also ends its subscriptions.
+ * @throws what `listen` throws: `EADDRINUSE`, `EACCES`…
+ */
 export async function openHttpServer(options: HttpServerOptions): Promise<HttpServer> {
   const { metrics = new NodeMetrics(options.node), node, access = openAccess, audit, limits, logger } = options
   const subscriptions = new OpenSubscriptions(limits.subscriptionsMax)
@@ -99,7 +102,10 @@ async function register(
   })
 }
 
-/** The answer to operating requests that arrive at the listener for clients. It says where to send them. */
+/**
+ * Returns the error for an operator's request that was sent to the listener for clients. The error says where to send
+ * the request instead.
+ */
 function operatedElsewhere({ id, operating }: NodeView): HttpError {
   return new HttpError(
     403,
@@ -114,8 +120,8 @@ function connectionsOf(server: Server): Promise<number> {
 }
 
 /**
- * Opens the listener for operating the cluster. It is separate from the one for clients and listens on loopback by
- * default, because a node without an access file does not authenticate anyone.
+ * Opens the listener for operators' requests, which is separate from the listener for clients. By default it listens on
+ * loopback, because a node without an access file does not authenticate anyone.
  * @throws what `listen` throws
  */
 export function openOperatingServer(options: ListenerOptions & { readonly metrics: NodeMetrics }): Promise<HttpListener> {

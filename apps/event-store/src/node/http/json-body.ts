@@ -5,14 +5,18 @@ import { invalidArgument, tooLarge, type HttpError } from './http-error.ts'
 import { jsonExcess, membersOfObject, type JsonMember, type JsonParts } from './json-members.ts'
 
 /**
- * The maximum number of entries in all lists of a request together. The largest append that a node accepts has fewer.
- * The limit exists because, if all entries were wrong, an error for each of them would take a lot of time and memory.
+ * The maximum total number of entries in all lists of a request. The largest append that a node accepts stays below
+ * this limit. Without it, a huge list of invalid entries would produce an error for each entry, which would take a lot
+ * of time and memory.
  */
 const entriesMax = 131_072
-/** Payloads of events may have lists of any length. */
+/**
+ * The keys that hold an event's payload. Lists inside a payload may be of any length, so they do not count towards
+ * `entriesMax`.
+ */
 const payloadKeys: readonly string[] = ['data', 'metadata']
 
-/** Like `parseJson`, but for JSON that will be validated against a zod shape. */
+/** Like `parseJson`, but also enforces `entriesMax`. Use it for JSON that will be validated against a zod shape. */
 export function parseRequest(bytes: Bytes, depthMax: number, refuse: (what: string) => HttpError): unknown {
   const value = parseJson(bytes, depthMax, refuse)
   if (entriesLeft(value, entriesMax) < 0) throw tooLarge(`the lists of the request have more than ${entriesMax} entries in all: split it`)
@@ -20,7 +24,8 @@ export function parseRequest(bytes: Bytes, depthMax: number, refuse: (what: stri
 }
 
 /**
- * Subtracts the number of entries in all of a value's lists from `most`. Stops counting once the result is negative.
+ * Counts the entries of all lists in `value`, and returns `most` minus that count. Stops counting once the result is
+ * negative.
  */
 function entriesLeft(value: unknown, most: number): number {
   if (typeof value !== 'object' || value === null) return most
@@ -33,8 +38,9 @@ function entriesLeft(value: unknown, most: number): number {
 }
 
 /**
- * `refuse` creates the error from a description of the problem, such as "is not UTF-8". If a request has several JSON
- * texts, pass the same `parts` for all of them, so that they share the limit on objects and arrays.
+ * Parses a JSON text. `refuse` creates the error from a description of the problem, such as "is not UTF-8". If a
+ * request has several JSON texts, pass the same `parts` for all of them, so that they share the limit on objects and
+ * arrays.
  */
 export function parseJson(bytes: Bytes, depthMax: number, refuse: (what: string) => HttpError, parts?: JsonParts): unknown {
   const excess = jsonExcess(bytes, depthMax, parts)
@@ -52,13 +58,16 @@ export function parseJson(bytes: Bytes, depthMax: number, refuse: (what: string)
   }
 }
 
-/** `shape` describes the expected body in the error message. @throws HttpError 400 */
+/** Parses a body as JSON. `shape` describes the expected body, for the error message. @throws HttpError 400 */
 export function parseBody(body: Bytes, jsonDepthMax: number, shape: string): unknown {
   if (body.length === 0) throw invalidArgument(`the body is empty: it must be ${shape}`)
   return parseRequest(body, jsonDepthMax, (what) => invalidArgument(`the body ${what}`))
 }
 
-/** Parses a body that is one object matching the schema. No key may appear twice. @throws HttpError 400 */
+/**
+ * Parses a body, which must be a single JSON object that matches the schema. No key may appear twice. @throws HttpError
+ * 400
+ */
 export function objectBody<T>(body: Bytes, jsonDepthMax: number, schema: z.ZodType<T>): T {
   const value = shapedAs(schema, parseBody(body, jsonDepthMax, 'an object'), '')
   textsOf(membersOfObject(body), '')
@@ -66,8 +75,8 @@ export function objectBody<T>(body: Bytes, jsonDepthMax: number, schema: z.ZodTy
 }
 
 /**
- * Returns the values as JSON text, by key. Duplicate keys are refused, because different parsers would read different
- * values.
+ * Maps each key of a JSON object to the JSON text of its value. Duplicate keys are refused, because different parsers
+ * would read different values.
  * @throws HttpError 400, which `refuse` creates
  */
 export function textsOf(
@@ -85,7 +94,7 @@ export function textsOf(
 }
 
 /**
- * Checks a value against a schema. Errors name the path of the wrong value, starting with `what`.
+ * Checks a value against a schema. The error message contains the path of the invalid field, prefixed with `what`.
  * @throws HttpError 400
  */
 export function shapedAs<T>(schema: z.ZodType<T>, value: unknown, what: string): T {

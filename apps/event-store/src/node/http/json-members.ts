@@ -18,7 +18,10 @@ const numberLengthMax = 1_000
 /** The most objects and arrays that a request may have. A million empty ones take half a second to parse. */
 const partsMax = 524_288
 
-/** Counts the objects and arrays in all JSON texts of a request. Those in short texts do not count. */
+/**
+ * Counts the objects and arrays in all JSON texts of a request, against one shared limit. Short texts are not counted,
+ * because `jsonExcess` skips them.
+ */
 export class JsonParts {
   left = partsMax
 }
@@ -29,10 +32,11 @@ export class JsonParts {
  * they are JSON.
  */
 export function jsonExcess(bytes: Bytes, depthMax: number, parts = new JsonParts()): string | undefined {
-  // Each level takes at least one byte, and so does each digit.
+  // A text this short cannot exceed the depth or number limit, because each nesting level and each digit takes at least
+  // one byte.
   if (bytes.length <= Math.min(depthMax, numberLengthMax)) return undefined
   let depth = 0
-  /** The index after the last byte that cannot be part of a number. */
+  /** Where the current number would start: just after the most recent byte that cannot be part of a number. */
   let from = 0
   for (let at = 0; at < bytes.length; at++) {
     const byte = bytes[at]
@@ -75,7 +79,7 @@ export function membersOfObjects(bytes: Bytes): JsonMember[][] {
   }
 }
 
-/** Reads the object that opens at `from`. `end` is the index after it. */
+/** Reads the object that opens at `from`. Returns its members, and `end`, the index after its closing brace. */
 function membersAt(bytes: Bytes, from: number): { readonly members: JsonMember[]; readonly end: number } {
   const members: JsonMember[] = []
   let at = skipSpace(bytes, from + 1)
@@ -100,7 +104,7 @@ function isSpace(byte: number | undefined): boolean {
   return byte === 0x20 || byte === 0x0a || byte === 0x0d || byte === 0x09
 }
 
-/** Returns the index after the closing quote, or the end of the bytes. */
+/** Returns the index after the string's closing quote, or `bytes.length` if there is no closing quote. */
 function endOfString(bytes: Bytes, from: number): number {
   for (let at = from + 1; at < bytes.length; at++) {
     if (bytes[at] === backslash) at++

@@ -39,6 +39,6 @@ export const filterShape = z
   )
   .describe('An event must match all the given parts. Without a filter, all events match.') satisfies z.ZodType<EventFilter>
 
-/** `allowed` is the error message. */
+/** Returns the shape of an expected revision. `allowed` is the error message, which says what values are allowed. */
 export const expectedWith = (allowed: string) => z.union([z.enum(expectedWords), z.int(allowed).min(0, allowed)], allowed)
 export const expectedShape = expectedWith(`must be ${expectedWords.join(', ')} or a revision: an integer from 0 to 2^53 - 1`)

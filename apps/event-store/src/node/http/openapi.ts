@@ -1,7 +1,7 @@
 /**
  * `GET /openapi.json` describes the API in OpenAPI 3.1. It is generated from what the routes declare in `schema`: the
- * zod shapes of parameters, bodies and answers, and the status codes of refusals. docs/http.md describes the API for
- * people, and a test compares the document with real answers.
+ * zod shapes of parameters, bodies and answers, and the status codes of refusals. A test compares the generated
+ * document with real answers. For a human-readable description of the API, see docs/http.md.
  */
 import { refusalCodes } from '@synod/event-record'
 import type { FastifySchema, RouteOptions } from 'fastify'
@@ -82,7 +82,10 @@ const operatingServers = [
   { url: 'http://127.0.0.1:2213', description: 'The default operating address. `operating` in `GET /node` has the actual one.' },
 ]
 
-/** Declares the route. Call this function before declaring any other route, because the document lists those routes. */
+/**
+ * Declares `GET /openapi.json`. Call this before declaring any other route, because the document only lists routes that
+ * are declared afterwards.
+ */
 export function openapiRoute(app: App): void {
   const routes: RouteOptions[] = []
   app.addHook('onRoute', (route) => void routes.push(route))

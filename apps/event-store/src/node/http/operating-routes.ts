@@ -28,8 +28,9 @@ import { servingStore } from './serving.ts'
 import { withDeadline } from './with-deadline.ts'
 
 /**
- * After `changeMilliseconds`, the log is told to stop waiting for a change. The log then has `reportMilliseconds` to
- * report the progress, which takes it up to a second. Together, these times keep the answer within eight seconds.
+ * The time limits for a request that changes the cluster. After `changeMilliseconds`, the log is told to stop waiting
+ * for the change. The log then has `reportMilliseconds` to report how far the change got. That report takes up to a
+ * second. Together, the two limits ensure an answer within eight seconds.
  */
 const changeMilliseconds = 6_500
 const reportMilliseconds = 1_300
@@ -43,7 +44,8 @@ const limitsAnswers = { 200: { description: 'The limits that now apply to every 
 
 export function operatingRoutes(app: App, node: NodeView, limits: HttpLimits, bodies: BodyReader, metrics: NodeMetrics): void {
   const { answerMillisecondsMax, jsonDepthMax } = limits
-  // A closing listener may not wait long enough for a change to finish, so the request gets a progress report instead.
+  // A listener that is closing may not wait long enough for a cluster change to finish. So when it starts to close,
+  // pending requests are answered with a progress report.
   const closing = new AbortController()
   app.addHook('preClose', async () => closing.abort())
   const change = (reply: FastifyReply, wanted: Change): Promise<ClusterConfiguration> => changeCluster(reply, node, wanted, closing.signal)

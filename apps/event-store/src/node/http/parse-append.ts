@@ -25,8 +25,8 @@ const appendForm =
 const tooMany = (count: number): string => `the append has ${count} events, but at most ${eventsMax} are allowed: split it`
 
 /**
- * Refuses a list that is too long before its items are checked, because an error for each item would take a lot of
- * memory.
+ * Checks the length of a list before validating its items. Otherwise, an overly long list could produce an error for
+ * each item, which would take a lot of memory.
  */
 function countFirst<S extends z.ZodArray>(items: S) {
   return z.preprocess((given, context) => {
@@ -101,7 +101,7 @@ export function parseEvents(body: Bytes, jsonDepthMax: number): Bytes[] {
   return toRecords(shaped(eventsShape, parseBody(body, jsonDepthMax, eventsForm)), body, undefined)
 }
 
-/** Like `shapedAs`, but describes the place of an event as `write 1: event 0: type`. */
+/** Like `shapedAs`, but an error gives the location of an invalid event in the form `write 1: event 0: type`. */
 function shaped<T>(shape: z.ZodType<T>, value: unknown): T {
   const parsed = shape.safeParse(value)
   if (parsed.success) return parsed.data
@@ -118,14 +118,17 @@ function shaped<T>(shape: z.ZodType<T>, value: unknown): T {
   throw wrongEvent(write, Number(event), unknown.slice(0, 64), `is unknown; ${hintOf(unknown, eventFields, 'an event has')}`)
 }
 
-/** `field` is empty if the event as a whole is wrong. `write` is undefined if the body is only a list of events. */
+/**
+ * Returns the error for an invalid event. `field` is empty if the problem is not in a particular field. `write` is
+ * undefined if the body is only a list of events.
+ */
 function wrongEvent(write: number | undefined, event: number, field: string, what: string): HttpError {
   const place = write === undefined ? '' : `write ${write}: `
   const details = { ...(write !== undefined && { write }), event, ...(field !== '' && { field }) }
   return invalidArgument(`${place}event ${event}${field === '' ? '' : `: ${field}`} ${what}`, details)
 }
 
-/** `bytes` is the text that `events` was parsed from. */
+/** Encodes the events as records. `bytes` is the JSON text that `events` was parsed from. */
 function toRecords(events: readonly ProposedEvent[], bytes: Bytes, write: number | undefined): Bytes[] {
   return membersOfObjects(bytes).map((members, index) =>
     toRecord(events[index]!, members, (field, what) => wrongEvent(write, index, field, what)),
@@ -140,7 +143,7 @@ function toRecord(event: ProposedEvent, members: readonly JsonMember[], refuse: 
     type: event.type,
     data: dataBytes?.bytes ?? texts.get('data')!,
     ...(dataBytes !== undefined && { contentType: dataBytes.contentType }),
-    // A metadata of null means the same as none. Answers show both as null.
+    // Null metadata means the same as no metadata. Answers show both as null.
     ...(metadataText !== undefined && event.metadata !== null && { metadata: metadataText }),
     ...(metadataBytes !== undefined && { metadata: metadataBytes.bytes, metadataContentType: metadataBytes.contentType }),
     ...(event.tags !== undefined && { tags: event.tags }),

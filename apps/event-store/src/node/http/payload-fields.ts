@@ -3,7 +3,7 @@
  * are under `dataBase64`, next to their `contentType`, so that no reader mistakes them for JSON. The same applies to
  * metadata.
  *
- * This module does not load zod, because most commands of the command line need it and should start quickly.
+ * This module does not load zod, because most CLI commands import this module and should start quickly.
  */
 import type { ProposedEvent } from './event-shapes.ts'
 
@@ -18,8 +18,8 @@ export interface TypedBytes {
 }
 
 /**
- * Returns the bytes that an event has as its data or metadata, or undefined if that is JSON or absent. `refuse` creates
- * the error for a field that is wrong.
+ * Returns an event's binary data or metadata. Returns undefined if that payload is JSON or absent. `refuse` creates the
+ * error for an invalid field.
  */
 export function bytesOf(
   event: Omit<ProposedEvent, 'type'>,

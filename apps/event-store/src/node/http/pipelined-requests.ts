@@ -14,7 +14,7 @@ export function limitPipelinedRequests(server: Server): void {
   server.removeAllListeners('request')
   server.on('request', (request, response) => {
     const { socket } = request
-    // Node.js still passes on the other requests of a chunk after the socket was destroyed.
+    // Even after the socket is destroyed, Node.js still emits the remaining requests that arrived in the same chunk.
     if (socket.destroyed) return
     const count = (unanswered.get(socket) ?? 0) + 1
     if (count > pipelinedRequestsMax) return void socket.destroy()

@@ -1,6 +1,6 @@
 /**
- * Query parameters. A route declares them as the zod shape `schema.querystring`, and parsing is strict: each must be
- * known and have an allowed value, and only lists may be given more than once. A shape's error message lists what is
+ * Query parameters. A route declares them as the zod shape `schema.querystring`. Parsing is strict: each parameter must
+ * be known and have an allowed value, and only lists may be given more than once. A shape's error message lists what is
  * allowed.
  */
 import { z } from 'zod'

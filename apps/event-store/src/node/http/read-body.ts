@@ -13,12 +13,12 @@ const discardedBytesMax = 67_108_864
 const discardMillisecondsMax = 2_000
 
 /**
- * Reads the bodies for one server. Their bytes count towards a shared limit until the request is answered; a body that
- * would exceed it is refused with `busy`.
+ * Reads the request bodies for one server. A body's bytes count towards a shared limit until its request is answered. A
+ * body that would exceed the limit is refused with `busy`.
  */
 export class BodyReader {
   readonly #limits: HttpLimits
-  /** Only bytes that have arrived count. An announced length takes no memory. */
+  /** Counts only the bytes that have arrived, because a `Content-Length` that is merely announced takes no memory. */
   readonly #inFlight: BytesInFlight
 
   constructor(limits: HttpLimits, inFlight: BytesInFlight) {

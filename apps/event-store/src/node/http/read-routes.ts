@@ -76,10 +76,10 @@ export function readRoutes(app: App, node: NodeView, limits: HttpLimits): void {
 }
 
 /**
- * Reads a page of filtered events for HTTP, where only an empty page means the end. The store searches for rare events
- * in steps of limited length, so a step may find nothing. In that case, this function continues with the next step. If
- * it has found nothing by the deadline, the answer is a 503 that says how far the search got and where to continue,
- * never an empty page that looks like the end.
+ * Reads a page of filtered events. In the HTTP API, only an empty page marks the end. The store searches for rare
+ * events in steps of limited length, so a step may find nothing. In that case, this function continues with the next
+ * step. If it has found nothing by the deadline, the answer is a 503 that says how far the search got and where to
+ * continue, never an empty page that looks like the end.
  * @throws HttpError 503 `unavailable` with `considered`, and whatever the store throws
  */
 async function filteredPage(store: EventStore, options: QueryOptions, signal: AbortSignal): Promise<QueryPage> {
@@ -96,8 +96,8 @@ async function filteredPage(store: EventStore, options: QueryOptions, signal: Ab
     if (page.events.length > 0 || page.isEnd) return page
     ;({ considered } = page)
     if (signal.aborted) throw continueFrom(considered, isBackward)
-    // In the first step, this node has applied every event that a linearizable read must see. So the next steps can
-    // read locally.
+    // The first step made sure that this node has applied every event that a linearizable read must see. So the
+    // remaining steps can read locally.
     asked = { ...asked, from: isBackward ? considered - 1 : considered + 1, consistency: 'local' }
   }
 }

@@ -3,7 +3,7 @@ import type { Caller } from '../access/caller.ts'
 import type { NodeView } from '../node-view.ts'
 import { HttpError, unavailable } from './http-error.ts'
 
-/** A node, and who sends it a request. */
+/** A node, and the caller who is sending it a request. */
 export interface NodeAccess {
   readonly node: NodeView
   readonly caller: Caller

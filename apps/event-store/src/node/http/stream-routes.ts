@@ -114,7 +114,10 @@ function listRoute(app: App, node: NodeView, { answerMillisecondsMax }: HttpLimi
   )
 }
 
-/** `HEAD /streams/{stream}` returns the same information in headers, whatever page is asked for. */
+/**
+ * `GET /streams/{stream}/info`. `HEAD /streams/{stream}` returns the same information in its headers, and ignores the
+ * paging parameters of the request.
+ */
 function infoRoutes(app: App, node: NodeView, { answerMillisecondsMax }: HttpLimits): void {
   app.get(
     '/streams/:stream/info',

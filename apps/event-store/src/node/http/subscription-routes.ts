@@ -19,11 +19,15 @@ import { filterParameters, fromPosition, fromRevision, streamPath, toFilter } fr
 import { requireLog } from './serving.ts'
 import { toHttpError } from './to-http-error.ts'
 
-/** After this time without a message, a comment is sent, so that the client receives at least one line every second. */
+/**
+ * A keep-alive comment is sent after this long without a message. This way, the client receives at least one line every
+ * second.
+ */
 const commentMilliseconds = 800
 /**
- * How long the answer waits for the first message. If the store refuses a subscription, it usually does so within this
- * time, and the refusal can be sent as a status instead of a message in the stream.
+ * How long to wait for the first message before sending the HTTP status. If the store refuses a subscription, it
+ * usually does so within this time. The refusal can then be sent as a status code instead of as a message in the
+ * stream.
  */
 const refusalMilliseconds = 250
 
@@ -57,7 +61,8 @@ export function subscriptionRoutes(app: App, node: NodeView, limits: HttpLimits,
     } catch (error) {
       if (!reply.sent) throw error
       if (controller.signal.aborted) return
-      // The status has already been sent, so the reason follows as a message. The client can resume with Last-Event-ID.
+      // The HTTP status has already been sent, so report the error as a message in the stream. The client can resume
+      // with Last-Event-ID.
       const known = toHttpError(error)
       if (known === undefined) request.log.warn({ event: 'subscriptionFailed', err: error }, 'a subscription ended with an error')
       else reply.raw.write(encodeRefusal(known))
@@ -140,7 +145,7 @@ async function write(
 ): Promise<void> {
   response.writeHead(200, { 'content-type': 'text/event-stream; charset=utf-8', 'cache-control': 'no-store', 'x-accel-buffering': 'no' })
   response.write(': subscribed\n\n')
-  // Send no comments to a client that reads no data, because they would pile up.
+  // Skip the keep-alive comment while the client is not reading, because the comments would pile up.
   const comments = setInterval(() => response.writableNeedDrain || response.write(':\n\n'), commentMilliseconds)
   try {
     for (let result = await first; result.done !== true; result = await messages.next()) {
@@ -162,7 +167,9 @@ async function drained(response: ServerResponse, controller: AbortController, mi
   }
 }
 
-/** The message has no id, so that the client resumes after the id of the message before it. */
+/**
+ * Encodes a refusal as a server-sent event. It has no id, so the client resumes from the id of the previous message.
+ */
 function encodeRefusal({ code, message, details }: HttpError): string {
   return `event: refused\ndata: ${JSON.stringify({ code, message, ...details })}\n\n`
 }

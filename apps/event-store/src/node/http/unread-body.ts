@@ -1,10 +1,13 @@
 /**
- * Ends requests whose body nobody has read. Node.js would read and discard the rest of it, which costs processor time
- * for as long as the client goes on sending.
+ * Ends requests whose body was never read. Otherwise, Node.js would read and discard the rest of the body, which costs
+ * CPU time for as long as the client keeps sending.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 
-/** After the answer, the client may send this much more, so that it can read the answer before the connection closes. */
+/**
+ * How many more bytes of the request body are read after the answer has been sent. This lets the client read the answer
+ * before the connection closes.
+ */
 const unreadBytesMax = 65_536
 const unreadMillisecondsMax = 1_000
 /** Each chunk counts as at least this many bytes, because a small chunk takes as long to handle as a larger one. */
@@ -14,12 +17,14 @@ export function hasBody({ headers }: Pick<IncomingMessage, 'headers'>): boolean 
   return headers['transfer-encoding'] !== undefined || Number(headers['content-length'] ?? 0) > 0
 }
 
-/** Whether a part of the body has yet to arrive, and nobody has begun to read it. */
+/** Whether part of the body has yet to arrive, and nothing has started reading the body. */
 export function isUnread(request: IncomingMessage): boolean {
   return !request.complete && request.readableFlowing === null && hasBody(request)
 }
 
-/** Sends the body of an answer at once, and closes the connection when the request ends or a short timeout expires. */
+/**
+ * Sends `body` as the response immediately, and closes the connection when the request ends or a short timeout expires.
+ */
 export function endUnread(request: IncomingMessage, response: ServerResponse, body: string): void {
   let left = unreadBytesMax
   const cut = setTimeout(() => request.socket.destroy(), unreadMillisecondsMax)

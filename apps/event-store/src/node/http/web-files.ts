@@ -1,6 +1,6 @@
 /**
- * The files of the web pages, served from memory. A stream for each request would keep a file open until the client
- * reads the answer, so a client that never reads could use up the node's file descriptors.
+ * The files of the web pages, served from memory. Streaming a file from disk would keep it open until the client has
+ * read the answer, so a client that never reads could use up the node's file descriptors.
  */
 import { createHash } from 'node:crypto'
 import { readFileSync, statSync } from 'node:fs'
@@ -15,8 +15,8 @@ interface WebFile {
 }
 
 /**
- * The maximum number of cached files, which is more than the pages have. Each build replaces files with new ones, so
- * without a limit the old files would pile up.
+ * The maximum number of cached files. It is higher than the number of files that the web pages use. Each build replaces
+ * files with new ones, so without a limit the old files would pile up.
  */
 const filesMax = 32
 
@@ -39,7 +39,10 @@ export class WebFiles {
     return reply.type(types[extname(name)] ?? 'application/octet-stream').send(file.body)
   }
 
-  /** Checks whether the file has changed, so that a new build is served without a restart. */
+  /**
+   * Returns the file from the cache, or reads it if it is not cached or has changed on disk. This way, a new build is
+   * served without a restart.
+   */
   #find(path: string): WebFile | undefined {
     const changedAt = statSync(path, { throwIfNoEntry: false })?.mtimeMs
     if (changedAt === undefined) return undefined

@@ -1,7 +1,7 @@
 /**
- * Protects the node from web pages of other sites. A node without an access file does not authenticate anyone. So any
- * page that somebody opens could make the browser append here, with a form or a simple `fetch`, or find out which
- * streams exist by measuring how long an answer takes.
+ * Protects the node from web pages on other sites. A node without an access file does not authenticate anyone. So any
+ * page that a user opens could make the browser append to this node, with a form or a simple `fetch`. The page could
+ * also find out which streams exist by timing the answers.
  */
 import type { IncomingMessage } from 'node:http'
 import { isIP } from 'node:net'
@@ -10,8 +10,8 @@ import { HttpError } from './http-error.ts'
 
 /**
  * Checks the host name in a request, to protect the node from DNS rebinding. In this attack, a web page makes its own
- * host name point to this machine after the browser has loaded the page. The browser then takes this node for the
- * page's own server, so it does not report another origin. But the `Host` header still has the page's name. IP
+ * host name point to this machine after the browser has loaded the page. The browser then mistakes this node for the
+ * page's own server, so the request does not look cross-origin. But the `Host` header still has the page's name. IP
  * addresses and the cluster's own names are allowed, because no page can use them in this way.
  *
  * Returns why a request for this host is refused, or undefined if it is allowed. Requests without a `Host` header are
@@ -36,10 +36,11 @@ export function hostRefusal(
 /**
  * Checks the origin that a request comes from. Browsers send the origin; curl and services do not. A page may send
  * requests only if it was served from an address of this cluster, or if its origin is listed in `http.origins`. A
- * different port on the same machine is a different origin. Following a link to a read is allowed, because only the
- * person sees the answer.
+ * different port on the same machine is a different origin. A user may still follow a link to a read-only route,
+ * because the linking page cannot see the answer.
  *
- * Returns why a request from a web page is refused, or undefined if it is allowed or does not come from a page.
+ * Returns the reason for refusing the request. Returns undefined if the request is allowed, or does not come from a web
+ * page.
  */
 export function originRefusal(
   { method, headers }: Pick<IncomingMessage, 'method' | 'headers'>,

@@ -16,15 +16,15 @@ export interface DeadlineOptions {
   /** The error message if there is no answer in time. */
   readonly message?: string
   readonly graceMilliseconds?: number
-  /** Brings the deadline forward to the moment at which this signal fires. */
+  /** If this signal fires, the deadline expires immediately. */
   readonly ending?: AbortSignal
 }
 
 const unknownOutcome = 'no answer in time, so the outcome is unknown: try again with the same Idempotency-Key or the same event ids'
 
 /**
- * Runs an operation with a signal that fires at the deadline or when the client is gone. Settles soon after the
- * deadline in any case.
+ * Runs an operation with a signal that fires at the deadline or when the client disconnects. Even if the operation
+ * ignores the signal, the returned promise settles soon after the deadline.
  * @throws HttpError 503 `unavailable`
  */
 export async function withDeadline<T>(

@@ -8,11 +8,17 @@ export interface GroupSize {
   readonly consumers: number
 }
 
-/** Clients choose the names of groups, and each name becomes a time series, so their number is limited. */
+/**
+ * The maximum number of groups shown in the metrics. A limit is needed because clients choose the group names, and each
+ * name becomes a time series.
+ */
 const groupsShownMax = 100
 const groupsMillisecondsMax = 500
 
-/** Returns the first groups by name, or none if the node cannot answer in time. */
+/**
+ * Returns the sizes of the first `groupsShownMax` groups, sorted by name. Returns an empty list if the node cannot
+ * answer in time.
+ */
 export async function groupSizes(store: () => EventStore): Promise<readonly GroupSize[]> {
   let timer: NodeJS.Timeout | undefined
   try {

@@ -1,13 +1,13 @@
-/** Everything that can accumulate in a node, with its limits. */
+/** Metrics of everything that can accumulate in a node, and of the corresponding limits. */
 import type { Counting, Sample } from './metrics-source.ts'
 import { gauge, type SampledMetric } from './sampled-metric.ts'
 
 /**
- * Something that can accumulate up to a limit. `now` names the package's counter for the current amount, and `max` the
- * one for the limit.
+ * Something that can accumulate up to a limit. `now` and `max` are the names of two counters in the source `from`: one
+ * for the current amount, and one for the limit.
  */
 interface BoundedThing {
-  /** The value of the label. docs/metrics.md says which limit in docs/limits.md the value stands for. */
+  /** The value of the metric's `what` label. docs/metrics.md maps each value to a limit in docs/limits.md. */
   readonly what: string
   readonly unit: 'items' | 'bytes'
   readonly from: Counting

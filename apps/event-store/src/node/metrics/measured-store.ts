@@ -2,8 +2,8 @@ import { EventStoreError, type EventStore, type ReadOptions } from '@synod/event
 import type { NodeMetrics } from './node-metrics.ts'
 
 /**
- * Returns a store that passes everything to the given one, and times appends and reads, whether they come over HTTP or
- * a client connection. Subscriptions are not timed. The HTTP server counts the open ones instead.
+ * Wraps a store to time its appends and reads, whether they come over HTTP or a client connection. Subscriptions are
+ * not timed. Instead, the HTTP server counts how many are open.
  */
 export function measuredStore(store: EventStore, metrics: Pick<NodeMetrics, 'appended' | 'appendedConditionally' | 'read'>): EventStore {
   const timed = <T>(what: 'stream' | 'all', { consistency }: Pick<ReadOptions, 'consistency'>, read: () => Promise<T>): Promise<T> => {

@@ -28,8 +28,8 @@ export class NodeMetrics {
   #sample: Sample | undefined
   #appendsAcknowledged = 0
   /**
-   * The observers of the histograms by label values. They are cached, because looking one up in its histogram costs
-   * more than an observation.
+   * Caches the observer for each histogram and set of label values, because looking an observer up in its histogram
+   * costs more than recording a value.
    */
   readonly #observers = new Map<string, { observe(value: number): void }>()
   readonly #appends = new Histogram({
@@ -133,7 +133,10 @@ export class NodeMetrics {
     this.#commits.observe(milliseconds / 1000)
   }
 
-  /** `route` is the path as declared, not as requested, so there are only a few label values. */
+  /**
+   * Counts an answered request. `route` is the declared path pattern, not the requested path, which keeps the number of
+   * label values small.
+   */
   answered(method: string, route: string, status: number): void {
     this.#answers.inc({ method, route, status })
   }

@@ -1,4 +1,4 @@
-/** A metric that is read when it is scraped, so it costs nothing in between. */
+/** A metric whose value is read at scrape time, so it costs nothing between scrapes. */
 import type { Counting, Sample } from './metrics-source.ts'
 
 export type Labels = Readonly<Record<string, string>>
@@ -10,7 +10,9 @@ export interface SampledMetric {
   readonly labels: readonly string[]
   /** Returns an empty list if the metric has no value yet. */
   readonly read: (sample: Sample) => readonly (readonly [Labels, number])[]
-  /** The package counters that this metric shows. */
+  /**
+   * The counters that this metric exposes. Each is given as the part of the node that keeps it, and the counter's name.
+   */
   readonly shows: readonly (readonly [Counting, string])[]
 }
 

@@ -1,4 +1,4 @@
-/** Metrics of the disks, the log on them, and the read side. */
+/** Metrics of the disks, of the stored log, and of the read side. */
 import { counter, gaugeOf, milli, type SampledMetric } from './sampled-metric.ts'
 
 export const storeMetrics: readonly SampledMetric[] = [

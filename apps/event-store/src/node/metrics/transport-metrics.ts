@@ -57,7 +57,10 @@ function byPeer(name: string, help: string, counted: string): SampledMetric {
   }
 }
 
-/** A transport counts some dropped frames by peer, and others, such as frames without a listener, only in total. */
+/**
+ * Returns the number of dropped frames for each reason. A transport counts some reasons per peer. For others, such as a
+ * missing listener, it only has a total.
+ */
 function droppedFrames(transport: NodeCounters['transport'], peers: NodeCounters['peers']): [Labels, number][] {
   const found: [Labels, number][] = []
   for (const [name, all] of entries(transport)) {

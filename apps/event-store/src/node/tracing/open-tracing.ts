@@ -17,7 +17,7 @@ export interface Tracing {
 
 const closeMillisecondsMax = 1_000
 
-/** `url` is the address of a collector that takes OTLP over HTTP. */
+/** Sets up tracing for a node. `url` is the address of a collector that accepts OTLP over HTTP. */
 export function openTracing(url: string, node: Pick<NodeLife, 'id' | 'status'>, warn: (message: string) => void): Tracing {
   const ignore = (): void => {}
   diag.setLogger({ error: warn, warn, info: ignore, debug: ignore, verbose: ignore }, DiagLogLevel.WARN)

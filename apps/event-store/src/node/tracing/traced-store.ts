@@ -4,9 +4,9 @@ import { EventStoreError, type AppendRequest, type EventStore } from '@synod/eve
 import type { NodeLife } from '../node-life.ts'
 
 /**
- * Returns a store that passes everything to the given one, and adds a span to the trace of each append. The span lasts
- * from the append's arrival until a majority has it on disk and this node has applied it. Appends without a trace get
- * none, so a node never begins a trace.
+ * Wraps a store to add a span to the trace of each append. The span lasts from the append's arrival until a quorum has
+ * the append on disk and this node has applied it. An append without a trace gets no span, so a node never starts a
+ * trace of its own.
  */
 export function tracedStore(store: EventStore, tracer: Tracer, node: Pick<NodeLife, 'id' | 'status'>): EventStore {
   return {
