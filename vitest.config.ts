@@ -53,9 +53,11 @@ function projectsOf(mode: string): TestProjectInlineConfiguration[] {
     .map((file) => file.replaceAll(sep, '/'))
     .filter((file) => file.endsWith('.long.test.ts') === isLong)
   // Test files in the same worker share their loaded modules, because reloading them for each file took minutes in
-  // total. A file gets its own process if it is a long test, or if it measures memory (garbage from other files would
-  // distort the measurement).
-  const isAlone = (file: string): boolean => isLong || readFileSync(join(import.meta.dirname, file), 'utf8').includes('process.memoryUsage')
+  // total. A file gets its own process if it measures memory, because garbage from other files would distort the
+  // measurement. So does a long test that changes its process for good, or that fills the heap.
+  const isAlone = (file: string): boolean =>
+    /\/(simulation|explorer|hostile-doors)\.long\./.test(file) ||
+    readFileSync(join(import.meta.dirname, file), 'utf8').includes('process.memoryUsage')
   const groups = Map.groupBy(files, (file) => environments.find(({ path }) => path.test(file))!)
   return [...groups].flatMap(([{ name, options }, ofEnvironment]) =>
     [...Map.groupBy(ofEnvironment, isAlone)].map(([isolate, include]) => ({

@@ -52,7 +52,9 @@ export function encodeMarker(publisher: Publisher, number: number): Bytes {
 export function decodeMessage(data: Bytes): StreamMessage | undefined {
   if (data[0] !== mark) return undefined
   if (data[1] !== version)
-    throw new Error(`the stream contains a message of version ${data[1]}, but this node can only read version ${version}: upgrade it`)
+    throw new Error(
+      `the stream contains a message of version ${data[1]}, but this node can only read version ${version}: run the same version of Synod as the other nodes`,
+    )
   return unlessMalformed(() => {
     const reader = new ByteReader(data.subarray(2))
     const head = { from: reader.string(nodeIdBytesMax), boot: reader.u53(), nonce: reader.u53(), number: reader.u53() }

@@ -7,6 +7,7 @@
 import { randomInt } from 'node:crypto'
 import { createSocket } from 'node:dgram'
 import { createServer } from 'node:net'
+import { ServerError } from './server-error.ts'
 
 export interface PortReservation {
   readonly port: number
@@ -83,5 +84,8 @@ async function reserveIn({ first, size, count }: typeof blocks): Promise<PortRes
     if (problems.every((problem) => problem === undefined)) return reservation
     reservation.release()
   }
-  throw new Error(`no free port from ${first} to ${first + size * count - 1} was found on ${host}`)
+  throw new ServerError(
+    'no_free_port',
+    `no free port from ${first} to ${first + size * count - 1} was found on ${host}: stop clusters or servers that you no longer need`,
+  )
 }

@@ -5,6 +5,7 @@ export type ServerErrorCode =
   | 'data_folder_in_use'
   | 'data_folder_foreign'
   | 'data_folder_damaged'
+  | 'no_free_port'
   | 'server_did_not_start'
   | 'server_did_not_stop'
   | 'nats_not_found'

@@ -129,7 +129,7 @@ it('an empty node becomes what the sender was, with reclaimed pieces and the tab
   expect(node.machine.list).toEqual(from.machine.list)
 })
 
-it('an installation that is interrupted after every request continues, and fetches no page of the log twice', async () => {
+it('an installation that is interrupted after every request continues, and fetches no page of the log more than twice', async () => {
   const sequencer = new Sequencer()
   const from = await sender(sequencer)
   const ask = asking(sourceOf(from))

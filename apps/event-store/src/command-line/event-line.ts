@@ -12,7 +12,7 @@ import { expectedShape } from '../node/http/json-shapes.ts'
 export interface EventLine {
   /** The line's number in the input, from 1. */
   readonly number: number
-  /** The length of the line's text. */
+  /** The size of the line in UTF-8. */
   readonly bytes: number
   readonly stream: string
   readonly expected: Expected
@@ -51,7 +51,7 @@ export function parseEventLine(text: string, number: number, source: string): Ev
   const { stream, expected, ...event } = parsed.data
   return {
     number,
-    bytes: text.length,
+    bytes: Buffer.byteLength(text),
     stream,
     expected: toExpected(expected ?? 'any'),
     event: toNewEvent({ ...event, id: event.id ?? lineId(source, number, text) }, (field, what) => new LineError(`${field} ${what}`)),

@@ -40,12 +40,18 @@ export async function reserveNodePorts(host: string, first: number, nodes: reado
     { at: operatingHost, port: operatingPort(first + index), what: `operating node ${id}` },
   ])
   if (wanted.some(({ port }) => port > 65_535)) throw new StartError(`--port ${first}: ${nodes.length} nodes would need ports above 65535`)
-  for (const { at, port, what } of wanted) {
-    const why = await tryListen(port, at)
-    if (why === undefined) continue
-    const how = why === 'EADDRINUSE' ? 'is in use by another process' : `cannot be listened on (${why})`
-    throw new StartError(`port ${port} at ${at}, for ${what}, ${how}: stop that process, or choose other ports with --port`)
-  }
+  for (const { at, port, what } of wanted) await requireFreePort(at, port, what)
   const reservations = await Promise.all(wanted.map(({ port }) => reservePort(port)))
   return reservations.filter((reservation) => reservation !== undefined)
+}
+
+/**
+ * Checks that a server can listen on the port. `what` names that server in the error.
+ * @throws StartError naming the port, and the option to change it
+ */
+export async function requireFreePort(host: string, port: number, what: string): Promise<void> {
+  const why = await tryListen(port, host)
+  if (why === undefined) return
+  const how = why === 'EADDRINUSE' ? 'is in use by another process' : `cannot be listened on (${why})`
+  throw new StartError(`port ${port} at ${host}, for ${what}, ${how}: stop that process, or choose other ports with --port`)
 }

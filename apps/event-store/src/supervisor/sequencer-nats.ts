@@ -6,7 +6,7 @@
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ClusterFile } from './cluster-file.ts'
-import { sequencerPort } from './ports.ts'
+import { requireFreePort, sequencerPort } from './ports.ts'
 import { readNatsUrl, SupervisedNats } from './supervised-nats.ts'
 
 export const jetstreamPackage = '@synod/consensus-jetstream'
@@ -44,6 +44,7 @@ export interface StartSequencerOptions {
 /**
  * Starts the server if the cluster needs it. Returns undefined if the cluster does not use JetStream, or uses the
  * servers in `NATS_URL`.
+ * @throws StartError if its port is in use
  * @throws ServerError
  */
 export async function startSequencer(options: StartSequencerOptions): Promise<SupervisedNats | undefined> {
@@ -56,6 +57,7 @@ export async function startSequencer(options: StartSequencerOptions): Promise<Su
   // the port.
   for (const deadline = performance.now() + leftoverMillisecondsMax; ; await sleep(200)) {
     try {
+      await requireFreePort('127.0.0.1', port, 'JetStream')
       await nats.start()
       return nats
     } catch (error) {

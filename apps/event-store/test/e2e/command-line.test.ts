@@ -1,9 +1,10 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { mkdtempDisposableSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { reservePortBlock } from '@synod/local-servers'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { LocalCluster } from '../fixtures/local-cluster.ts'
 import { append, readEverywhere, requireAcknowledged, type Acknowledged } from './client.ts'
@@ -117,6 +118,18 @@ describe('a data folder', { timeout: 120_000 }, () => {
     expect((await second.describe()).cluster).not.toBe((await cluster.describe()).cluster)
     expect((await append(second, 'mine', 1)).position).toBe(1)
     expect(await readEverywhere(cluster, ['n1'])).toHaveLength(1)
+  })
+
+  test('start names the option to change if the port for JetStream is in use', async () => {
+    const ports = await reservePortBlock()
+    await using other = createServer((socket) => socket.destroy()).listen(ports.port + 20, '127.0.0.1')
+    await once(other, 'listening')
+    using elsewhere = mkdtempDisposableSync(join(tmpdir(), 'synod-second-'))
+    const given = ['start', '--port', String(ports.port), '--consensus', '@synod/consensus-jetstream']
+    const { code, err } = await run(given, { SYNOD_DATA: elsewhere.path, NATS_URL: '' })
+    ports.release()
+    expect(err).toMatch(/^error: port \d+ at 127\.0\.0\.1, for JetStream, is in use by another process: .* --port\n$/m)
+    expect(code).toBe(1)
   })
 
   test('an existing cluster is not changed by other options', async () => {

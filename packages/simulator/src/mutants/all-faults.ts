@@ -22,7 +22,7 @@ const files = [
   'doors',
 ]
 
-/** All faults, except for the canaries. */
+/** All faults in the product. The canaries and `without-end` are left out, because they test the harness. */
 export const faults = files.flatMap(readFaults)
 
 /**

@@ -31,7 +31,7 @@ export const transportMetrics: readonly SampledMetric[] = [
   ),
   {
     name: 'synod_frames_refused_total',
-    help: 'Frames that were received and ignored, by reason: from a stranger, another cluster or an earlier stale_boot, malformed, and others. Absent until it happens.',
+    help: 'Frames that were received and ignored, by reason: from a stranger, another cluster or an earlier boot, malformed, and others. Absent until it happens.',
     type: 'counter',
     labels: ['reason'],
     read: ({ counters: { log } }) =>
