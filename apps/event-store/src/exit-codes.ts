@@ -6,7 +6,10 @@ export const exitCodes = {
   failure: 1,
   /** An option, argument or command does not exist or makes no sense. */
   usage: 2,
-  /** The stream was not at the expected revision, or already has events with these ids. Nothing was written. */
+  /**
+   * A conflict, such as a wrong expected revision, a failed condition, or event ids that are already in use. Nothing
+   * was written.
+   */
   conflict: 3,
   /** The stream has no events. */
   notFound: 4,

@@ -7,7 +7,7 @@
  * An event may also be delivered again while its handler is running:
  *
  * - Because its deadline has passed. The new delivery is then the next attempt. That attempt begins if the running
- *   handler fails, and is dropped if the handler succeeds.
+ *   handler fails, and is dropped otherwise.
  * - In a new generation, or through another node. The result of the running handler is then used to acknowledge or
  *   reject the new delivery.
  *

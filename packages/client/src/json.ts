@@ -12,9 +12,10 @@ export function toJson(value: unknown): string {
 }
 
 /**
- * Throws if JSON would drop or change any part of the value. `key` is the value's index in a list or its key in an
- * object. It is undefined for the top-level value. `isConverted` is true if `toJSON` returned the value: JSON.stringify
- * does not call `toJSON` on such a value again.
+ * Throws if the value contains something that JSON cannot represent, such as a function, NaN or a Map. Properties that
+ * are undefined, and objects with `toJSON`, are allowed. `key` is the value's index in a list or its key in an object.
+ * It is undefined for the top-level value. `isConverted` is true if `toJSON` returned the value: JSON.stringify does
+ * not call `toJSON` on such a value again.
  */
 function requireNothingLost(value: unknown, key?: string | number, isConverted = false): void {
   if (typeof value === 'function' || typeof value === 'symbol') throw notJson(typeof value, key)

@@ -184,7 +184,10 @@ export function recordTimeOf(bytes: Bytes): number {
   return reader.u53()
 }
 
-/** Decodes a record. The returned data and metadata are views into `bytes`. @throws MalformedError */
+/**
+ * Decodes a record. The returned data and metadata are views into `bytes`. Throws a MalformedError if the bytes are not
+ * a valid record.
+ */
 export function decodeRecord(bytes: Bytes): EventContent {
   const reader = new ByteReader(bytes)
   readVersion(reader)

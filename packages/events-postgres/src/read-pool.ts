@@ -25,8 +25,8 @@ export class ReadPool {
   /** The mark most recently written by this process. Undefined until the read side is opened. */
   lastMark: OwnedMark | undefined
   /**
-   * The first error that stopped all reads and flushes. There are two possible causes: another process took over, or a
-   * flush failed with an unknown outcome.
+   * The first error that stopped all reads and flushes. Either another process took over, Postgres lost flushes that it
+   * had not synced, or a flush failed with an unknown outcome.
    */
   #failure: ReadSideError | undefined
   #isClosing = false

@@ -145,7 +145,7 @@ export type SubscriptionMessage = { readonly kind: 'events'; readonly events: re
 export interface SubscribeOptions {
   /** The stream to subscribe to. Defaults to all streams. */
   readonly stream?: string
-  /** Selects the events to deliver. Only applies to a subscription to all streams. */
+  /** Selects the events to deliver. Cannot be combined with `stream`. */
   readonly filter?: EventFilter
   /**
    * Where to start, inclusive. This is a revision if a stream is given, and a position otherwise. Defaults to the

@@ -235,7 +235,7 @@ export class PeerNetwork {
   }
 
   /**
-   * Whether to accept the frame. It must have been sent since the sender last started. Frames from earlier starts are
+   * Whether to accept the frame. It must come from the sender's latest known start. Frames from earlier starts are
    * dropped, because their promises and votes have been superseded. Epoch 0 does accept such frames, because it has
    * neither promises nor votes. This lets a node whose store is an older copy still query its peers, and learn from
    * them that its store is out of date.

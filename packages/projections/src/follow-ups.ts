@@ -42,7 +42,10 @@ const waitMsMax = 60_000
  * event.
  */
 const keptMs = 30 * 24 * 60 * 60 * 1000
-/** The minimum number of old events that are hidden in one go. Each such change costs an entry in the log. */
+/**
+ * The minimum number of old events that are hidden in one go. There is a minimum because hiding events takes an entry
+ * in the log.
+ */
 const hiddenMin = 1000n
 
 export class FollowUps {

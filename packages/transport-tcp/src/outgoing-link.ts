@@ -225,7 +225,7 @@ export class OutgoingLink implements Link<Address> {
 
   /**
    * Schedules the next connection attempt. The attempt is delayed only if `isTried` is true, which means that all
-   * addresses have been tried.
+   * addresses have been tried, or that the link was up until now.
    */
   #pause(isTried: boolean): void {
     if (this.#closed) return

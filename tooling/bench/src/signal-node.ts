@@ -3,8 +3,8 @@ import { processTree } from './processor-time.ts'
 import type { NodeProcess } from './target.ts'
 
 /**
- * Sends a signal to a node. `roots` are the processes that this run has started. On Linux, the node must be one of them
- * or a descendant. @throws BenchError
+ * Sends a signal to a node. `roots` are the processes that this run has started. On Linux, throws a BenchError if the
+ * node is neither one of these processes nor a descendant of one.
  */
 export function signalNode({ id, pid }: Pick<NodeProcess, 'id' | 'pid'>, roots: readonly number[], signal: NodeJS.Signals): void {
   if (process.platform === 'linux' && !processTree(roots).includes(pid))

@@ -32,7 +32,7 @@ export class EventFeed {
   #isReading = false
   #received = 0
   #rate = { at: performance.now(), received: 0, perSecond: 0 }
-  /** The number of events that have arrived since the list was paused. */
+  /** The number of events that have arrived since the list stopped moving. */
   missed = 0
   /** The number of events that are not in the list because they arrived faster than the page could read them. */
   skipped = 0n

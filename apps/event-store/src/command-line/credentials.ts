@@ -21,8 +21,8 @@ const refusal = z.object({ code: z.string(), message: z.string() })
 
 export class Credentials {
   /**
-   * A function that returns the token, or undefined if no token was given. A token file is read on every call, so that
-   * a long-running command picks up a renewed token.
+   * Returns the token. The function itself is undefined if no token was given. A token file is read on every call, so
+   * that a long-running command picks up a renewed token.
    */
   readonly token: (() => Promise<string>) | undefined
 

@@ -47,7 +47,7 @@ export interface ChangeOptions extends ClusterOptions {
  * Returns the answer as parsed JSON.
  * @throws CommandError `not_done` if the change takes longer than `--wait`, `operated_elsewhere` if no operating
  * address can be reached from this machine, or the code with which a node refused the request
- * @throws NoNodeError if no node answers within `--timeout`
+ * @throws NoNodeError if no node has answered during the last `--timeout` seconds
  */
 export async function requestOperation(
   wanted: OperatingRequest,

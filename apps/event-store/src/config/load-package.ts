@@ -19,8 +19,8 @@ export interface LoadedExport {
 }
 
 /**
- * Loads a package, and returns the first export that it finds among the names in `exported`. @throws ConfigError
- * `package_…`
+ * Loads a package, and returns the first export that it finds among the names in `exported`. Throws a ConfigError
+ * `package_…` if that fails.
  */
 export async function loadPackage(name: string, exported: readonly string[], fromFile: string): Promise<LoadedExport> {
   const path = resolvePackage(name, fromFile)

@@ -64,8 +64,8 @@ async function observeNode(node: ClusterNode, cluster: string, ask: AskFor): Pro
 }
 
 /**
- * Fetches a URL and parses the answer. Returns undefined if no valid answer arrives in time. @throws CommandError if
- * the caller has no right to ask
+ * Fetches a URL and parses the answer. Returns undefined if no valid answer arrives in time. Throws a CommandError if
+ * the caller has no right to ask.
  */
 type AskFor = <T>(url: string, shape: z.ZodType<T>) => Promise<T | undefined>
 

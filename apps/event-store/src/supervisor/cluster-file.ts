@@ -109,7 +109,8 @@ function refuseOther(data: string, found: ClusterFile, wanted: WantedCluster): v
 const help = 'leave the option out, or choose another folder with SYNOD_DATA'
 
 /**
- * Checks the requested protocol against `running`, the one that the cluster uses now. @throws StartError if they differ
+ * Checks the requested protocol against `running`, the one that the cluster uses now. Throws a StartError if they
+ * differ.
  */
 export function refuseOtherConsensus(
   data: string,

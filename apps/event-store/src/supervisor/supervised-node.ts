@@ -207,7 +207,7 @@ export class SupervisedNode {
 
 /**
  * Environment variables that are the same for every node, and are therefore passed on to all of them. The transport's
- * options are given in a variable, rather than in the config file, because they may hold a secret.
+ * options may hold a secret.
  */
 const sameForAll = new Set(['SYNOD_TRANSPORT_OPTIONS', 'SYNOD_TRACING_URL'])
 

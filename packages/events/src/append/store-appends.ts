@@ -1,6 +1,6 @@
 /**
- * Validates an append, looks up the events that match its condition, and proposes it. Then converts the verdict into a
- * result or an error.
+ * Validates an append, looks for an event that matches its condition, and proposes the append. Then converts the
+ * verdict into a result or an error.
  */
 import type { Bytes } from '@synod/codec'
 import { hasSubject } from '@synod/event-record'
@@ -69,7 +69,7 @@ export class StoreAppends {
   }
 
   /**
-   * Looks up the events that match the condition, and then proposes the append. Between the lookup and the verdict,
+   * Looks for an event that matches the condition, and then proposes the append. Between the lookup and the verdict,
    * another append may add an event that could match. In that case, the lookup is repeated.
    */
   async #proposeOnCondition({ command, ...append }: CheckedAppend, given: Condition, options: Signalled): Promise<Verdict> {

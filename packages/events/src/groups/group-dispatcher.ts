@@ -294,7 +294,7 @@ export class GroupDispatcher implements EventSource {
     const { group, instance } = this.#options
     const settlement = local && GroupSettlement.begin(local, group, instance, this.#isProgressDue)
     if (settlement === undefined) return undefined
-    // Clear the flag only when there is progress to report. If there is none, the scan may simply not have advanced
+    // Clear the flag only when there is something to report. If there is nothing, the scan may simply not have advanced
     // yet, so the flag stays set.
     this.#isProgressDue = false
     return {

@@ -31,7 +31,9 @@ export interface LastChangesOptions {
   readonly stepsMax: number
 }
 
-/** How many steps it costs to look up a stream's name or its next event. Walking over one event costs one step. */
+/**
+ * How many steps it costs to look up a stream's name or its next event. Walking over one flushed event costs one step.
+ */
 const lookupSteps = 8
 
 export interface LastChanges {

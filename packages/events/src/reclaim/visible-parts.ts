@@ -11,7 +11,7 @@ import { isShown, type Hidden } from '../machine/visibility.ts'
 /** How many slot rows one step looks at. */
 const stepRows = 32
 /**
- * Records that are less than this many bytes apart are kept as one part, including the bytes between them. Neighbouring
+ * Records that are at most this many bytes apart are kept as one part, including the bytes between them. Neighbouring
  * records of one command are always that close.
  */
 const bridgedBytes = 16

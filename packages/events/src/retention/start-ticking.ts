@@ -29,7 +29,7 @@ export interface TickingOptions {
   readonly self: NodeId
   /** A number that is different for each process of the node. */
   readonly nonce: number
-  /** Returns the voters that this node currently knows of, in any order. The node itself is not left out. */
+  /** Returns the voters that this node currently knows of, in any order, including itself if it is a voter. */
   readonly voters: () => readonly NodeId[]
   /** Returns the wall-clock time, in milliseconds since 1970. */
   readonly now?: () => number
@@ -54,7 +54,7 @@ class Ticker implements Ticking {
   #isStopped = false
   /** The scheduler's time when the last tick was proposed. */
   #lastAt = -Infinity
-  /** The flushed position that this node reported in its last decided tick. */
+  /** The position up to which this node had flushed when it proposed its last decided tick. */
   #reportedPosition = 0
   #ticks = 0
   #failures = 0
@@ -74,7 +74,10 @@ class Ticker implements Ticking {
     this.#proposing.abort()
   }
 
-  /** Schedules the next tick. Ticks are proposed one after another, so at most one is in flight. */
+  /**
+   * Checks once a second whether a tick is due, and proposes one if so. Ticks are proposed one after another, so at
+   * most one is in flight.
+   */
   #next(): void {
     if (this.#isStopped) return
     const { scheduler } = this.#options

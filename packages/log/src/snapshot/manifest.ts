@@ -32,8 +32,8 @@ export interface PageDigest {
 }
 
 /**
- * A page with the slots `from` to `to` of one epoch, both inclusive. Each page of an epoch begins where the previous
- * one ends.
+ * A page with the slots `from` to `to` of one epoch, both inclusive. The pages of an epoch follow one another without
+ * gaps or overlaps.
  */
 export interface LogPageDigest extends PageDigest {
   readonly epoch: Epoch

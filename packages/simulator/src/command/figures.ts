@@ -11,8 +11,8 @@ export interface ModeFigures {
   slots: number
   twice: number
   /**
-   * For each seed, how long the quorum took to serve requests again after its faults were healed. The values are in the
-   * order in which the seeds finished.
+   * For each seed whose quorum recovered, how long the quorum took to serve requests again after its faults were
+   * healed. The values are in the order in which the seeds finished.
    */
   convergedMs: number[]
   counts: Record<string, number>

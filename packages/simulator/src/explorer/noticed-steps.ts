@@ -86,7 +86,7 @@ export function noticedSteps(nodes: NodeTable, first: number, view: string, inpu
 
 /**
  * True if the input only lets time pass, and leaves the node with no pending writes. The search does not continue from
- * such a step.
+ * such a step, unless the step sent or decided something new.
  */
 function isIdle(nodes: NodeTable, input: number, to: number): boolean {
   return nodes.inputAt(input).kind === 'wait' && !nodes.at(to).hasWrites

@@ -46,8 +46,8 @@ export class Reads {
   }
 
   /**
-   * Checks the request against the limits, and reserves memory for it until it ends. Returns the number of bytes
-   * reserved. @throws HttpError
+   * Checks the request against the limits, and reserves memory for the argument of a call until the call ends. Returns
+   * the number of bytes reserved, which is 0 for any other read. Throws an HttpError if a limit is exceeded.
    */
   #admit(message: ReadMessage): number {
     const { requests, limits, bytes } = this.#parts

@@ -131,8 +131,9 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     // for an upgrade.
     shouldUpgradeCallback: (request: IncomingMessage) => refusalOf(request) === undefined && accepts(request),
   }
-  // Ask clients for a certificate, but do not require one: each request is checked separately. Turn off TLS session
-  // tickets, because a client could use one to resume an earlier session without having its certificate checked again.
+  // If client certificates are enabled, ask clients for one, but do not require it: whether it is needed is decided for
+  // each request. Turn off TLS session tickets, because a client could use one to resume an earlier session without
+  // having its certificate checked again.
   const [shown, secureOptions] =
     access === openAccess || !clientCertificates ? [{}, 0] : [{ requestCert: true, rejectUnauthorized: false }, constants.SSL_OP_NO_TICKET]
   const app = fastify({

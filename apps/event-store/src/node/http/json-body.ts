@@ -65,8 +65,8 @@ export function parseBody(body: Bytes, jsonDepthMax: number, shape: string): unk
 }
 
 /**
- * Parses a body, which must be a single JSON object that matches the schema. No key may appear twice. @throws HttpError
- * 400
+ * Parses a body, which must be a single JSON object that matches the schema. No key may appear twice. Throws an
+ * HttpError 400 if the body is invalid.
  */
 export function objectBody<T>(body: Bytes, jsonDepthMax: number, schema: z.ZodType<T>): T {
   const value = shapedAs(schema, parseBody(body, jsonDepthMax, 'an object'), '')
