@@ -37,14 +37,14 @@ export function App(): JSX.Element {
         </a>
         <nav>
           {views.map((one, index) => (
-            <a key={one} href={`#/${one}`} aria-current={one === view ? 'page' : undefined} title={`Key ${index + 1}`}>
+            <a key={one} href={`#/${one}`} aria-current={one === view ? 'page' : undefined} title={`Shortcut: ${index + 1}`}>
               {one[0]?.toUpperCase()}
               {one.slice(1)}
             </a>
           ))}
         </nav>
         <Health />
-        <a class="button" href="#/append" title="Key a">
+        <a class="button" href="#/append" title="Shortcut: a">
           + Append
         </a>
         {token !== undefined && !isSignInNeeded && (

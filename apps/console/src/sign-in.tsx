@@ -32,7 +32,7 @@ export function SignIn(): JSX.Element {
         </p>
       )}
       <p class="dim">
-        An operator gets you one with <code>synod access</code>. It is kept until you close this tab.
+        An operator can create a token for you with <code>synod access</code>. It is kept until you close this tab.
       </p>
     </form>
   )

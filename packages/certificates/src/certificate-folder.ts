@@ -38,7 +38,7 @@ export class CertificateFolder {
   /** Creates the authority of the cluster. Throws a CertificateError if there is one already. */
   async createAuthority(days: number): Promise<void> {
     const { folder, cluster } = this.#with
-    if (this.hasAuthority) throw new CertificateError(`${this.authority} exists already. To replace the authority, see docs/security.md`)
+    if (this.hasAuthority) throw new CertificateError(`${this.authority} already exists. To replace the authority, see docs/security.md`)
     const { createAuthority } = await loadIssuer()
     const { certificate, key } = await createAuthority(cluster, days)
     mkdirSync(folder, { recursive: true })

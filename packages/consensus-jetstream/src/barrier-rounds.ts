@@ -90,7 +90,7 @@ export class BarrierRounds {
     if (this.#finish(id, round, true)) return
     if (scheduler.now() >= deadline) {
       this.#rounds.delete(id)
-      round.reject(new LogError('unavailable', 'fewer than a majority of the voters reported how far their stores reach'))
+      round.reject(new LogError('unavailable', 'fewer than a majority of the voters reported their last stored index'))
       return
     }
     for (const peer of peers) if (!round.answers.has(peer)) send(peer, { kind: 'where', round: id })

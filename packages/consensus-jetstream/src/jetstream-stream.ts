@@ -116,7 +116,7 @@ export class JetstreamStream {
       const servers =
         this.#replicas === 1
           ? 'a NATS server with JetStream'
-          : `${this.#replicas} NATS servers in one cluster, with JetStream and room for it`
+          : `${this.#replicas} NATS servers in one cluster, with JetStream and enough storage`
       throw asSequencerError(error, `the stream ${this.name} with ${this.#replicas} replicas cannot be created: it needs ${servers}`)
     })
   }

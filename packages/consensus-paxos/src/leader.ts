@@ -169,7 +169,7 @@ export class Leader {
     const proposal = leading?.proposals.get(index)
     if (leading === undefined) return
     if (proposal === undefined) {
-      if (index >= leading.nextIndex) this.#stepDown('decided above what was proposed here')
+      if (index >= leading.nextIndex) this.#stepDown('an index beyond the last proposal was decided')
       return
     }
     leading.proposals.delete(index)
@@ -187,7 +187,7 @@ export class Leader {
     const { clock, settings, window } = this.#core
     if (!this.#leadership.onTick(leading)) return
     if (window.decidedThrough < leading.recoveredThrough && clock.now - leading.progress.at > settings.electionTimeoutMs * 2)
-      return this.#stepDown('nobody has what was decided')
+      return this.#stepDown('no peer has supplied the missing decided entries')
     this.#sendToAll(leading)
     this.#retransmit(leading)
   }

@@ -44,5 +44,5 @@ function inOrder(slots: readonly { readonly index: Index }[]): string | undefine
 
 function ascending(all: readonly Index[]): string | undefined {
   const at = all.findIndex((index, place) => place > 0 && all[place - 1]! >= index)
-  return at === -1 ? undefined : `index ${all[at]} after ${all[at - 1]}`
+  return at === -1 ? undefined : `index ${all[at]} after ${all[at - 1]} is out of order`
 }

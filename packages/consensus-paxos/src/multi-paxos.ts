@@ -262,7 +262,7 @@ export class MultiPaxos implements Mode {
   /** Steps down if this node is the leader and its own ballot is lower than `ballot`. */
   #yieldTo(ballot: Ballot): void {
     const { leading } = this.#state
-    if (leading !== undefined && compareBallots(leading.ballot, ballot) < 0) this.#stopLeading('a higher ballot')
+    if (leading !== undefined && compareBallots(leading.ballot, ballot) < 0) this.#stopLeading('a higher ballot was seen')
   }
 
   #stopLeading(why: string): void {

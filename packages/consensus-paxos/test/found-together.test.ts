@@ -50,7 +50,7 @@ describe('founding together', () => {
     await cluster.scheduler.run(60_000)
     expect([state('n1'), state('n2')]).toEqual(['wiped', 'wiped'])
     expect(why('n1')).toMatch(/n3 does not answer, or its store is not empty/)
-    expect(why('n2')).toMatch(/n2 waits for n1/)
+    expect(why('n2')).toMatch(/n2 is waiting for n1/)
     await startAll('n3')
     await serving()
   })

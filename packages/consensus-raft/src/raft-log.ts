@@ -157,7 +157,7 @@ export class RaftLog {
     const state = this.#state
     invariant(
       term > state.term || (term === state.term && state.votedFor === undefined),
-      () => `term ${term} entered for ${votedFor} after ${state.term} for ${state.votedFor}`,
+      () => `the node entered term ${term} with a vote for ${votedFor}, after term ${state.term} with a vote for ${state.votedFor}`,
     )
     state.term = term
     state.votedFor = votedFor

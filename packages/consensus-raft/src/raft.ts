@@ -226,7 +226,7 @@ export class Raft implements Protocol<RaftMessage> {
 
   #enter(term: number, votedFor: NodeId | undefined): void {
     this.#core.log.enter(term, votedFor)
-    this.#stopLeading('a higher term')
+    this.#stopLeading('a higher term was seen')
     this.#forgetLeader()
     this.#follower.onNewTerm()
     this.#election.rest()

@@ -114,7 +114,7 @@ export function checkFastIntersection(quorums: FastQuorums): void {
       const [one, other] = [others | part, others | (classic & ~part)]
       if (isFast[one] && isFast[other]) {
         const [q, f, g] = [classic, one, other].map((mask) => `{${subset(mask).join(', ')}}`)
-        throw new QuorumError(`${q} has no member that the fast quorums ${f} and ${g} share`)
+        throw new QuorumError(`the quorum ${q} and the fast quorums ${f} and ${g} have no member common to all three`)
       }
     }
   }

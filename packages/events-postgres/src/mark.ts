@@ -49,6 +49,6 @@ export function fenced(schema: string, found: OwnedMark, expected: OwnedMark): R
       : `was opened by another process`
   return new ReadSideError(
     'fenced',
-    `the read side in schema ${schema} ${why}; start this node again, and let no other node use this database`,
+    `the read side in schema ${schema} ${why}; start this node again, and make sure that no other node uses this database`,
   )
 }

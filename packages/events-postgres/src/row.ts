@@ -8,7 +8,7 @@ export type Query = (name: string, statement: string, values: readonly unknown[]
 
 /** Returns a column value as bytes. Throws a ReadSideError `damaged` if the value has a different type. */
 export function bytes(value: Row[number] | undefined): Uint8Array {
-  if (!Buffer.isBuffer(value)) throw damaged('a column that must hold bytes holds none')
+  if (!Buffer.isBuffer(value)) throw damaged('a binary column has no value, or one of the wrong type')
   return new Uint8Array(value.buffer, value.byteOffset, value.length)
 }
 

@@ -87,7 +87,7 @@ async function findProgram(program: Program): Promise<FoundProgram> {
   if (named) {
     const found = { path: named, environment: {} }
     if (await answers(found, program)) return found
-    throw new ServerError(code, `${variable} is ${named}, which does not answer --version: ${advice}`)
+    throw new ServerError(code, `${variable} is ${named}, which does not respond to --version: ${advice}`)
   }
   for (const path of program.names) {
     const found = { path, environment: {} }
@@ -106,7 +106,7 @@ async function findProgram(program: Program): Promise<FoundProgram> {
     throw new ServerError(code, `${program.package} is not installed, and could not be downloaded (${reason}): ${advice}`, { cause })
   }
   if (await answers(downloaded(), program)) return downloaded()
-  throw new ServerError(code, `${folder} was downloaded, but its program does not answer --version: ${advice}`)
+  throw new ServerError(code, `${folder} was downloaded, but its program does not respond to --version: ${advice}`)
 }
 
 async function answers({ path, environment }: FoundProgram, { greeting }: Program): Promise<boolean> {

@@ -40,7 +40,7 @@ export async function stopLeftover(folder: string): Promise<void> {
   if (remaining.length > 0)
     throw new ServerError(
       'server_did_not_stop',
-      `processes ${remaining.join(', ')} are still running in ${folder} after SIGKILL: check whether its disk hangs`,
+      `processes ${remaining.join(', ')} are still running in ${folder} after SIGKILL: check whether the disk has stopped responding`,
     )
   // No Postgres process is running in this folder any more. The id in the file may now belong to an unrelated process,
   // and Postgres would then refuse to start.

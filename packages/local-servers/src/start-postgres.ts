@@ -176,7 +176,7 @@ function handle(
         if (!(await waitUntil(isGone, 5_000)))
           throw new ServerError(
             'server_did_not_stop',
-            `Postgres ${child.pid} in ${folder} is still running after SIGKILL: check whether its disk hangs`,
+            `Postgres ${child.pid} in ${folder} is still running after SIGKILL: check whether the disk has stopped responding`,
           )
       }
       await exited

@@ -244,7 +244,7 @@ export class FencedWriter {
     if (found !== this.#sequence) {
       throw new StoreError(
         'damaged',
-        `Postgres has acknowledged write ${this.#sequence}, but now the last one is ${found}: it has lost data, or was restored; replace this node`,
+        `Postgres acknowledged write ${this.#sequence}, but now reports ${found} as its last write: it has lost data, or was restored; replace this node`,
       )
     }
     const { rowCount } = await client.query(statement)

@@ -71,7 +71,7 @@ export class AbsentLog<O> implements OrderedLog<O> {
     if (this.#options.founding === undefined) return
     if (setBack === undefined) return this.#found(cluster, incarnation, exchange, this.#options.founding)
     const lost = `it has lost its store (${setBack}). Restore its database, or empty its journal too`
-    this.#why = `${self} founds no new cluster, because ${lost}. If the others have the events, run synod members replace ${self}.`
+    this.#why = `${self} will not found a new cluster, because ${lost}. If the others have the events, run synod members replace ${self}.`
     exchange.answer('found', () => {
       throw new LogError('refused', lost)
     })
@@ -92,7 +92,7 @@ export class AbsentLog<O> implements OrderedLog<O> {
       return encode(founderShape, { incarnation })
     })
     const [first = self, ...others] = plan.members
-    wait(`${self} waits for ${first === self ? others.join(' and ') : first}`)
+    wait(`${self} is waiting for ${first === self ? others.join(' and ') : first}`)
     if (first !== self) return
     foundTogether({ plan, self: { node: self, incarnation }, exchange, scheduler, onWaiting: wait })
       .then((configuration) => this.#join(incarnation, configuration))
@@ -105,7 +105,7 @@ export class AbsentLog<O> implements OrderedLog<O> {
     await store.writeGenesis({ node: self, incarnation, configuration })
     const isFounder = configuration.voters.some((voter) => voter.node === self && voter.incarnation === incarnation)
     const how = isFounder ? 'with a vote' : 'as a learner'
-    const restart = new LogError('restart', `${self} joins cluster ${configuration.cluster} ${how}, and restarts`)
+    const restart = new LogError('restart', `${self} is restarting to join cluster ${configuration.cluster} ${how}`)
     scheduler.at(scheduler.now() + leaveMs, () => this.#isClosed || onFailure(restart))
   }
 

@@ -281,7 +281,7 @@ export class Epochs {
     const { self } = this.#options
     const { epoch } = configuration
     if (!(await this.#isTakenOver(this.running, taken)))
-      throw new LogError('restart', `${self} has voted while it was ending epoch ${epoch} by force: it restarts, and the epoch continues`)
+      throw new LogError('restart', `${self} voted while it was ending epoch ${epoch} by force: it will restart, and the epoch continues`)
     const index = (slots.at(-1)?.slot ?? base + taken.from - 1) + 1 - base
     const seal: Seal = { kind: 'seal', next, taken }
     const entry = encodeEntry(seal)
@@ -309,7 +309,7 @@ export class Epochs {
     if (taken !== undefined && !(await this.#isTakenOver(this.running, taken)))
       throw new LogError(
         'restart',
-        `${this.#options.self} has voted since epoch ${record.configuration.epoch} was ended by force: it restarts, and stays in that epoch`,
+        `${this.#options.self} has voted since epoch ${record.configuration.epoch} was ended by force: it will restart, and stay in that epoch`,
       )
     this.#options.router.close(record.configuration.epoch)
     // The new epoch is only just beginning, so the machine cannot have flushed any of its slots.
@@ -326,7 +326,7 @@ export class Epochs {
     const own = voters.find(({ node }) => node === self)
     if (own === undefined) return `${self} is not a member of the cluster: add it with "synod members add", or stop it`
     if (own.incarnation !== incarnation && setBack !== undefined)
-      return `the store of ${self} was set back (${setBack}): it learns what the others have decided, and then they give it its vote back`
+      return `the store of ${self} was set back (${setBack}): it is catching up with the other nodes, and will then get its vote back`
     if (own.incarnation !== incarnation)
       return `${self} has a new store and no vote: once it has caught up, "synod members replace ${self}" gives it its vote back`
     if (this.#isOver(epoch)) return `epoch ${epoch} is over, and ${self} is fetching the rest of it`
@@ -374,14 +374,14 @@ export class Epochs {
       onFailure(
         new LogError(
           'restart',
-          `${first} stopped answering before ${self} knew how epoch ${epoch} ended: ${self} restarts, and votes in that epoch`,
+          `${first} stopped answering before ${self} knew how epoch ${epoch} ended: ${self} will restart, and vote in that epoch again`,
         ),
       )
     const onGivenUp = (): void =>
       onFailure(
         new LogError(
           'invalid_configuration',
-          `${self} has applied slots that were given up when epoch ${epoch} was ended by force: empty its store, and add it again (synod members add ${self})`,
+          `${self} has applied slots that were discarded when epoch ${epoch} was ended by force: empty its store, and add it again (synod members add ${self})`,
         ),
       )
     const next = this.#shownEnd?.seal.next

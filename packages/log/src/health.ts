@@ -13,12 +13,12 @@ const behindSlots = 256
 /** Returns the message for a log that has split into two branches. It tells the operator what decision to make. */
 function splitText(self: NodeId, { members, isOurs }: Split, isAvailable: boolean): string {
   const others = members.join(' and ')
-  const advice = `stop ${isOurs ? self : others}, give it an empty database, start it, and have it learn again`
+  const advice = `stop ${isOurs ? self : others}, give it an empty database, start it, and let it copy the log again`
   if (isOurs)
-    return `the epoch that ${self} ended by force continues at ${others}, so ${self} accepts no appends: one side has to be given up. To keep what ${others} acknowledged, ${advice} (synod members replace ${self}). To keep what ${self} has instead, stop ${others}`
+    return `the epoch that ${self} ended by force continues at ${others}, so ${self} accepts no appends: the log is split, and one branch has to be discarded. To keep what ${others} acknowledged, ${advice} (synod members replace ${self}). To keep what ${self} has instead, stop ${others}`
   if (isAvailable)
-    return `an epoch that continues here was ended by force at ${others}, which has events of its own: one side has to be given up. To keep what was acknowledged here, ${advice} (synod members replace ${members[0]})`
-  return `an epoch was ended by force at ${others} without ${self}, which keeps its entries but serves nothing: give it an empty database, start it, and add it there (synod members add ${self})`
+    return `an epoch that continues here was ended by force at ${others}, which has events of its own: the log is split, and one branch has to be discarded. To keep what was acknowledged here, ${advice} (synod members replace ${members[0]})`
+  return `an epoch was ended by force at ${others} without ${self}, which still has its entries but serves no requests: give it an empty database, start it, and add it to the cluster again (synod members add ${self})`
 }
 
 /** Determines whether this node can serve in the running epoch, and if not, why. */
@@ -64,7 +64,7 @@ export class Health {
     const { available, why, decidedHigh } = loglet.status()
     if (isFollowed && this.#outside !== 'unavailable') return { state: this.#outside, ...(why !== undefined && { why }) }
     if (!available && this.#scheduler.now() - this.#unavailableSince >= graceMs)
-      return { state: 'unavailable', why: why ?? 'no quorum of the cluster answers this node' }
+      return { state: 'unavailable', why: why ?? 'this node cannot reach a quorum of the cluster' }
     const behind = record.base + decidedHigh - this.#applied()
     return behind > behindSlots
       ? { state: 'catchingUp', why: `${behind} decided slots have not been applied here yet` }

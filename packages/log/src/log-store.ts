@@ -257,12 +257,12 @@ export class StoreError extends Error {
 export function requireOwner(genesis: Genesis | undefined, self: NodeId, cluster: string | undefined): void {
   if (genesis === undefined) return
   if (genesis.node !== self)
-    throw new StoreError('wrong_node', `this store belongs to node ${genesis.node}, not to ${self}: configure the store of ${self}`)
+    throw new StoreError('wrong_node', `this store belongs to node ${genesis.node}, not to ${self}: configure ${self} to use its own store`)
   const { configuration } = genesis
   if (cluster !== undefined && configuration.cluster !== cluster)
     throw new StoreError(
       'wrong_cluster',
-      `this store belongs to cluster ${configuration.cluster}, not to ${cluster}: configure the store of ${self}`,
+      `this store belongs to cluster ${configuration.cluster}, not to ${cluster}: configure ${self} to use its own store`,
     )
 }
 

@@ -29,12 +29,12 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
   const options = completeOptions(given)
   const { self, machine } = options
   if (options.keptSlotsMin !== undefined && machine.snapshots === undefined)
-    throw new RangeError('keptSlotsMin needs a machine with snapshots: without them, no new node could join once old slots are gone')
+    throw new RangeError('keptSlotsMin needs a state machine that supports snapshots: without them, no new node could join once old slots are gone')
   const found = await openStore(options)
   if (found instanceof StoreError) return new AbsentLog(options, 'foreign', found.message)
   const { genesis: founding, boot } = found
   if (founding === undefined) {
-    const why = `the store of ${self} is empty: it was wiped, or does not belong to a cluster yet. ${self} takes no part, because it may have forgotten promises. Restore its database, or let it learn from the others with a new store: synod members replace ${self} (for a new node: synod members add ${self}). Only to found a new cluster, run synod init on every node.`
+    const why = `the store of ${self} is empty: it was wiped, or does not belong to a cluster yet. ${self} takes no part, because it may have forgotten promises. Restore its database, or let it learn from the others with a new store: synod members replace ${self} (for a new node: synod members add ${self}). Run synod init (on every node) only if you are founding a new cluster.`
     const absent = new AbsentLog(options, 'wiped', why)
     if (options.cluster !== undefined) absent.awaitJoining(options.cluster, boot, found.setBack)
     return absent

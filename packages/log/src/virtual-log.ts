@@ -245,7 +245,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
 
   propose(command: Envelope, { signal }: { readonly signal?: AbortSignal } = {}): Promise<Outcome<O>> {
     if (command.principal !== '' && Buffer.byteLength(command.principal) > principalBytesMax)
-      throw new RangeError(`a principal has at most ${principalBytesMax} bytes`)
+      throw new RangeError(`a principal must be at most ${principalBytesMax} bytes long`)
     if (this.#refusal() !== undefined) return Promise.resolve({ fate: 'never', why: 'notServing' })
     if (this.#machine.accepting?.() === false) return Promise.resolve({ fate: 'never', why: 'busy' })
     const { formats = firstFormats } = this.configuration()
@@ -366,7 +366,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
     const why = `all peers have reclaimed the entries that ${self} needs next`
     if (machine.snapshots === undefined) return this.#fail(new LogError('invalid_configuration', `${why}: replace the node`))
     await installAtNextStart(store)
-    this.#fail(new LogError('restart', `${why}: it restarts from a snapshot`))
+    this.#fail(new LogError('restart', `${why}: it will restart from a snapshot`))
   }
 
   /** Connects to the voters of an epoch before it begins. */

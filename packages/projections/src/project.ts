@@ -33,7 +33,7 @@ export function project<In extends EventType, Out extends EventType, Db, const F
   const { name, version = 1, leaseMs = 5000 } = options
   if (!/^[a-z_]\w{0,40}$/i.test(name)) {
     throw new InvalidArgumentError(
-      `the name of a projection is a letter or _, followed by up to 40 letters, digits and _, not ${JSON.stringify(name)}`,
+      `the name of a projection must be a letter or _, followed by up to 40 letters, digits and _, not ${JSON.stringify(name)}`,
     )
   }
   for (const [option, value] of Object.entries({ version, leaseMs })) {

@@ -85,7 +85,7 @@ export class Handshakes {
     const socket = connect({ socket: stream, ...tlsClientOptions(credentials, peer), servername: id })
     socket.on('error', (error) => {
       const why = explainTlsError(error, peer)
-      if (why !== undefined) warn(`asked ${subject} for ${peer}: ${why}`)
+      if (why !== undefined) warn(`tried to reach ${peer} at ${subject}: ${why}`)
     })
     socket.once('secureConnect', () => {
       begun.isDone = true

@@ -228,7 +228,7 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
     } catch (error) {
       if (!(error instanceof MalformedError)) throw error
       this.counts.messagesMalformed++
-      const what = `${this.self} got a message on ${this.#subject} that no node sends (${error.message})`
+      const what = `${this.self} got a message on ${this.#subject} that is not from a node (${error.message})`
       this.#seldom.say('malformed', `${what}: another program publishes there, so give the cluster subjects of its own`)
     }
     return undefined
@@ -281,8 +281,8 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
     const why =
       verdict === 'notAPeer'
         ? `${from} does not know ${this.self}: add ${this.self} to its config`
-        : `${from} answered: correct the address of ${wanted} in the config of ${this.self}`
-    this.#seldom.say(`refused by ${wanted}`, `${this.self} asked for ${wanted}: ${why}`)
+        : `${from} answered instead: correct the address of ${wanted} in the config of ${this.self}`
+    this.#seldom.say(`refused by ${wanted}`, `${this.self} tried to reach ${wanted}: ${why}`)
   }
 }
 

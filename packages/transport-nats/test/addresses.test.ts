@@ -100,7 +100,7 @@ describe('a wrong address', () => {
     expect(heard).toEqual([])
     const subject = subjectOf(nodes.addresses, 'n3')
     expect(warned.toSorted()).toEqual([
-      'n1 asked for n2: n3 answered: correct the address of n2 in the config of n1',
+      'n1 tried to reach n2: n3 answered instead: correct the address of n2 in the config of n1',
       `n3 gets messages for n2 on ${subject}: correct the address of n2 in the config of n1`,
     ])
   })
@@ -113,7 +113,7 @@ describe('a wrong address', () => {
     const n1 = await nodes.open('n1', { addresses: two, warn })
     await nodes.open('n9', { warn })
     await counted(n1, { messagesFromStrangers: 1 })
-    await vi.waitFor(() => expect(warned.join('\n')).toMatch(/n9 asked for n1: n1 does not know n9: add n9 to its config/))
+    await vi.waitFor(() => expect(warned.join('\n')).toMatch(/n9 tried to reach n1: n1 does not know n9: add n9 to its config/))
     expect(warned.join('\n')).toMatch(/n1 gets messages from n9, which is not a peer/)
   })
 

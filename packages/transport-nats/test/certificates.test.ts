@@ -84,7 +84,7 @@ test('a node with the certificate of another one is refused, and both operators 
   const n3 = await open('n3', { isRequired: true, nameOf: (node) => files.nameOf(node), current: () => certificates.of('n2').current() })
   await vi.waitFor(() => {
     expect(warned.join('\n')).toMatch(/n1 refused n3: its certificate names synod:.*n2 instead of synod:.*n3. Give n3 its own/)
-    expect(warned.join('\n')).toMatch(/n1 asked .* for n3: its certificate names synod:.*n2 instead of synod:.*n3/)
+    expect(warned.join('\n')).toMatch(/n1 tried to reach n3 at .*: its certificate names synod:.*n2 instead of synod:.*n3/)
   }, 10_000)
   expect(n3.counters()).toMatchObject({ linksOpened: 0, framesReceived: 0 })
 })

@@ -42,7 +42,7 @@ describe('a stranger that publishes on the subject of a node', () => {
     }
     await counted(n2, { messagesMalformed: 20_000 })
     await echoed(n1, 'n2')
-    expect(warned).toEqual([expect.stringMatching(/n2 got a message on .* that no node sends .*: another program publishes there/)])
+    expect(warned).toEqual([expect.stringMatching(/n2 got a message on .* that is not from a node .*: another program publishes there/)])
     expect(n2.counters()).toMatchObject({ linksClosed: 0, connectionsClosed: 0 })
   })
 

@@ -174,7 +174,7 @@ export class IncomingConnection {
   #refuseCopy(from: NodeId, verdict: Verdict): void {
     if (verdict === 'notYou')
       this.#warn(
-        `by a process that claims to be ${from}, and ${from} denies it: stop that process, which may run on a copy of its database`,
+        `by a process that claims to be ${from}, but the real ${from} denies it: stop that process, which may be running on a copy of ${from}'s database`,
       )
     else
       this.#warn(

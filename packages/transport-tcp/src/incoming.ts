@@ -176,7 +176,7 @@ function cannotListen({ self, address }: IncomingOptions, cause: unknown): Trans
   if (reason === 'EADDRINUSE')
     return new TransportError(
       'address_in_use',
-      `${self} cannot listen on ${address.text}: another process already does: stop it, or change the address of ${self}`,
+      `${self} cannot listen on ${address.text}: another process is already listening there: stop it, or change the address of ${self}`,
       { cause },
     )
   const message = `${self} cannot listen on ${address.text} (${String(reason ?? cause)}): its address must belong to this machine`

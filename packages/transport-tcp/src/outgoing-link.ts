@@ -292,9 +292,9 @@ export class OutgoingLink implements Link<Address> {
       notAPeer: `${there} does not know ${self}: add ${self} to its config`,
       wrongVersion: `${there} runs a different version: upgrade the older of the two nodes`,
       otherCluster: `${there} belongs to another cluster: correct the address of ${peer} in the config of ${self}`,
-      notYou: `${there} is connected to another process that is ${self}, so this one runs on a copy of its database. Stop it, or give it addresses at which it finds only its own peers`,
+      notYou: `${there} is connected to another process that is ${self}, so this process is running on a copy of ${self}'s database. Stop this process, or give it addresses that lead only to its own peers`,
       unproven: `${there} does not accept the certificate of ${self}, and its log says why`,
-      notFound: `${there} cannot reach ${self} at the address that it has for it: correct the address of ${self} in its config`,
+      notFound: `${there} cannot reach ${self} at its known address: correct the address of ${self} in the config of ${there}`,
     } as const
     const { verdict } = answer
     this.#refuse(
@@ -314,6 +314,6 @@ export class OutgoingLink implements Link<Address> {
 
   #say(what: string): void {
     const { self, peer, warn } = this.#with
-    warn(`${self} connected to ${this.#address.text} for ${peer}: ${what}`)
+    warn(`${self} connected to ${this.#address.text} to reach ${peer}: ${what}`)
   }
 }

@@ -64,7 +64,7 @@ test('a copy at another address is refused and told why, and the original stays 
   n1.onFrame((_, frame) => heard.push(new TextDecoder().decode(frame)))
   const speak = setInterval(() => copy.send('n1', new TextEncoder().encode('copy')), 5)
   // No process listens at the address that n1 knows for n2, so n1 does not accept the copy as n2.
-  await vi.waitFor(() => expect(copy.refusals?.().get('n1')).toMatch(/cannot reach n2 at the address that it has for it/), 10_000)
+  await vi.waitFor(() => expect(copy.refusals?.().get('n1')).toMatch(/cannot reach n2 at its known address/), 10_000)
   const original = await nodes.open('n2')
   await vi.waitFor(() => expect(copy.refusals?.().get('n1')).toMatch(/connected to another process that is n2/), 10_000)
   await vi.waitFor(() => {

@@ -146,7 +146,7 @@ describe('a stranger', () => {
       await closed(socket)
     }
     node.connect('n7', [nodes.addresses.get('n1')!])
-    await vi.waitFor(() => expect(warned.at(-1)).toMatch(/^spare connected to .* for n7: n1 answers there/), 3000)
+    await vi.waitFor(() => expect(warned.at(-1)).toMatch(/^spare connected to .* to reach n7: n1 answers there/), 3000)
   })
 
   test('can only have a few links in the name of one peer, of which the oldest is closed', async () => {

@@ -139,7 +139,7 @@ function memoryTable({ memory }: BenchResult): BenchTable {
   )
   const [first] = memory
   const title = `Memory of a node, ${first?.inFlight ?? 0} appends in flight for ${first?.seconds ?? 0} s`
-  const columns = [left('node'), right('most, MiB'), right('end ÷ middle'), right('its Postgres, MiB'), left('goal')]
+  const columns = [left('node'), right('peak, MiB'), right('end ÷ middle'), right('its Postgres, MiB'), left('goal')]
   return { title, columns, rows }
 }
 

@@ -46,7 +46,7 @@ export async function startJetstream(signal: AbortSignal): Promise<RunningStore>
     const target = {
       key: 'jetstream',
       name: 'JetStream R3',
-      durable: 'page cache at 2 of 3, fsync each 2 min',
+      durable: 'page cache at 2 of 3, fsync every 2 min',
       client: `three nats-servers ${appends.info?.version ?? ''}; nats.js to the stream's leader, one connection, each publish awaits its acknowledgement`,
       pids: cluster.servers.map(({ pid }) => pid),
       prepare: () => Promise.resolve(),

@@ -56,7 +56,7 @@ const options = new Command('bench')
   .description('Compares Synod with JetStream R3, etcd and Emmett on this machine. They do the same work in turn (docs/bench.md).')
   .option('--quick', 'short rounds for a first look, and a tenth of the events with --growth and --catch-up')
   .option('--only <stores>', `measure only these stores, separated by commas: ${storeKeys.join(', ')}`, listOf(storeKeys))
-  .option('--work <works>', `do only this work: ${works.join(', ')}`, listOf(works))
+  .option('--work <works>', `run only these workloads: ${works.join(', ')}`, listOf(works))
   .option('--minutes <n>', 'how long to observe the memory of a node', positive)
   .addOption(alone('--against <commit>', 'compare appends on this build with those on another commit, in alternating rounds'))
   .addOption(alone('--locks', 'compare appends on a cluster with TLS and tokens with those on an open one, in alternating rounds'))
@@ -100,7 +100,7 @@ const millisecondsMax =
   plan.memoryMilliseconds +
   (doneWorks.includes('protocols') ? protocolsMillisecondsMax : 0)
 const deadline = setTimeout(
-  () => ending.abort(new BenchError(`the bench was not finished after ${millisecondsMax / 1000} s`)),
+  () => ending.abort(new BenchError(`the benchmark did not finish within ${millisecondsMax / 1000} s`)),
   millisecondsMax,
 )
 

@@ -106,7 +106,7 @@ function replayDoor(client: Client<Measured>): ReplayDoor {
         if (message.kind !== 'event' || !message.event.stream.startsWith(replayPrefix)) continue
         if (--left === 0) return
       }
-      throw new BenchError(`a subscription ended ${left} events before its last`)
+      throw new BenchError(`a subscription ended ${left} events too early`)
     },
   }
 }

@@ -11,7 +11,7 @@ export function synodHttpTarget(leaderUrl: string, pid: number): Target & { clos
   let pool = new Pool(leaderUrl, { connections: 1 })
   return {
     key: 'synod-http',
-    name: 'Synod by HTTP',
+    name: 'Synod over HTTP',
     durable: 'fsync at 2 of 3',
     client: 'the same three nodes; HTTP/1.1 to the leader, keep-alive, a connection for each append in flight (undici)',
     pids: [pid],

@@ -30,7 +30,7 @@ export async function judge(cluster: Cluster, load: Load): Promise<readonly Viol
   for (const { id, exits } of cluster.machines)
     for (const { code, at } of exits)
       if (code === refused)
-        violations.push({ kind: 'node', message: `${id} refused to run ${(at / 1000).toFixed(0)} s after the beginning` })
+        violations.push({ kind: 'node', message: `${id} refused to run, ${(at / 1000).toFixed(0)} s into the chaos test` })
   const pages: { readonly id: string; readonly events: readonly SeenEvent[] }[] = []
   for (const { id, url } of cluster.machines) {
     try {
@@ -66,7 +66,7 @@ async function readAll(url: string): Promise<SeenEvent[]> {
     const from = (all.at(-1)?.position ?? 0) + 1
     const path = `${url}/events?consistency=local&direction=forward&limit=${pageEvents}&from=${from}`
     const response = await fetch(path, { signal: AbortSignal.timeout(readMilliseconds) })
-    if (!response.ok) throw new Error(`GET ${path} was answered ${response.status} ${await response.text()}`)
+    if (!response.ok) throw new Error(`GET ${path} returned ${response.status} ${await response.text()}`)
     const { events } = (await response.json()) as { events: RecordedEvent<ChaosEvent>[] }
     if (events.length === 0) return all
     for (const event of events) all.push(seen(event))

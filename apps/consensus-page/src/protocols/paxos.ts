@@ -52,7 +52,7 @@ function say(message: PaxosMessage): Saying {
     case 'preVote':
       return { kind: 'pre-vote', text: 'I hear no leader. Do you?' }
     case 'preVoteReply':
-      return { kind: 'pre-vote', text: message.granted ? 'I hear none either. Go ahead.' : 'I do, or you are behind.' }
+      return { kind: 'pre-vote', text: message.granted ? 'I hear none either. Go ahead.' : 'I still hear one, or your log is behind.' }
     case 'heartbeat':
       return { kind, text: 'I am the leader, and alive.', isRoutine: true }
     case 'heartbeatAck':
@@ -60,7 +60,7 @@ function say(message: PaxosMessage): Saying {
     case 'commit':
       return { kind, text: `Everything up to slot ${message.commit} is decided.` }
     case 'offer':
-      return { kind, text: `You lead: please get ${wordOf(message.entry)} decided.`, entry: message.entry }
+      return { kind, text: `You are the leader: please get ${wordOf(message.entry)} decided.`, entry: message.entry }
     case 'offerReply':
       return { kind: 'answer', text: message.offered ? 'Your entry is decided.' : 'I cannot get your entry decided.' }
     case 'read':

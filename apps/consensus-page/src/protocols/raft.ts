@@ -51,7 +51,7 @@ function say(message: RaftMessage): Saying {
     case 'request':
       return message.entry === undefined
         ? { kind: 'read', text: 'Up to which slot must I read?' }
-        : { kind: 'offer', text: `You lead: please get ${wordOf(message.entry)} decided.`, entry: message.entry }
+        : { kind: 'offer', text: `You are the leader: please get ${wordOf(message.entry)} decided.`, entry: message.entry }
     case 'answer':
       return { kind, text: message.index === undefined ? 'I cannot tell.' : `It is decided in slot ${message.index}.` }
   }

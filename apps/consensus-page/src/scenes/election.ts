@@ -11,7 +11,7 @@ export const election: Scene = {
       text: 'Five nodes run Raft. Time is divided into terms, and each term has at most one leader. n1 leads term 1, and sends heartbeats. A new leader begins with an entry that does nothing, called a no-op. Here it is in slot 1.',
     },
     {
-      text: 'n1 crashes. Each follower waits for a random time. The first one whose wait is over asks whether the others have lost the leader too. Then it enters the next term and asks for their votes. A node votes once in a term, and only for a node whose log is at least as complete as its own.',
+      text: 'n1 crashes. Each follower waits for a random time. The first one to time out asks whether the others have lost the leader too. Then it enters the next term and asks for their votes. A node votes once in a term, and only for a node whose log is at least as complete as its own.',
       begin: (world) => world.crash('n1'),
       until: (world) => leaders(world).length > 0,
     },

@@ -68,7 +68,7 @@ export function withDecided(...decided: readonly string[]): Scene['prepare'] {
   return (world) => {
     world.run(startedMs)
     const wait = (until: () => boolean): void => {
-      if (!world.run(decidedMsMax, until)) throw new Error(`the scene has waited for ${decidedMsMax} ms`)
+      if (!world.run(decidedMsMax, until)) throw new Error(`setting up the scene timed out after ${decidedMsMax} ms`)
     }
     wait(() => world.members.every((id) => world.node(id).role?.available))
     for (const word of decided) {

@@ -9,7 +9,7 @@ export function Controls({ player, refresh }: Played): JSX.Element {
   }
   return (
     <div class="controls" role="group" aria-label="Time">
-      <button type="button" title="One step back (left arrow)" aria-label="One step back" onClick={act(() => player.stepBack())}>
+      <button type="button" title="Step back (left arrow)" aria-label="Step back" onClick={act(() => player.stepBack())}>
         <Icon path="M15 5v14L6 12z M4 5h2v14H4z" />
       </button>
       <button
@@ -21,7 +21,7 @@ export function Controls({ player, refresh }: Played): JSX.Element {
       >
         <Icon path={isPlaying ? 'M7 5h4v14H7z M14 5h4v14h-4z' : 'M7 4v16l13-8z'} />
       </button>
-      <button type="button" title="One step (right arrow)" aria-label="One step" onClick={act(() => player.step())}>
+      <button type="button" title="Step forward (right arrow)" aria-label="Step forward" onClick={act(() => player.step())}>
         <Icon path="M9 5v14l9-7z M18 5h2v14h-2z" />
       </button>
       <input

@@ -11,8 +11,8 @@ const outcomes: Readonly<Record<Proposal['outcome'], string>> = {
   open: 'is waiting for a decision',
   offered: 'is decided',
   refused: 'was refused, because the node cannot reach a majority',
-  abandoned: 'was given up. It may still be decided',
-  crashed: 'has no answer: the node crashed. It may still be decided',
+  abandoned: 'was abandoned. It may still be decided',
+  crashed: 'got no answer: the node crashed. It may still be decided',
 }
 
 /** Shows the newest proposals, with the answers that a service would have received. */

@@ -84,7 +84,7 @@ class ClusterWatch {
         signal: AbortSignal.timeout(answerMillisecondsMax),
       })
       this.isSignInNeeded = response.status === 401
-      if (!response.ok) throw new Error(`it answers with status ${response.status}`)
+      if (!response.ok) throw new Error(`the node responded with status ${response.status}`)
       const answer = (await response.json()) as ClusterAnswer
       this.problem = undefined
       return answer

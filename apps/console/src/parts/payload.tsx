@@ -29,7 +29,7 @@ function LongText({ text }: { readonly text: string }): JSX.Element {
       <pre class="json">{text.slice(0, shown)}</pre>
       {shown < text.length && (
         <button type="button" onClick={() => setShown(shown * 4)}>
-          Show more of {text.length.toLocaleString('en')} characters
+          Show more ({text.length.toLocaleString('en')} characters in total)
         </button>
       )}
     </>

@@ -9,13 +9,13 @@ const load = () => import('./access.ts')
 export function addAccess(program: Command): void {
   const access = program
     .command('access')
-    .description('Creates and changes the file that says who may do what, and its tokens (docs/security.md)')
+    .description('Manages the access file, which says who may do what, and issues tokens (docs/security.md)')
     .addHelpText('after', examples('synod access grant admin --all --config n1.json', 'synod access list --config n1.json'))
-  const config = ['--config <file>', 'configuration of a node; its key "access" names the file (default: access.json next to it)'] as const
+  const config = ['--config <file>', 'node config whose "access" key names the access file (default: access.json next to it)'] as const
   const ofStreams = (action: string) => `${action} streams whose names begin with this; '' means all. May be given several times`
   access
     .command('grant')
-    .description('Gives rights to a name, in addition to those that it has. Prints a token if the name is new')
+    .description('Adds rights to a name, which keeps those it already has. Prints a token if the name is new')
     .argument('<name>', 'name of a service or a person, which is stored with all events that it appends')
     .requiredOption(...config)
     .option('--read <prefix>', ofStreams('read'), collected)

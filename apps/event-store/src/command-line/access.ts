@@ -74,10 +74,10 @@ function changing({ config }: AccessOptions, change: (document: AccessDocument) 
     document.save()
     if (token !== undefined) {
       process.stdout.write(`${token}\n`)
-      process.stderr.write('this is the only time that the token is shown: the file only has its hash\n')
+      process.stderr.write('this is the only time that the token is shown: the file stores only its hash\n')
     }
     const { path, isUsed, isNew, others } = document
-    if (isNew) process.stderr.write(`only you can read ${path}: make the user that runs the node its owner, for example with chown\n`)
+    if (isNew) process.stderr.write(`only you can read ${path}: change its owner to the user that runs the node, for example with chown\n`)
     const copy = others.length === 0 ? '' : `copy it to the machines of the other nodes (${others.join(', ')}); `
     process.stderr.write(
       isUsed
@@ -97,7 +97,7 @@ function entryOf({ names, path }: AccessDocument, name: string): Entry {
   const entry = names[name]
   if (entry !== undefined) return entry
   const known = Object.keys(names).join(', ')
-  throw new InputError(`${path} has no ${JSON.stringify(name)}${known && `, but ${known}`}: create it with "synod access grant"`)
+  throw new InputError(`${path} has no name ${JSON.stringify(name)}${known && `, only ${known}`}: create it with "synod access grant"`)
 }
 
 async function reporting(work: () => void): Promise<number> {

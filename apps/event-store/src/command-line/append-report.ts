@@ -99,7 +99,8 @@ export class AppendReport {
     if (this.exitCode(interrupted) === exitCodes.ok) return ''
     const lines = [...this.#failures]
     const hidden = this.#failed.size + this.#inDoubt.size - failuresShownMax
-    if (this.#failures.length === failuresShownMax && hidden > 0) lines.push(`and more: ${this.#failed.size} lines failed in total`)
+    if (this.#failures.length === failuresShownMax && hidden > 0)
+      lines.push(`more errors are not shown: ${this.#failed.size} lines failed in total`)
     if (interrupted !== undefined) lines.push((interrupted as Error).message)
     lines.push(`lines that were appended: ${this.#done.text(rangesShownMax)}`)
     if (this.#inDoubt.size > 0) lines.push(`lines that may or may not have been appended: ${this.#inDoubt.text(rangesShownMax)}`)

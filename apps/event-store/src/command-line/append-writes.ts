@@ -36,7 +36,7 @@ function parseRequest(text: string, file: string): AppendRequest {
     const [issue] = parsed.error.issues
     const path = issue === undefined || issue.path.length === 0 ? '' : `${issue.path.join('.')}: `
     throw new InputError(
-      `${name} is not a document {writes: [{stream, expected?, events}], checks?, condition?, visible?}: ${path}${issue?.message}`,
+      `${name} does not have the form {writes: [{stream, expected?, events}], checks?, condition?, visible?}: ${path}${issue?.message}`,
     )
   }
   const { writes, checks, condition, visible } = parsed.data

@@ -18,7 +18,7 @@ const actions: Readonly<Record<string, string>> = {
   append: 'append to',
   setMetadata: 'set the metadata of',
   delete: 'delete',
-  tombstone: 'delete for good',
+  tombstone: 'permanently delete',
   putGroup: 'create or change group',
   deleteGroup: 'delete group',
   replayGroup: 'replay group',
@@ -36,10 +36,10 @@ export function audit(stream: string | undefined, options: AuditOptions): Promis
         await run.output.line(options.json === true ? JSON.stringify(change) : textOf(change))
         printed++
       }
-      if (page.isReclaimed) return run.note(`the log before slot ${page.from} was reclaimed, so nobody knows who made earlier changes`)
+      if (page.isReclaimed) return run.note(`the log before slot ${page.from} was reclaimed, so earlier changes cannot be shown`)
       if (page.from === 1) return
       before = page.from
-      if (page.changes.length === 0) run.note(`nothing between slot ${before} and the last change shown: still looking`)
+      if (page.changes.length === 0) run.note(`no further changes found back to slot ${before}: still searching`)
     }
   })
 }
@@ -58,6 +58,6 @@ async function ask(
 function textOf({ slot, time = 'some time ago', principal, action, names }: Change): string {
   const when = `${time}  slot ${slot}`
   if (action === 'changeCluster')
-    return `${when}  the members or the protocol were changed: for who, see "operated" in the logs of the nodes`
+    return `${when}  the members or the protocol were changed: to see by whom, search the nodes' logs for "operated"`
   return printable(`${when}  ${principal || 'somebody'} asked to ${actions[action] ?? action} ${names.join(', ')}`.trimEnd())
 }

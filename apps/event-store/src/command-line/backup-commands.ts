@@ -7,9 +7,9 @@ import type { RestoreOptions } from './restore.ts'
 export function addBackups(program: Command): void {
   clusterOptions(program.command('backup'))
     .description('Copies all events, groups and settings from a running node into a folder. Run it on the machine of a node')
-    .argument('<folder>', 'where the backups are; a new one only adds what has changed. With -, one file goes to standard output')
-    .option('--limit <MiB>', 'most MiB to fetch per second, so that the node keeps its speed', integer(1, 1_000_000), 64)
-    .option('--keep <count>', 'delete all backups except for this many of the newest', integer(1, countMax))
+    .argument('<folder>', 'backup folder; each backup adds only what has changed. Use - to write an archive to standard output')
+    .option('--limit <MiB>', 'maximum MiB to fetch per second, to avoid slowing the node down', integer(1, 1_000_000), 64)
+    .option('--keep <count>', 'keep this many of the newest backups, and delete the rest', integer(1, countMax))
     .addHelpText(
       'after',
       examples(

@@ -47,7 +47,7 @@ export function backup(path: string, { limit, keep, ...options }: BackupOptions)
       })
       .finally(() => bar.stop())
     const size = bytes < mebibyte ? `${bytes} bytes` : `${Math.round(bytes / mebibyte)} MiB`
-    const text = `${file} has all events up to position ${position}: ${size} were new, ${seconds} s`
+    const text = `${file} has all events up to position ${position}: ${size} added in ${seconds} s`
     const more = deleted === 0 ? '' : `\ndeleted ${deleted} older backups`
     const line = isJson ? JSON.stringify({ backup: file, node: id, position, bytes, seconds, deleted }) : text + more
     if (isStream) process.stderr.write(`${line}\n`)
@@ -90,7 +90,7 @@ function described(error: unknown): unknown {
   // Other commands succeed if the process that reads their output goes away. This one fails, because an incomplete
   // backup is useless.
   if (error instanceof OutputClosedError)
-    return new CommandError(error.code, exitCodes.failure, 'the reader of the output ended before the backup was complete')
+    return new CommandError(error.code, exitCodes.failure, 'the output was closed before the backup was complete')
   if (!(error instanceof SnapshotError || error instanceof ServerError)) return error
   return new CommandError(error.code, exitCodes.unavailable, error.message, { cause: error })
 }

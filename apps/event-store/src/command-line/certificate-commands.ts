@@ -12,7 +12,7 @@ const daysMax = 7300
 export function addCertificates(program: Command): void {
   const certificates = program
     .command('certificates')
-    .description('Creates and renews the certificates with which nodes prove to each other who they are (docs/security.md)')
+    .description('Creates and renews the certificates that nodes use to authenticate each other (docs/security.md)')
     .addHelpText('after', examples('synod certificates authority --config n1.json', 'synod certificates node --config n1.json'))
   const config = ['--config <file>', 'configuration of a node; the files are in the folder "certificates" next to it'] as const
   certificates
@@ -36,8 +36,8 @@ export function addCertificates(program: Command): void {
     })
   certificates
     .command('client')
-    .description('Creates or renews the certificates with which clients prove who they are, instead of a token')
-    .argument('<name...>', 'names of the access file')
+    .description('Creates or renews the certificates that clients use to authenticate, instead of a token')
+    .argument('<name...>', 'client names, as listed in the access file')
     .requiredOption(...config)
     .option('--days <count>', 'how long they are valid, but never longer than the authority', integer(1, daysMax), 365)
     .addHelpText('after', examples('synod certificates client orders --config n1.json'))

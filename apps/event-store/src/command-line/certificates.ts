@@ -17,7 +17,7 @@ export function createAuthority({ config: configFile, days }: CertificateOptions
     const certificates = certificateFolder(config, configFile)
     await certificates.createAuthority(days)
     yield `created ${certificates.authority}, the authority of cluster ${config.cluster}`
-    yield `${certificates.authorityKey} is its key: whoever has it can pretend to be any node, so copy it to no other machine`
+    yield `${certificates.authorityKey} is its key: whoever has it can pretend to be any node, so do not copy it to any other machine`
   })
 }
 
@@ -39,7 +39,7 @@ export function issueToClients(clients: readonly string[], { config: configFile,
     const config = readClusterConfig(configFile, { environment: process.env })
     const certificates = certificateFolder(config, configFile)
     for (const client of clients) {
-      yield `created ${await certificates.issueToClient(client, days)}, with which ${client} proves who it is. Its rights are in the access file`
+      yield `created ${await certificates.issueToClient(client, days)}, which ${client} uses to authenticate. Its rights are in the access file`
     }
   })
 }

@@ -39,7 +39,7 @@ export function clusterOptions(command: Command, { timeout = 30 }: ClusterOption
 /** Adds `--config`, which says where the nodes are and which authority has signed their certificates. */
 export function configOption(command: Command): Command {
   return command
-    .option('--config <file>', 'config file of a node: its members are asked, and with HTTPS, its authority is trusted')
+    .option('--config <file>', 'config file of a node: connect to the members it lists and, with HTTPS, trust its authority')
     .hook('preAction', async (_, asked) => {
       const { config, json = false } = asked.opts<{ readonly config?: string; readonly json?: boolean }>()
       if (config === undefined) return

@@ -52,7 +52,7 @@ export function compare(one: string, other: string, options: CompareOptions): Pr
       }
       if (performance.now() - reportedAt < progressMilliseconds) continue
       reportedAt = performance.now()
-      note(`the same up to position ${left!.events.at(-1)!.position}`)
+      note(`no differences up to position ${left!.events.at(-1)!.position}`)
     }
   })
 }

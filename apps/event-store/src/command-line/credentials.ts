@@ -52,7 +52,7 @@ export class Credentials {
   #unauthenticated(why: string): CommandError {
     const what =
       this.token === undefined
-        ? 'the nodes ask who you are: put your token into the environment variable SYNOD_TOKEN, or name its file with --token-file'
+        ? 'the nodes require authentication: put your token into the environment variable SYNOD_TOKEN, or name its file with --token-file'
         : `the nodes do not accept your token: correct SYNOD_TOKEN or --token-file (${why})`
     return new CommandError('unauthenticated', exitCodes.noPermission, what)
   }

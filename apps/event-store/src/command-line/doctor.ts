@@ -48,8 +48,8 @@ async function lookUntilSettled({ nodes, timeout }: ClusterOptions, run: Command
 }
 
 function healthy({ cluster, nodes, leader }: ObservedCluster): string {
-  const led = leader === null ? '' : `, and ${leader} leads`
-  return printable(`cluster ${cluster} is healthy: ${nodes.length} node${nodes.length === 1 ? ' serves' : 's serve'}${led}`)
+  const led = leader === null ? '' : `, and ${leader} is the leader`
+  return printable(`cluster ${cluster} is healthy: ${nodes.length} node${nodes.length === 1 ? ' is' : 's are'} serving${led}`)
 }
 
 function paragraph({ name, what, meaning, steps }: Finding): string {

@@ -24,7 +24,7 @@ export function toFilter({ type, tag, prefix, category }: FilterOptions, stream?
   const given = Object.entries({ type, tag, prefix, category }).flatMap(([name, value]) => (value === undefined ? [] : [`--${name}`]))
   if (given.length === 0) return undefined
   if (stream !== undefined) {
-    throw new UsageError(`${given.join(', ')} ${given.length === 1 ? 'filters' : 'filter'} all events: leave out the stream`)
+    throw new UsageError(`${given.join(', ')} ${given.length === 1 ? 'works' : 'work'} only across all streams: leave out the stream`)
   }
   const item = { ...(type !== undefined && { types: type }), ...(tag !== undefined && { tags: tag }) }
   return {

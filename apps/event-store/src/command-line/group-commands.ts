@@ -54,7 +54,7 @@ export function addGroups(program: Command): void {
     .description('Prints events as a consumer of the group, and acknowledges them once they are printed')
     .argument('<group>', 'name of the group')
     .option('--consumer <name>', "name of this consumer in the group's status")
-    .option('--limit <count>', 'end after this many events', integer(1, countMax))
+    .option('--limit <count>', 'exit after this many events', integer(1, countMax))
     .addHelpText('after', examples('synod groups consume mailer', 'synod groups consume mailer --json --limit 10'))
     .action(
       usageGuarded(async (group: string, options: ConsumeCommandOptions) =>

@@ -103,7 +103,7 @@ export function operatedElsewhere(nodes: readonly ClusterNode[]): CommandError {
   return new CommandError(
     'operated_elsewhere',
     exitCodes.unavailable,
-    `this needs the nodes' operating addresses, and none of them can be reached from here (${places}): run this command on the machine of a node, or set operating.host in its config (docs/operating.md)`,
+    `this command needs the nodes' operating addresses, and none of them can be reached from here (${places}): run it on the machine of a node, or set operating.host in its config (docs/operating.md)`,
   )
 }
 

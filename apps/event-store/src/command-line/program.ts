@@ -81,7 +81,7 @@ function addAppend(program: Command): void {
     .option('--content-type <type>', 'the data is not JSON but bytes of this media type, such as image/png')
     .option('--metadata <json>', 'metadata of the event, as JSON text')
     .option('--tag <tag>', 'tag of the event; may be given several times', collected)
-    .option('--subject <subject>', 'person whom the data is about, such as customer-7; it is stored encrypted (see synod subjects)')
+    .option('--subject <subject>', 'person the data is about, such as customer-7; the data is stored encrypted (see synod subjects)')
     .option('--id <uuid>', 'id of the event; repeating the append with the same id has no further effect')
     .option('--expected <state>', 'expected state of the stream: any, noStream, streamExists, or its last revision', expected)
     .option('--from-file <file>', 'read JSON lines {stream, type, data, metadata?, tags?, subject?, id?, expected?}; - is standard input')
@@ -189,7 +189,7 @@ function addSubscribe(program: Command): void {
     .argument('[stream]', 'name of the stream (default: all streams)')
     .option('--from <place>', 'where to begin, inclusive: a revision of the stream, or a position among all events', place)
     .addOption(new Option('--after <position>', 'resume after this position, even for a single stream').argParser(place).conflicts('from'))
-    .option('--until-caught-up', 'end when all existing events have been printed')
+    .option('--until-caught-up', 'exit when all existing events have been printed')
     .option(
       '--checkpoint-file <file>',
       'save the progress in this file and resume from it; --from and --after then only apply to the first run',
@@ -214,7 +214,7 @@ function addSubscribe(program: Command): void {
 function addStatus(program: Command): void {
   clusterOptions(program.command('status'), { timeout: 0 })
     .description('Shows the role, state and progress of every node, updated continuously at a terminal')
-    .option('--once', 'print once; this takes a second, over which appends are counted')
+    .option('--once', 'print once, after measuring the append rate for one second')
     .option('--interval <seconds>', 'seconds between updates (default: 1 at a terminal)', seconds)
     .addHelpText('after', examples('synod status', 'synod status --once --json', 'synod status --nodes http://10.0.0.1:2113'))
     .action(async (options: StatusCommandOptions) => {
@@ -225,7 +225,7 @@ function addStatus(program: Command): void {
 
 function addDoctor(program: Command): void {
   clusterOptions(program.command('doctor'), { timeout: 0 })
-    .description('Says what is wrong with a cluster, what that means, and which commands mend it')
+    .description('Says what is wrong with a cluster, what that means, and which commands fix it')
     .addHelpText('after', examples('synod doctor', 'synod doctor --nodes http://10.0.0.1:2113', 'synod doctor --json'))
     .action(async (options: ClusterOptions) => {
       const { doctor } = await import('./doctor.ts')
@@ -250,7 +250,7 @@ function addStart(program: Command): void {
     .option('--port <port>', 'HTTP port of the first node; the cluster also uses ports up to 114 above it', integer(1, 65_535), 2113)
     .option(
       '--host <address>',
-      'address to listen on; beyond loopback, clients need HTTPS and a token, which are made for you',
+      'address to listen on; unless it is loopback, clients need HTTPS and a token, which are set up for you',
       '127.0.0.1',
     )
     .option('--transport <name>', 'tcp, nats (the server in NATS_URL, or one started for you), or a package', 'tcp')
@@ -261,7 +261,7 @@ function addStart(program: Command): void {
     .option('--allow-origin <origin...>', 'origins of web pages that may use the nodes, such as http://localhost:5173')
     .option('--allow-host <name...>', 'host names that clients may use, in addition to IP addresses and localhost')
     .addOption(wordOption('--paxos <mode>', 'mode of Paxos: basic or multi', ['basic', 'multi']).env('SYNOD_PAXOS'))
-    .option('--no-restart', 'do not restart nodes that end')
+    .option('--no-restart', 'do not restart nodes that exit')
     .addHelpText(
       'after',
       examples(
@@ -304,8 +304,8 @@ function addNode(program: Command): void {
     .option('--http-host <address>', 'overrides http.host')
     .option('--http-port <port>', 'overrides http.port', integer(1, 65_535))
     .option('--lock <file>', 'lock file that keeps a second process from running the same node')
-    .option('--found', 'found a new cluster if the stores of all its members are empty; give this to every node')
-    .option('--keep-history', 'take part although the store was set back or has diverged; you vouch for its history')
+    .option('--found', 'found a new cluster if the stores of all its members are empty; use this option on every node')
+    .option('--keep-history', 'join consensus even if the store may have lost writes or has diverged; you vouch for its history')
     .addHelpText('after', examples('synod node --config n1.json', 'SYNOD_LOG=debug synod node --config n1.json --http-port 8080'))
     .action(async (options: NodeCommandOptions) => {
       const { runNode } = await import('../node/run-node.ts')

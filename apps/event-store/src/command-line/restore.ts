@@ -65,5 +65,5 @@ function untilOf(position: bigint | undefined, time: Date | undefined): RestoreU
 }
 
 function list(backups: readonly Backup[]): string {
-  return backups.length === 0 ? '' : `. It has:\n${backups.map(({ file }) => `  ${file}`).join('\n')}`
+  return backups.length === 0 ? '' : `. Available backups:\n${backups.map(({ file }) => `  ${file}`).join('\n')}`
 }

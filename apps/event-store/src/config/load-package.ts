@@ -35,7 +35,7 @@ export async function loadPackage(name: string, exported: readonly string[], fro
     const names = listed(Object.keys(loaded))
     throw new ConfigError(
       'package_export_missing',
-      `package ${name} (${path}) has no export \`${exported.join('` or `')}\` (it has ${names}): name a package that implements this port`,
+      `package ${name} (${path}) has no export \`${exported.join('` or `')}\` (it has ${names}): use a package that provides this export`,
     )
   }
   return { name: found, value: loaded[found] }

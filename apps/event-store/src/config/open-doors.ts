@@ -38,7 +38,7 @@ export function openDoors(config: Config): readonly OpenDoor[] {
 export function explainOpenDoors(doors: readonly OpenDoor[], configFile: string): string {
   const where = doors.map(({ what, host }) => `${what} at ${host}`).join(', ')
   const missing = [...new Set(doors.flatMap((door) => door.missing))].toSorted().join(', ')
-  return `${configFile}: other machines can reach ${where}, and this node would not ask them who they are. Create certificates and an access file:
+  return `${configFile}: other machines can reach ${where}, and this node would not authenticate them. Create certificates and an access file:
   synod certificates authority --config ${configFile}
   synod certificates node --config ${configFile}
   synod access grant admin --all --config ${configFile}

@@ -129,7 +129,7 @@ function describe(path: string, error: z.ZodError): string {
       const names = keysAt(nodeConfigSchema, at)
       return issue.keys.map((key) => {
         const near = nearestName(key, names)
-        const hint = near === undefined ? `known here: ${names.join(', ')}` : `did you mean ${[...at, near].join('.')}?`
+        const hint = near === undefined ? `valid keys: ${names.join(', ')}` : `did you mean ${[...at, near].join('.')}?`
         return `${path}: ${[...at, key].join('.')}: no such key; ${hint}`
       })
     })

@@ -11,10 +11,10 @@ export function groupFindings({ groups }: ObservedCluster, site: Site): readonly
       findings.push({
         name: 'groupWithoutConsumer',
         about: group,
-        what: `The group ${group} has no consumer, and ${lag} positions wait for one.`,
-        meaning: 'The service that handles its events is not running, or does not reach the cluster. No event is lost.',
+        what: `The group ${group} has no consumer, and is ${lag} positions behind.`,
+        meaning: 'The service that handles its events is not running, or cannot reach the cluster. No event is lost.',
         steps: [
-          { what: 'Start that service. Then this shows its consumers:', commands: [site.synod(`groups show ${name}`)] },
+          { what: 'Start that service. Then check that the group has consumers:', commands: [site.synod(`groups show ${name}`)] },
           { what: 'If no service needs the group any more, delete it:', commands: [site.synod(`groups delete ${name}`)] },
         ],
       })

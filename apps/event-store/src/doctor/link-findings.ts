@@ -80,7 +80,7 @@ function wrongAddress(peer: ObservedNode, missing: readonly Missing[], site: Sit
 
 function notConnected({ node, peer, link }: Missing, site: Site): Finding {
   const about = peer.state === 'serving' ? node.id : peer.id
-  const what = `${node.id} is not connected to ${peer.id}, although both run.`
+  const what = `${node.id} is not connected to ${peer.id}, although both are running.`
   if (link.why !== undefined)
     return {
       name: 'wrongAddress',
@@ -94,11 +94,11 @@ function notConnected({ node, peer, link }: Missing, site: Site): Finding {
     name: 'notConnected',
     about,
     what,
-    meaning: `Nobody answers ${node.id} at ${address}, although ${peer.id} listens there. A firewall or a broken network is between them.`,
+    meaning: `${node.id} gets no answer at ${address}, although ${peer.id} listens there. A firewall or a network fault blocks the connection.`,
     steps: [
       site.on(
         node.id,
-        'find out where the connection ends:',
+        'find out where the connection is blocked:',
         `nc -vz ${address
           .split(/:(?=\d+$)/)
           .map(word)

@@ -34,12 +34,12 @@ function behind({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
         name: 'behind',
         about: id,
         what: `${id} is ${slots} slots behind.`,
-        meaning: 'It was down or cut off and is catching up, or its disk or CPU is too slow for the load. Its local reads are old.',
+        meaning: 'It was down or cut off and is catching up, or its disk or CPU is too slow for the load. Its local reads are stale.',
         steps: [
           { what: 'Watch the column "lag". After an outage, it falls on its own:', commands: [site.synod('status')] },
           site.on(
             id,
-            'if it does not fall, look at what keeps the disk and the CPU busy, and restart the node:',
+            'if it does not fall, find out what is keeping the disk and the CPU busy, and restart the node:',
             'vmstat 1 5',
             site.restart,
           ),
@@ -56,7 +56,7 @@ function damage({ id, checkup }: ObservedNode, site: Site): readonly Finding[] {
     findings.push({
       name: 'split',
       about: id,
-      what: `The log has two branches, as ${id} says: ${split}.`,
+      what: `${id} reports that the log has two branches: ${split}.`,
       meaning: 'An epoch was ended by force, but it also continued. Each side may have events that the other does not have.',
       steps: [
         {
@@ -69,7 +69,7 @@ function damage({ id, checkup }: ObservedNode, site: Site): readonly Finding[] {
     findings.push({
       name: 'damagedSlots',
       about: id,
-      what: `The disk or the memory of ${id} has damaged its log: ${damaged}.`,
+      what: `A disk or memory fault has damaged the log of ${id}: ${damaged}.`,
       meaning: 'The node fetches damaged slots from the others, and has returned no damaged data. But the disk will probably fail.',
       steps: [
         site.on(id, 'look for disk errors, and replace the disk soon:', 'journalctl --dmesg --priority err --lines 20', 'smartctl --scan'),
@@ -111,7 +111,7 @@ function backups({ id, url, checkup }: ObservedNode, site: Site): readonly Findi
         about: id,
         what: `${id} could not take its last backup: ${failure}.`,
         meaning: `${ageSeconds === undefined ? 'There is no backup yet' : `The newest one is ${duration(ageSeconds)} old`}. The node tries again every five minutes.`,
-        steps: [takeNow('correct the reason, and take a backup now. The node notices it within a minute:')],
+        steps: [takeNow('fix the cause, and take a backup now. The node notices it within a minute:')],
       },
     ]
   if (ageSeconds === undefined || ageSeconds < backupsDueMax * everyMinutes * 60) return []
@@ -121,7 +121,7 @@ function backups({ id, url, checkup }: ObservedNode, site: Site): readonly Findi
       about: id,
       what: `The newest backup of ${id} is ${duration(ageSeconds)} old, but it should take one every ${duration(everyMinutes * 60)}.`,
       meaning:
-        'If something hits all nodes at once, everything since then is lost. A node that was down takes its next backup five minutes after its start.',
+        'If all nodes lose their data at once, everything since that backup is lost. A node that was down takes its next backup five minutes after it starts.',
       steps: [takeNow('take one now. The node notices it within a minute:')],
     },
   ]
@@ -158,8 +158,8 @@ function clocks({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
         about: id,
         what: `The clock of ${id} is ${duration(Math.abs(ahead) / 1000)} ${ahead > 0 ? 'ahead of' : 'behind'} the others.`,
         meaning:
-          'No event is lost or reordered, but events that this node takes have a wrong time. After an outage of all nodes, retention may hide events too early or too late.',
-        steps: [site.on(id, 'let the system set its clock:', 'timedatectl set-ntp true')],
+          'No event is lost or reordered, but events appended through this node get the wrong timestamp. After an outage of all nodes, retention may hide events too early or too late.',
+        steps: [site.on(id, 'turn on clock synchronization:', 'timedatectl set-ntp true')],
       } as const,
     ]
   })
@@ -179,12 +179,12 @@ function versions({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
       {
         name: 'oldVersion',
         about: id,
-        what: `${id} runs an older version of Synod than others: ${version}.`,
-        meaning: `An upgrade was not finished.${holdsBack ? ' The cluster cannot use its new formats until every member knows them.' : ''} Finish it before you begin the next one.`,
+        what: `${id} runs an older version of Synod than other nodes: ${version}.`,
+        meaning: `An upgrade was not finished.${holdsBack ? ' The cluster cannot use its new formats until every member supports them.' : ''} Finish the upgrade before you begin the next one.`,
         steps: [
           site.on(
             id,
-            'install the version of the others, and restart the node:',
+            'install the version that the others run, and restart the node:',
             `npm install --prefix /opt/synod --save-exact synod@${newest}`,
             site.restart,
           ),

@@ -51,7 +51,7 @@ function noQuorum(nodes: readonly ObservedNode[], down: readonly ObservedNode[],
   if (down.length === 0 && missing > 0)
     return {
       ...common,
-      meaning: `${needed} Too many of them have lost acknowledged writes at the same time, so nobody can tell them what they have lost.`,
+      meaning: `${needed} Too many of them have lost acknowledged writes at the same time, so they cannot recover those writes from the others.`,
       // Tell just enough nodes to keep their history, so that they complete a quorum. The remaining nodes then recover
       // their lost writes from that quorum.
       steps: setBack.slice(0, missing).map(({ id }) => site.keepHistory(id)),
@@ -78,7 +78,7 @@ function withoutLost(nodes: readonly ObservedNode[], lost: readonly ObservedNode
   return [
     site.on(
       survivor.id,
-      `continue without the stores of ${namesOf(lost)}, but only if nobody can find them again. Events that only they had are lost then:`,
+      `continue without the stores of ${namesOf(lost)}, but only if they are gone for good. Events that were only in those stores will be lost:`,
       site.synod(force, survivor),
     ),
     ...lost.flatMap((node) => [

@@ -38,12 +38,12 @@ export class Site {
     if (this.#data === undefined)
       return [
         {
-          what: `On ${machineOf(ids)}, start the node. If it ends again, the last lines of its log say why:`,
+          what: `On ${machineOf(ids)}, start the node. If it exits again, the last lines of its log say why:`,
           commands: [this.restart, 'journalctl -u synod -n 20'],
         },
       ]
     const logs = ids.map((id) => `tail -n 5 ${word(`${this.#data}/${id}/node.log`)}`)
-    return [{ what: 'If the node has ended, the last lines of its log say why:', commands: logs }, this.#startAll()]
+    return [{ what: 'If the node has exited, the last lines of its log say why:', commands: logs }, this.#startAll()]
   }
 
   /** The step that runs commands on the machine of a node. */
@@ -71,7 +71,7 @@ export class Site {
   }
 
   renewCertificate(id: string): Step {
-    if (this.#data !== undefined) return this.#startAll('`synod start` renews it. End it with Ctrl-C, and start it again:')
+    if (this.#data !== undefined) return this.#startAll('`synod start` renews the certificate. Stop the cluster with Ctrl-C, and start it again:')
     return {
       what: `Renew it on the machine that has the key of the authority, and copy the file to ${id}. The node notices it within seconds:`,
       commands: [`synod certificates node ${id} --config ${this.#configFile(id)}`],
@@ -80,7 +80,7 @@ export class Site {
 
   /** The steps that delete everything that a node has stored, and let it catch up from the other nodes. */
   learnAgain(node: ObservedNode): readonly Step[] {
-    return [...this.empty(node), this.change('let it learn from the others, and get its vote back:', `members replace ${node.id}`)]
+    return [...this.empty(node), this.change('let the node catch up from the others and get its vote back:', `members replace ${node.id}`)]
   }
 
   /** The steps that delete everything that a node has stored, and start it again. */
@@ -90,7 +90,7 @@ export class Site {
       const folders = [`${this.#data}/${node.id}/postgres`, ...(journal === undefined ? [] : [journal])]
       return [
         {
-          what: `End \`synod start\` with Ctrl-C, and delete the store of ${node.id}:`,
+          what: `Stop \`synod start\` with Ctrl-C, and delete the store of ${node.id}:`,
           commands: [`rm -rf ${folders.map(word).join(' ')}`],
         },
         this.#startAll('Start the cluster again:'),
@@ -99,7 +99,7 @@ export class Site {
     return [
       this.on(
         node.id,
-        'delete its store. The database has the name that docs/operating.md gives it; use yours:',
+        'delete its store. These commands use the database name from docs/operating.md; change it if yours differs:',
         'systemctl stop synod',
         'sudo -u postgres dropdb synod',
         'sudo -u postgres createdb synod --owner synod',
@@ -113,13 +113,13 @@ export class Site {
   keepHistory(id: string): Step {
     return this.on(
       id,
-      'accept its history as it is, if nobody has a newer copy of its store. Events that only the newer copy had are lost then. End it with Ctrl-C when it is ready, and start the node as usual:',
+      'accept its history as it is, but only if no newer copy of its store exists. Events that were only in the newer copy will be lost. When the node is ready, stop it with Ctrl-C, and start it as usual:',
       ...(this.#data === undefined ? ['systemctl stop synod'] : []),
       `${this.#data === undefined ? serviceRun : ''}synod node --config ${this.#configFile(id)} --keep-history`,
     )
   }
 
-  #startAll(what = '`synod start` restarts a node that has ended. If it does not, end it with Ctrl-C, and start it again:'): Step {
+  #startAll(what = '`synod start` restarts a node that has exited. If it does not, stop the cluster with Ctrl-C, and start it again:'): Step {
     return { what, commands: [this.#startCommand] }
   }
 

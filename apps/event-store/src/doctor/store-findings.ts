@@ -14,28 +14,28 @@ interface Explained {
 const explained: Readonly<Record<string, Explained>> = {
   wiped: {
     name: 'storeLost',
-    what: 'has an empty store, and takes no part.',
+    what: 'has an empty store, and takes no part in consensus.',
     meaning:
-      'Its disk was lost, or it is connected to a wrong database or volume. As long as it takes no part, the others cannot afford to lose a node.',
+      'Its disk was lost, or it is connected to the wrong database or volume. Until it rejoins, the others cannot afford to lose a node.',
     steps: ({ id }, site) => [
       { what: `If the store of ${id} still exists, connect the node to it, and restart the node.`, commands: [] },
       site.change(
-        `if the store is lost, let ${id} learn from the others, and get a new vote, while clients append:`,
+        `if the store is lost, let ${id} catch up from the others and get a new vote. Clients can keep appending:`,
         `members replace ${id}`,
       ),
     ],
   },
   foreign: {
     name: 'foreignStore',
-    what: 'is connected to a store that belongs to another node or cluster, and takes no part.',
+    what: 'is connected to a store that belongs to another node or cluster, and takes no part in consensus.',
     meaning: 'Its connection string, its volume or its id is wrong. Nothing was changed in that store.',
     steps: ({ id }, site) => [site.correct(id, 'correct the connection string, and restart the node:')],
   },
   diverged: {
     name: 'diverged',
-    what: 'has applied other events than the majority, and takes no part.',
+    what: 'has applied different events from the majority, and takes no part in consensus.',
     meaning:
-      'A disk lost writes that it had confirmed, or an old copy was restored unnoticed. Until the node is replaced, the others cannot afford to lose a node.',
+      'A disk lost writes that it had confirmed, or an old copy was restored without the node noticing. Until the node is replaced, the others cannot afford to lose a node.',
     steps: (node, site, other) => [
       ...(other === undefined
         ? []
@@ -47,14 +47,14 @@ const explained: Readonly<Record<string, Explained>> = {
     name: 'setBack',
     what: 'has lost writes that it had acknowledged, because its store is an older copy or its end was damaged.',
     meaning:
-      'The node learns them from the others, and gets its vote back automatically as soon as a majority of the others serves. But something is wrong with its disk, or somebody restored a backup of its database.',
+      'The node recovers those writes from the others, and gets its vote back automatically as soon as a majority of the others are serving. But something is wrong with its disk, or somebody restored a backup of its database.',
     steps: ({ id }, site) => [site.on(id, 'look for disk errors:', 'journalctl --dmesg --priority err --lines 20')],
   },
   learning: {
     name: 'noVote',
     what: 'has no vote, and only follows the others.',
     meaning: 'Its store is new, or it cannot load the consensus package.',
-    steps: ({ id }, site) => [site.change('give it its vote back:', `members replace ${id}`)],
+    steps: ({ id }, site) => [site.change('give the node its vote back:', `members replace ${id}`)],
   },
   unavailable: {
     name: 'notServing',
@@ -92,6 +92,6 @@ function explainPassing({ state }: ObservedNode): Explained | undefined {
     name: 'notServing',
     what,
     meaning: 'This takes a few seconds, or longer if the node needs a snapshot.',
-    steps: (_node, site) => [{ what: 'Wait until the node serves:', commands: [site.synod('status')] }],
+    steps: (_node, site) => [{ what: 'Wait until the node is serving:', commands: [site.synod('status')] }],
   }
 }

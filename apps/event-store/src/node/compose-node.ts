@@ -192,7 +192,7 @@ function createKeyStore(config: NodeConfig, configFile: string): KeyStore | unde
  * a restored cluster could never read its personal data again.
  */
 function noKeyStore(configFile: string): KeyStore {
-  const why = `${configFile}: journal: the backup has keys of personal data, and these are kept in the folder of the journal: turn it on`
+  const why = `${configFile}: journal: the backup has keys for personal data, which are kept in the journal folder: turn the journal on`
   return {
     load: () => Promise.resolve(new Map()),
     save: () => Promise.reject(new ConfigError('config_invalid', why)),

@@ -304,7 +304,7 @@ async function stop(
   const elapsed = (): number => Math.round(performance.now() - begun)
   log.event('stopping', { why }, `stopping: ${why}`)
   const cut = setTimeout(() => {
-    log.event('stopCut', { milliseconds: elapsed() }, 'the shutdown takes too long and is cut short; everything acknowledged is durable')
+    log.event('stopCut', { milliseconds: elapsed() }, 'shutdown timed out, exiting now; everything acknowledged is durable')
     process.exit(exitCodes.ok)
   }, stopMillisecondsMax)
   life.stopping()

@@ -87,7 +87,7 @@ export class ScheduledBackups {
         signal,
         ask: async (request) => {
           const answer = await this.#node.answerSnapshot(request)
-          if (answer === undefined) throw new Error(`${this.#node.id} takes no part, or is busy`)
+          if (answer === undefined) throw new Error(`${this.#node.id} is not taking part in the cluster, or is busy`)
           return answer
         },
       })
@@ -97,7 +97,7 @@ export class ScheduledBackups {
     } catch (error) {
       if (signal.aborted) return false
       this.#failure = (error as Error).message
-      this.#log.event('backupFailed', { why: this.#failure }, `no backup: ${this.#failure}`)
+      this.#log.event('backupFailed', { why: this.#failure }, `the backup failed: ${this.#failure}`)
       return false
     }
   }

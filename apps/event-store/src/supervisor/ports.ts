@@ -37,7 +37,7 @@ export async function reserveNodePorts(host: string, first: number, nodes: reado
   const wanted = nodes.flatMap((id, index) => [
     { at: host, port: first + index, what: `node ${id}` },
     { at: host, port: transportPort(first + index), what: `the transport of node ${id}` },
-    { at: operatingHost, port: operatingPort(first + index), what: `operating node ${id}` },
+    { at: operatingHost, port: operatingPort(first + index), what: `the operating listener of node ${id}` },
   ])
   if (wanted.some(({ port }) => port > 65_535)) throw new StartError(`--port ${first}: ${nodes.length} nodes would need ports above 65535`)
   for (const { at, port, what } of wanted) await requireFreePort(at, port, what)

@@ -62,10 +62,10 @@ export class SupervisedNats {
       await server?.exited
       await server?.stop() // cleans up what the server left behind
       if (this.#stopping.signal.aborted) return
-      if (!restarts) return report('NATS has ended and is not restarted; without it, the nodes cannot reach each other')
+      if (!restarts) return report('NATS has exited and will not be restarted; without it, the nodes cannot reach each other')
       const endedSoon = performance.now() - startedAt < endedSoonMilliseconds
       const wait = restart.next(endedSoon)
-      report(`NATS has ended; restarting it in ${wait / 1000} s`)
+      report(`NATS has exited; restarting it in ${wait / 1000} s`)
       await restart.wait()
       server = await this.#startAgain()
     }

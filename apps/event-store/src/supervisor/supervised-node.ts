@@ -83,7 +83,7 @@ export class SupervisedNode {
     if (child !== undefined && isAlive(child)) {
       child.kill('SIGTERM')
       const timer = setTimeout(() => {
-        this.#options.report(`${this.id}: it did not stop within ${stopMillisecondsMax / 1000} s and is killed`)
+        this.#options.report(`${this.id}: it did not stop within ${stopMillisecondsMax / 1000} s; killing it`)
         child.kill('SIGKILL')
       }, stopMillisecondsMax)
       await this.#running
@@ -121,7 +121,7 @@ export class SupervisedNode {
   #onPostgresExit(): void {
     this.#postgresStarting = undefined
     if (this.#stopping.signal.aborted || !this.#options.restarts || this.#running === undefined) return
-    this.#options.report(`${this.id}: its Postgres has ended; restarting it`)
+    this.#options.report(`${this.id}: its Postgres has exited; restarting it`)
     this.database().catch((error: Error) => this.#options.report(`${this.id}: its Postgres did not start: ${error.message}`))
   }
 
@@ -137,7 +137,7 @@ export class SupervisedNode {
       if (this.#stopping.signal.aborted) return
       if (!this.#options.restarts || ended.code === exitCodes.nodeRefused) {
         this.#over = ended.why
-        this.#options.report(`${this.id}: ${ended.why}; it is not restarted`)
+        this.#options.report(`${this.id}: ${ended.why}; it will not be restarted`)
         return
       }
       const failedSoon = ended.code !== undefined && performance.now() - startedAt < failedSoonMilliseconds
@@ -166,7 +166,7 @@ export class SupervisedNode {
       })
       child.once('error', (error) => resolve({ code: exitCodes.failure, why: `cannot be started: ${error.message}` }))
       child.once('exit', (code, signal) => {
-        const how = code === null ? `was killed by ${signal}` : `ended with ${code}`
+        const how = code === null ? `was killed by ${signal}` : `exited with code ${code}`
         resolve({
           ...(code !== null && { code }),
           why: failure === undefined ? `${how} (its log: ${this.#logFile})` : `${how}: ${failure}`,

@@ -246,7 +246,7 @@ export class Supervisor {
           lockFolder(file).release()
         } catch (error) {
           if (!(error instanceof ServerError) || performance.now() > deadline) {
-            throw new StartError(`a node of an earlier start is still running: ${(error as Error).message}`, { cause: error })
+            throw new StartError(`a node from an earlier run is still running: ${(error as Error).message}`, { cause: error })
           }
           await sleep(50)
         }
@@ -307,7 +307,7 @@ function makeFolder(path: string): void {
     mkdirSync(path, { recursive: true })
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException
-    const what = code === 'EEXIST' || code === 'ENOTDIR' ? 'is not a folder, or is inside a file' : `cannot be created (${code})`
+    const what = code === 'EEXIST' || code === 'ENOTDIR' ? 'is not a folder, or part of its path is a file' : `cannot be created (${code})`
     throw new StartError(`the data folder ${path} ${what}: choose another one with SYNOD_DATA`, { cause })
   }
 }

@@ -41,7 +41,7 @@ export async function startCluster({ nodes = 3 }: StartClusterOptions = {}): Pro
     await ended
   }
   const first = (once(child, 'message') as Promise<[ClusterMessage]>).then(([message]) => message)
-  const message = await Promise.race([first, ended.then(() => ({ failure: 'its process has ended' }))])
+  const message = await Promise.race([first, ended.then(() => ({ failure: 'its process has exited' }))])
   if ('failure' in message) {
     await stop()
     throw new Error(`the cluster did not start:\n${message.failure}`)

@@ -60,7 +60,7 @@ test('appends, subscriptions and consumers continue when the token is replaced',
 test('an operation without its right fails at once, and says which right is missing', async () => {
   const refused = client.append('invoice-1', { type: 'Added', data: 1 })
   await expect(refused).rejects.toThrow(ForbiddenError)
-  await expect(refused).rejects.toThrow('orders may not append to stream "invoice-1": its rights lack a beginning of its name in "append"')
+  await expect(refused).rejects.toThrow('orders may not append to stream "invoice-1": its rights lack a matching prefix in "append"')
   await expect(client.streamInfo('invoice-1')).rejects.toThrow(ForbiddenError)
   await expect(client.subscribe({ stream: 'invoice-1' })[Symbol.asyncIterator]().next()).rejects.toThrow(ForbiddenError)
 })

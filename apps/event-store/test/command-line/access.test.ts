@@ -109,7 +109,10 @@ test('rights are added, tokens replaced and names removed, and everything else i
       'orders  1 token  read ["order-","invoice-"]  append ["order-"]  requestsPerSecond 500  monitor true\n',
   )
   expect(await access('revoke', 'orders')).toMatchObject({ code: 0 })
-  expect(await access('token', 'orders')).toMatchObject({ code: 1, err: expect.stringContaining('has no "orders", but admin: create it') })
+  expect(await access('token', 'orders')).toMatchObject({
+    code: 1,
+    err: expect.stringContaining('has no name "orders", only admin: create it'),
+  })
 })
 
 test('a change that no node would accept leaves the file as it is', async () => {

@@ -25,7 +25,7 @@ describe('usage errors', () => {
     [['append', 's', 'T', '1', '--id', 'seven'], /id must be a UUID/],
     [['append', 's', 'T', '--skip', '3'], /--skip is only for JSON lines/],
     [['append', '--expected', 'any', '--tag', 'a'], /--tag, --expected are only for a single event/],
-    [['read', 's', '--tag', 'x'], /--tag filters all events: leave out the stream/],
+    [['read', 's', '--tag', 'x'], /--tag works only across all streams: leave out the stream/],
     [['streams', 'inof', 's'], /Did you mean info\?/],
     [['streams', 'metadata', 's', '--clear', '--max-age', '5'], /--clear removes all metadata: give it without other options/],
     [['streams', 'metadata', 's', '--custom', '[]'], /--custom must be a JSON object/],

@@ -69,7 +69,7 @@ describe('a node’s configuration', () => {
       /: peers\.n1\.addres: no such key; did you mean peers\.n1\.address\?/,
     ],
     [{ ...good, limits: { bodyBytes: 1 } }, /: limits\.bodyBytes: no such key; did you mean limits\.bodyBytesMax\?/],
-    [{ ...good, zzzzzzzzzzzz: 1 }, /: zzzzzzzzzzzz: no such key; known here: id, cluster/],
+    [{ ...good, zzzzzzzzzzzz: 1 }, /: zzzzzzzzzzzz: no such key; valid keys: id, cluster/],
     [{ ...good, http: { port: 'x' } }, /: http\.port: /],
     [{ ...good, http: { port: 0 } }, /: http\.port: /],
     [{ ...good, id: 'N 1' }, /: id: must be 1 to 64 characters/],

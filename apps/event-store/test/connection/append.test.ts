@@ -220,7 +220,7 @@ test('bytes in flight share a limit with HTTP, and are released', async () => {
   first.send(append(1, { records: [record('x'.repeat(9_000))] }))
   await vi.waitFor(() => expect(own.store.appends).toHaveLength(1))
   first.send(append(2, { records: [record('x'.repeat(9_000))] }), append(3))
-  const why = { code: 'busy', message: 'this node is handling too many bytes of requests: try again' }
+  const why = { code: 'busy', message: 'this node has too much request data in flight: try again' }
   expect(await first.next('refused')).toMatchObject({ request: 2, ...why })
   expect(await first.next('refused')).toMatchObject({ request: 3, ...why })
   expect(await post(`${own.url}/streams/s`, body)).toMatchObject({ status: 503, body: why })

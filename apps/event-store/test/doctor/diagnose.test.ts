@@ -64,7 +64,7 @@ function group(name: string, changed: Partial<ObservedCluster['groups'][number]>
 
 const found = (observed: ObservedCluster): string[] => diagnose(observed).map(({ name, about = 'all' }) => `${name} ${about}`)
 const commands = ({ steps }: Finding): string[] => steps.flatMap((step) => step.commands)
-const unavailable = { state: 'unavailable', why: 'no quorum of the cluster answers this node' }
+const unavailable = { state: 'unavailable', why: 'this node cannot reach a quorum of the cluster' }
 const linksTo = (peer: string, link: Partial<Checkup['links'][number]>): Checkup['links'] => [
   { peer, addresses: [addressOf(peer)], isUp: false, ...link },
 ]

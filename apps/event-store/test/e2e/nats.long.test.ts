@@ -89,7 +89,7 @@ describe('nodes that communicate over NATS', { timeout: 180_000 }, () => {
     await more(20)
     const killed = await running.killNats()
     await more(20)
-    expect(running.printed).toMatch(/NATS has ended; restarting it in 0\.2 s/)
+    expect(running.printed).toMatch(/NATS has exited; restarting it in 0\.2 s/)
     const stopped = await running.killNats('SIGSTOP')
     expect(stopped).not.toBe(killed)
     // Wait longer than it takes the stopped server to miss two probes, so that every node disconnects from it.

@@ -47,7 +47,7 @@ test('a new cluster has the events, streams and groups that the old one had at a
   await client.append('later', { type: 'After', data: 1 })
   expect(await runSynod(['backup', folder], urlsOf(original))).toMatchObject({
     code: 0,
-    out: expect.stringMatching(/has all events up to position 303: \d+ (bytes|MiB) were new/) as string,
+    out: expect.stringMatching(/has all events up to position 303: \d+ (bytes|MiB) added in/) as string,
   })
 
   // The original cluster keeps running, and the new one must not connect to it.
@@ -100,11 +100,11 @@ test('a node takes backups on its own when they are due, and reports how old the
 
   const silent = { id: 'n2', answerSnapshot: () => Promise.resolve(undefined) }
   const failing = new ScheduledBackups({ ...options, folder: `${path}-2` }, '/node.json', silent, log, 0)
-  await expect.poll(() => lines.at(-1)).toMatch(/^backupFailed .*n2 takes no part, or is busy/)
+  await expect.poll(() => lines.at(-1)).toMatch(/^backupFailed .*n2 is not taking part in the cluster, or is busy/)
   expect(failing.status).toEqual({
     folder: `${path}-2`,
     everyMinutes: 60,
-    failure: expect.stringMatching(/n2 takes no part, or is busy/) as string,
+    failure: expect.stringMatching(/n2 is not taking part in the cluster, or is busy/) as string,
   })
   await failing.stop()
 })

@@ -49,7 +49,7 @@ async function mend(name: Finding['name']): Promise<void> {
 test('a node is down, has lost its store, or has moved, and then two are down', { timeout: 180_000 }, async () => {
   expect(await runSynod(['doctor'], urls)).toMatchObject({
     code: 0,
-    out: expect.stringMatching(/is healthy: 3 nodes serve, and n\d leads\n$/) as string,
+    out: expect.stringMatching(/is healthy: 3 nodes are serving, and n\d is the leader\n$/) as string,
   })
   await machines.stop('n3')
   expect(await names()).toEqual(['nodeDown: n3'])

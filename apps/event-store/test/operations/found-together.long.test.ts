@@ -33,7 +33,7 @@ test('nodes with empty databases found a cluster when all of them run, and never
   for (const id of machines.ids)
     await machines.until(`${id} to found nothing`, async () =>
       (await (await fetch(`${machines.url(id)}/health/ready`)).text()).includes(
-        `${id} founds no new cluster, because it has lost its store`,
+        `${id} will not found a new cluster, because it has lost its store`,
       ),
     )
 })

@@ -16,7 +16,7 @@ async function firstPort(): Promise<number> {
 test.each([
   [1, 'node n2'],
   [51, 'the transport of node n2'],
-  [101, 'operating node n2'],
+  [101, 'the operating listener of node n2'],
 ])('if the port %i above the first is taken, the error says that it is for %s', async (above, what) => {
   const first = await firstPort()
   await using stranger = createServer().listen(first + above, host)

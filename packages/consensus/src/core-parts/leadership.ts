@@ -162,7 +162,7 @@ export class Leadership<M, L extends LeadershipState> {
       if (confirmed === undefined) break
       for (const origin of confirmed.origins) this.#port.answerRead(origin, decidedThrough)
     }
-    if (leading.handOverAt !== undefined && (isIdle || clock.now >= leading.handOverAt)) this.#handOver(leading, 'asked to')
+    if (leading.handOverAt !== undefined && (isIdle || clock.now >= leading.handOverAt)) this.#handOver(leading, 'on request')
   }
 
   /** Stops accepting offers and reads. Steps down when all proposed entries are decided, or after `drainMs`. */

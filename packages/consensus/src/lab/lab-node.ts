@@ -236,7 +236,7 @@ export class LabNode<M> {
         this.hooks.onPersist(this)
         return
       case 'send': {
-        if (effect.to.includes(this.id) || effect.to.length === 0) throw new Error(`sends to ${effect.to.join()}`)
+        if (effect.to.includes(this.id) || effect.to.length === 0) throw new Error(`invalid recipients: [${effect.to.join()}]`)
         const packets = effect.to.map((to) => ({ from: this.id, to, message: effect.message }))
         const after = effect.reveals === 'nothing' ? 0 : this.#lastToken
         if (after > this.#durable) this.#held.push({ after, packets })

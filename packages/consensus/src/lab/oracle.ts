@@ -34,6 +34,6 @@ export class Oracle<M> {
   }
 
   onReadAt(index: Index, deliveredBefore: Index): void {
-    if (index < deliveredBefore) throw new Error(`a read at ${index} that began after ${deliveredBefore} was delivered`)
+    if (index < deliveredBefore) throw new Error(`a read got index ${index}, but began after index ${deliveredBefore} was delivered`)
   }
 }

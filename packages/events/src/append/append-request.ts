@@ -117,7 +117,7 @@ function checkCondition(condition: AppendCondition, limits: EventLimits): Condit
   if (typeof condition !== 'object' || condition === null) throw invalid(`condition must be an object, not ${describe(condition)}`)
   const { failIfEventsMatch, after = 0 } = condition
   if (!Number.isSafeInteger(after) || after < 0)
-    throw invalid(`after of the condition must be a position (an integer from 0 to 2^53 - 1), not ${describe(after)}`)
+    throw invalid(`condition.after must be a position (an integer from 0 to 2^53 - 1), not ${describe(after)}`)
   const items: unknown = (failIfEventsMatch as typeof failIfEventsMatch | null | undefined)?.items
   if (!Array.isArray(items) || items.length === 0)
     throw invalid('failIfEventsMatch must be {items: […]} with at least one item; an item without types and tags matches every event')
@@ -137,7 +137,7 @@ function checkVisible(visible: readonly EventPlace[], limits: EventLimits): read
     checkStreamName(place.stream, limits)
     checkInteger('the revision of an event in visible', place.revision)
     checkInteger('the position of an event in visible', place.position)
-    if (place.position === 0) throw invalid('the position of an event in visible must be at least 1, because positions begin there')
+    if (place.position === 0) throw invalid('the position of an event in visible must be at least 1, because positions are counted from 1')
   }
   return visible
 }
@@ -186,7 +186,7 @@ function hasId(record: Bytes): boolean {
 /** Validates the event, and returns its size in bytes. */
 function checkEvent(body: RecordBody, at: number, limits: EventLimits): number {
   const { type, data, contentType, metadata, metadataContentType, tags, subject, principal } = body
-  if (principal !== undefined) throw invalid(`event ${at} names a principal: leave that to the node`)
+  if (principal !== undefined) throw invalid(`event ${at} must not have a principal, because the node sets it`)
   let bytes = checkText(`type of event ${at}`, type, limits.typeBytesMax)
   if (type === '') throw invalid(`type of event ${at} must not be empty`)
   refuseSystemName(`type of event ${at},`, type)

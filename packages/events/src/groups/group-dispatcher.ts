@@ -307,7 +307,7 @@ export class GroupDispatcher implements EventSource {
   #onSettled(verdict: GroupVerdict, settlement: GroupSettlement): void {
     if (verdict.result === 'settled' && verdict.refused.length > 0) {
       const { group } = this.#options
-      const what = `partitions ${verdict.refused.join(', ')} of group ${group} refused a settlement of generation ${verdict.generation}`
+      const what = `group ${group} could not record the progress of partitions ${verdict.refused.join(', ')} in generation ${verdict.generation}`
       this.end(new EventStoreError('unavailable', `${what}: consume again`))
       return
     }

@@ -110,7 +110,7 @@ function whyStuckElsewhere(view: GroupView, partition: number, { progress, now, 
   if (since === undefined || now - since < stillMs) return undefined
   const member = view.members.get(view.owners[partition] ?? '')
   const node = instances.get(member?.instance ?? '')?.node ?? ''
-  return `no progress for ${Math.round((now - since) / 1000)} s: its consumer is on node ${node}, which knows why`
+  return `no progress for ${Math.round((now - since) / 1000)} s: its consumer is on node ${node}, so ask that node for the reason`
 }
 
 function slowest(partitions: readonly PartitionStatus[]): PartitionStatus | undefined {

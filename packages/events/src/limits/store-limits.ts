@@ -41,7 +41,7 @@ export class StoreLimits implements ClusterLimitsControl {
 /** Returns a description of what is wrong with the limits, or undefined if they are valid. */
 function problemWith(limits: Readonly<Record<string, unknown>>): string | undefined {
   for (const [name, value] of Object.entries(limits)) {
-    if (!isClusterLimit(name)) return `there is no limit ${JSON.stringify(name.slice(0, 64))} for a cluster`
+    if (!isClusterLimit(name)) return `${JSON.stringify(name.slice(0, 64))} is not the name of a cluster limit`
     const most = clusterLimitsMax[name]
     if (!Number.isInteger(value) || (value as number) < 1 || (value as number) > most) return `${name} must be an integer from 1 to ${most}`
   }

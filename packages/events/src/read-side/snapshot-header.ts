@@ -25,7 +25,7 @@ export function checkSnapshotHeader(header: Bytes, form: string, settings: strin
   if (found.form !== form)
     throw new ReadSideError(
       'unknown_version',
-      `a peer's snapshot is for a read side of the form "${found.form}", but this one takes "${form}": run the same build and kind of read side on both nodes`,
+      `a peer's snapshot has the format "${found.form}", but this read side needs "${form}": run the same build and kind of read side on both nodes`,
     )
   if (found.settings !== settings)
     throw new ReadSideError(

@@ -94,7 +94,7 @@ function slicesOf(found: readonly Found[]): MergedSlices {
 
 function recorded({ stream, revision, position, slot, offset, length }: Found, record: Bytes): RecordedEvent {
   if (isRecord(record)) return { stream, revision, position, record }
-  throw new ReadSideError('damaged', `event ${position} is not at offset ${offset} of slot ${slot} with ${length} bytes: ${rebuildHint}`)
+  throw new ReadSideError('damaged', `event ${position} (${length} bytes) is not at offset ${offset} of slot ${slot}: ${rebuildHint}`)
 }
 
 /**

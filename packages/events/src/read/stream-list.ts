@@ -188,6 +188,6 @@ export function parseChangePlace(cursor: string): ChangePlace {
   const [head = -1, through = 0, left = 0] = numbers
   if (through <= head && numbers.every(Number.isSafeInteger)) return { head, through, left }
   throw invalid(
-    `cursor is ${JSON.stringify(cursor.slice(0, 64))}, but must be the cursor of the previous page, which had the same order and prefix`,
+    `cursor is ${JSON.stringify(cursor.slice(0, 64))}, but must come from the previous page of a list with the same order and prefix`,
   )
 }

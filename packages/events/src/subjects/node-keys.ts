@@ -126,7 +126,7 @@ export class NodeKeys {
     if (cached?.generation === generation) return cached.key
     const tree = this.#trees.get(this.#used ?? '')
     if (tree === undefined)
-      throw new EventStoreError('unavailable', 'this node is still getting the keys of personal data from the others: ask another node')
+      throw new EventStoreError('unavailable', 'this node is still fetching the keys for personal data from its peers: ask another node')
     const key = tree.key(leafOf(subject, generation))
     if (key === undefined) return undefined
     if (this.#cached.size >= cachedMax) this.#cached.clear()
@@ -149,7 +149,7 @@ export class NodeKeys {
     if (count * 2 > voters.length) return id
     throw new EventStoreError(
       'unavailable',
-      `only ${count} of ${voters.length} nodes can store the keys of personal data now: nothing was written; try again`,
+      `only ${count} of ${voters.length} nodes can store the keys for personal data right now: nothing was written; try again`,
     )
   }
 
@@ -238,7 +238,7 @@ export class NodeKeys {
     if (!this.#isLoaded || this.#isClosed) return undefined
     if (question.kind === 'hold') {
       if (this.#options.store === undefined) throw noPlace()
-      if (this.#used !== undefined) throw new Error('the cluster has keys already')
+      if (this.#used !== undefined) throw new Error('the cluster already has keys')
       await this.#hold(question.root)
       return new Uint8Array(0)
     }
@@ -347,6 +347,6 @@ function treeOf(pages: readonly TreePage[]): KeyTree {
 function noPlace(): EventStoreError {
   return new EventStoreError(
     'unavailable',
-    'this node has no place for the keys of personal data: give it a journal, whose folder also holds the keys (docs/personal-data.md)',
+    'this node has nowhere to store the keys for personal data: give it a journal, whose folder also holds the keys (docs/personal-data.md)',
   )
 }

@@ -90,7 +90,7 @@ async function restoreFile({ file, discard }: FileSnapshotsOptions, name: string
 async function readPage(handle: FileHandle, place: number, pageBytes: number): Promise<Bytes> {
   const page = new Uint8Array(pageBytes)
   const { bytesRead } = await handle.read(page, 0, pageBytes, place * pageBytes)
-  if (bytesRead === 0) throw new RangeError(`the copy has no page ${place}`)
+  if (bytesRead === 0) throw new RangeError(`the snapshot file has no page ${place}`)
   return page.subarray(0, bytesRead)
 }
 

@@ -119,5 +119,5 @@ function wrong(kind: SnapshotPart, place: number): SnapshotError {
 
 function refused(reply: SnapshotReply): SnapshotError {
   const why = reply.kind === 'unable' ? reply.why : reply.kind === 'gone' ? 'it no longer has it' : `it answered ${reply.kind}`
-  return new SnapshotError('unavailable', `a peer has sent no snapshot: ${why}`)
+  return new SnapshotError('unavailable', `a peer could not send its snapshot: ${why}`)
 }

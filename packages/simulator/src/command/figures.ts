@@ -73,7 +73,7 @@ const faults = {
   framesDoubled: 'frames duplicated',
   framesVeryLate: 'frames delayed for a long time',
   framesCut: 'frames lost at cut links',
-  framesAstray: 'frames between strange clusters',
+  framesAstray: 'frames that strayed into another cluster',
 } as const
 
 export function figuresText(figures: Figures): string {
@@ -93,16 +93,16 @@ export function figuresText(figures: Figures): string {
       `  retention: changes ${counts['changes of retention answered'] ?? 0}; reads ${counts['looks at what is kept'] ?? 0}; hidden events ${counts['hidden events'] ?? 0}; reclaimed pieces ${counts['pieces given back'] ?? 0}, reclaimed slots ${counts['slots given back'] ?? 0}`,
     )
     lines.push(
-      `  changes of the cluster that succeeded, of those requested: ${(['switch', 'replace', 'add', 'remove'] as const)
+      `  successful cluster changes: ${(['switch', 'replace', 'add', 'remove'] as const)
         .map((kind) => `${kind} ${counts[`changed: ${kind}`] ?? 0} of ${counts[`change: ${kind}`] ?? 0}`)
-        .join(', ')}; after the quorum was healed ${counts['changes after the healing'] ?? 0}, all of which had to succeed`,
+        .join(', ')}; changes after the quorum was healed ${counts['changes after the healing'] ?? 0}, all of which had to succeed`,
       `  upgrades finished ${counts['upgrades finished'] ?? 0}; commands in the format of the next version ${counts['commands of the next version'] ?? 0}`,
     )
     if (counts['specification events'] !== undefined)
       lines.push(
         `  replayed through the specification: ${counts['specification events']} events, ${counts['specification steps']} steps of the model`,
       )
-    lines.push(`  a healed quorum served after ${at(0.5)} s (median), ${at(0.99)} s (p99), ${at(1)} s (maximum)`)
+    lines.push(`  a healed quorum was serving again after ${at(0.5)} s (median), ${at(0.99)} s (p99), ${at(1)} s (maximum)`)
     lines.push(
       `  ${Object.entries(faults)
         .map(([name, text]) => `${text} ${of.counts[name] ?? 0}`)

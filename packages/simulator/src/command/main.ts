@@ -18,7 +18,7 @@ const command = new Command('simulate')
   .option('--from <number>', 'first seed (default: 1, or where the last run was interrupted)', whole)
   .option('--short', 'simulate only a quarter of the time per seed, which gives more seeds per hour')
   .option('--threads <count>', 'number of threads (default: one per core)', whole)
-  .option('--fault <name...>', 'plant these faults in the product, which must then fail; see docs/planted-faults.md', faultNames)
+  .option('--fault <name...>', 'plant these faults in the product; the run should then fail; see docs/planted-faults.md', faultNames)
   .option('--folder <path>', 'folder for traces and the saved progress', '.synod-simulate')
 
 command.parse()

@@ -74,7 +74,7 @@ export class SeedThread {
 }
 
 function endless({ mode, seed, isShort = false }: SeedTask, seedMsMax: number): SeedReport {
-  const message = `the seed did not end within ${seedMsMax / 1000} s of processor time: a loop in it never waits. Find the loop with a profiler`
+  const message = `the seed did not end within ${seedMsMax / 1000} s of processor time: it is stuck in a busy loop. Find the loop with a profiler`
   const violations = [{ kind: 'endless', message }] as const
   return {
     mode,

@@ -39,14 +39,14 @@ const formerVariable = 'SYNOD_CHAOS_FORMER'
 const width = Math.max(...faults.map(({ name }) => name.length))
 const options = new Command('chaos')
   .description('Runs three real nodes under load while faults happen, and checks what their clients saw (docs/reliability.md).')
-  .option('--minutes <n>', 'how long faults happen', positive, 5)
+  .option('--minutes <n>', 'how long to inject faults', positive, 5)
   .option('--faults <names>', 'only these faults, separated by commas (default: all)', faultsOf)
   .addOption(new Option('--protocol <name>', 'consensus protocol of the cluster').choices(Object.keys(protocols)).default('paxos'))
   .option('--seed <text>', 'repeat the faults of an earlier run in the same order (default: a new seed)', String(randomInt(1, 1_000_000)))
   .option('--upgrade-from <commit>', 'begin with this commit; the fault rolling-upgrade then upgrades the nodes to this build')
   .option('--keep', 'keep the data of the nodes even if nothing is wrong')
   .option('--markdown', 'print the table as Markdown')
-  .addOption(new Option('--plant <damage>', 'let one node damage its events, which must be noticed').choices(damageNames))
+  .addOption(new Option('--plant <damage>', 'make one node damage its events; the run must detect this').choices(damageNames))
   .addHelpText(
     'after',
     `
@@ -54,7 +54,7 @@ Faults:
 ${faults.map(({ name, does }) => `  ${name.padEnd(width)}  ${does}`).join('\n')}
 
 On Linux and as root, every node gets its own network and its own disk, which are gone when the command ends. Otherwise, only
-the faults of processes, clocks and files are possible.
+process, clock and file faults are possible.
 The exit code is 1 if anything was lost, duplicated, reordered or otherwise wrong; the logs and disks are then kept.
 
 Examples:

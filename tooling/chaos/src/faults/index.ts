@@ -15,7 +15,7 @@ const combined = [...processFaults, ...networkFaults, ...operationFaults.filter(
 const several: Fault = {
   needsIsolation: true,
   name: 'several',
-  does: 'two of the faults of processes, networks and clocks at the same time',
+  does: 'two process, network or clock faults at the same time',
   async run(strike) {
     const [one, other] = strike.dice.shuffled(combined)
     await Promise.all([one?.run(strike), other?.run(strike)])

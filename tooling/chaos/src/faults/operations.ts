@@ -46,7 +46,7 @@ export const operationFaults: readonly Fault[] = [
   },
   {
     name: 'replace-member',
-    does: 'one node loses everything, and members replace gives it a new store',
+    does: 'one node loses everything, and "synod members replace" gives it a new store',
     async run({ cluster, dice, struck }) {
       const machine = await follower(cluster, dice)
       struck()

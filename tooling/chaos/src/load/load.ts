@@ -82,7 +82,7 @@ export class Load {
    * rules out.
    */
   #watched(running: Promise<void>): Promise<void> {
-    return running.catch((error: unknown) => void this.history.surprises.push(`a client ended: ${(error as Error).stack ?? String(error)}`))
+    return running.catch((error: unknown) => void this.history.surprises.push(`client failed: ${(error as Error).stack ?? String(error)}`))
   }
 
   /** Takes one backup after another. A backup may fail during a fault, and the next one is then taken as usual. */

@@ -153,7 +153,7 @@ export class Cluster {
     for (const deadline = performance.now() + milliseconds; ; await sleep(100)) {
       const trouble = await this.trouble()
       if (trouble === undefined) return
-      if (performance.now() > deadline) throw new NotHealthyError(`${trouble}, ${milliseconds / 1000} s later`)
+      if (performance.now() > deadline) throw new NotHealthyError(`still not healthy after ${milliseconds / 1000} s: ${trouble}`)
     }
   }
 

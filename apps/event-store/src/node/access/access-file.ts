@@ -107,10 +107,10 @@ export class AccessFile implements Access {
     const name = clientOf(socket, this.#with.cluster)
     if (name === undefined)
       throw unauthenticated(
-        'this node asks who you are: send a token as Authorization: Bearer, or set SYNOD_TOKEN for synod and its client',
+        'this node requires authentication: send a token as Authorization: Bearer, or set SYNOD_TOKEN for synod and its client',
       )
     const known = this.#names.get(name)
-    if (known === undefined) throw unauthenticated(`the certificate of this client names ${name}, which the access file does not have`)
+    if (known === undefined) throw unauthenticated(`the certificate of this client is for ${name}, but that name is not in the access file`)
     return known.caller
   }
 
@@ -146,7 +146,7 @@ export class AccessFile implements Access {
       for (const [name, { caller }] of before) if (this.#names.get(name)?.caller !== caller) caller.end()
     } catch (error) {
       if (!(error instanceof ConfigError)) throw error
-      this.#seldom.say(`${error.message}. Until then, the former rights stay in force`)
+      this.#seldom.say(`${error.message}. The previous rights stay in force until this is fixed`)
     }
   }
 

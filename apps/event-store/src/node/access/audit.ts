@@ -38,20 +38,20 @@ export class Audit {
     this.#log.event(
       'denied',
       { ...asked, why, untold },
-      `denied ${what} to ${name === '' ? 'somebody unknown' : name} at ${address}: ${why}`,
+      `denied ${what} to ${name === '' ? 'an unknown caller' : name} at ${address}: ${why}`,
     )
   }
 
   #countOther(): void {
     if (this.#others++ > 0) return
     setTimeout(() => {
-      this.#log.event('deniedOthers', { requests: this.#others }, `denied ${this.#others} more requests, from too many others to name them`)
+      this.#log.event('deniedOthers', { requests: this.#others }, `denied ${this.#others} more requests, from too many callers to list`)
       this.#others = 0
     }, quietMilliseconds).unref()
   }
 
   operated(asked: Asked): void {
     const { name, address, what } = asked
-    this.#log.event('operated', asked, `${name === '' ? 'somebody' : name} at ${address} has done ${what}`)
+    this.#log.event('operated', asked, `${name === '' ? 'an unknown caller' : name} at ${address} performed ${what}`)
   }
 }

@@ -74,7 +74,7 @@ export class Caller {
   requireName(right: NamedRight, name: string): void {
     if (this.rights === undefined || covers(this.rights[right], name)) return
     const what = right === 'groups' ? 'consumer group' : 'stream'
-    throw this.#forbidden(`${actions[right]} ${what} ${JSON.stringify(name.slice(0, 256))}`, `a beginning of its name in "${right}"`)
+    throw this.#forbidden(`${actions[right]} ${what} ${JSON.stringify(name.slice(0, 256))}`, `a matching prefix in "${right}"`)
   }
 
   /** Requires a right to all streams. @throws HttpError 403 `forbidden` */

@@ -20,7 +20,7 @@ export function permittedGroups(groups: ConsumerGroups, caller: Caller, rights: 
     requireGroup(group)
     const status = await groups.get(group)
     if (!coversFilter(rights.read, status.definition.filter))
-      caller.requireAll('read', `use consumer group ${JSON.stringify(group)}, which delivers other streams, too`)
+      caller.requireAll('read', `use consumer group ${JSON.stringify(group)}, which delivers streams that it may not read`)
     return status
   }
   const requireEvents = (events: readonly RecordedEvent[]): void => {
@@ -30,7 +30,7 @@ export function permittedGroups(groups: ConsumerGroups, caller: Caller, rights: 
     async put(group, definition) {
       requireGroup(group)
       if (!coversFilter(rights.read, definition.filter ?? {}))
-        caller.requireAll('read', 'create a consumer group whose filter has no "prefixes" or "categories" that it may read')
+        caller.requireAll('read', 'create a consumer group whose filter is not limited to "prefixes" or "categories" that it may read')
       return groups.put(group, definition, { principal: caller.name })
     },
     async delete(group) {

@@ -102,7 +102,7 @@ class FrameAppends implements OpenRequest {
     if (requests.size >= limits.connectionRequestsMax) throw tooManyRequests(limits.connectionRequestsMax)
     this.#store ??= servingStore(this.#parts)
     this.#holdsBytes ||= bytes.take(this.#frameBytes)
-    if (!this.#holdsBytes) throw busy('this node is handling too many bytes of requests: try again')
+    if (!this.#holdsBytes) throw busy('this node has too much request data in flight: try again')
     const { signal } = this.#controller
     checkJson(message.writes, limits.jsonDepthMax)
     return this.#store.append(message, { signal })

@@ -100,7 +100,7 @@ export async function call(
   const result = await found.run(access, argument, jsonDepthMax, signal)
   // Only read-only methods can return such a large result, so the failed call has not changed anything.
   if (Buffer.byteLength(result) > resultBytesMax)
-    throw tooLarge(`the result is larger than ${resultBytesMax} bytes: ask over HTTP, or for less`)
+    throw tooLarge(`the result is larger than ${resultBytesMax} bytes: request less data, or use HTTP`)
   return result
 }
 

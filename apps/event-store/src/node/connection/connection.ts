@@ -102,7 +102,7 @@ export class Connection {
   onChunk(length: number): void {
     if (this.#isEnded) return this.#closing?.onChunk(length)
     this.#heardAt = this.#options.shared.clock.now
-    if (!this.#intake.onChunk(length)) this.#end('overloaded', 1013, 'this node is handling too many bytes of requests: try again')
+    if (!this.#intake.onChunk(length)) this.#end('overloaded', 1013, 'this node has too much request data in flight: try again')
   }
 
   announce(topology: Topology): void {
@@ -134,7 +134,7 @@ export class Connection {
   drop(kind: 'stalled' | 'silent'): void {
     if (this.#isEnded) return
     this.#isEnded = true
-    this.#options.onEnd(kind, kind === 'stalled' ? 'it reads no data' : 'it is silent')
+    this.#options.onEnd(kind, kind === 'stalled' ? 'the client stopped reading' : 'the client stopped responding')
     this.#outbox.close()
     this.#release()
     this.#webSocket.terminate()

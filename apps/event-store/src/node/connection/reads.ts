@@ -56,7 +56,7 @@ export class Reads {
     if (message.kind !== 'call') return 0
     const { length } = message.argument
     if (length > argumentLengthMax) throw tooLarge(`the argument has ${length} characters: at most ${argumentLengthMax} are allowed`)
-    if (!bytes.take(length)) throw busy('this node is handling too many bytes of requests: try again')
+    if (!bytes.take(length)) throw busy('this node has too much request data in flight: try again')
     return length
   }
 

@@ -12,21 +12,21 @@ export const auditShape = z
       .array(
         z.object({
           slot: integerFrom(1),
-          time: z.iso.datetime().exactOptional().describe('About when the change was requested.'),
-          principal: z.string().describe('The name of whoever asked for it. Empty if the log does not know.'),
+          time: z.iso.datetime().exactOptional().describe('The approximate time at which the change was requested.'),
+          principal: z.string().describe('The name of whoever requested the change. Empty if the log has no record of it.'),
           action: z.string().meta({ enum: [...requestedActions] }),
           names: z.array(z.string()).describe('The streams, or the consumer group.'),
         }),
       )
-      .describe('What was asked for, the newest first. It may have been refused.'),
-    from: integerFrom(1).describe('The slots from this one on have been looked at. To continue, pass it as `before`. 1 is the end.'),
+      .describe('The requested changes, newest first. Some may have been refused.'),
+    from: integerFrom(1).describe('The earliest slot that was searched. To continue, pass it as `before`. 1 means no slots are left.'),
     isReclaimed: z.boolean().describe('Whether the log before `from` was reclaimed, so that there is nothing more to find.'),
   })
   .meta({ id: 'Audit' })
 
 const query = z.object({
   before: integerParameter(1).exactOptional().describe('Look for changes before this slot. By default, begin at the end of the log.'),
-  stream: decoded(z.string()).exactOptional().describe('Only what concerns this stream, with the appends to it.'),
+  stream: decoded(z.string()).exactOptional().describe('Only changes to this stream, including appends.'),
 })
 
 export function auditRoute(app: App, node: NodeView): void {

@@ -20,7 +20,7 @@ export const checkupShape = z
           peer: z.string(),
           addresses: z.array(z.string()).describe('The addresses at which this node looks for the peer.'),
           isUp: z.boolean(),
-          why: z.string().exactOptional().describe('Why the two are not connected, although somebody answers there.'),
+          why: z.string().exactOptional().describe('Why the peer is not connected, although something answers at its address.'),
         }),
       )
       .describe('The connections to the other members. Empty if the transport does not count by peer.'),

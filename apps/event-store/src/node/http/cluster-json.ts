@@ -48,7 +48,7 @@ export const clusterShape = z
     caller: z
       .object({ name: z.string(), ...rightsShape.shape })
       .optional()
-      .describe('Who sends the request, and what he may do. Absent if the node does not ask.'),
+      .describe('The name and rights of the caller. Absent if the node does not require authentication.'),
     formats: z
       .object({ log: integerFrom(1), commands: integerFrom(1) })
       .describe('The newest formats of log entries and of commands that every voter knows, and that the cluster therefore uses.'),
@@ -110,7 +110,7 @@ const addedShape = z.strictObject({
 })
 
 const forcedShape = z.strictObject({
-  without: z.array(nodeId).max(15).optional().describe('Members to give up. Data that only they had is lost.'),
+  without: z.array(nodeId).max(15).optional().describe('Members to remove by force. Data that only they had is lost.'),
   switch: switchShape.optional(),
 })
 

@@ -49,7 +49,7 @@ export const recordedEventShape = z
     tags: z.array(z.string()),
     subject: z.string().exactOptional().describe('The person whom the data is about. Absent if the event has no subject.'),
     forgotten: z.literal(true).exactOptional().describe('In place of `data`, if the subject was forgotten.'),
-    principal: z.string().exactOptional().describe('The name of whoever appended the event. Absent if the cluster did not ask for it.'),
+    principal: z.string().exactOptional().describe('The name of whoever appended the event. Absent without access control.'),
     recordedAt: z.iso
       .datetime()
       .describe('The time of the append by the clock of the node that received it. For information only: do not order events by it.'),

@@ -228,7 +228,7 @@ function generalRefusal({ headers, httpVersion }: IncomingMessage, closing: bool
 }
 
 function unused(): never {
-  throw new Error('the routes declare zod shapes, and no shapes of answers')
+  throw new Error('routes must declare zod schemas, and no response schemas')
 }
 
 const noParameters = z.strictObject({})

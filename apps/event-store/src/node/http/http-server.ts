@@ -110,7 +110,7 @@ function operatedElsewhere({ id, operating }: NodeView): HttpError {
   return new HttpError(
     403,
     'operated_elsewhere',
-    `${id} is operated at ${operating}, not here: send the request there. A loopback address can only be reached from the node's own machine; see operating.host in docs/config.md`,
+    `${id} accepts operator requests at ${operating}, not here: send the request there. A loopback address can only be reached from the node's own machine; see operating.host in docs/config.md`,
     { operating },
   )
 }

@@ -18,7 +18,7 @@ export const revisionShape = integerFrom(0).describe('The place of the event in 
 export const positionShape = integerFrom(0).describe('The place of the event among all events, counted from 1 without gaps.')
 
 /** Text that can be encoded as UTF-8. It may be empty. */
-export const wellFormedShape = z.string('must be a string').refine((value) => value.isWellFormed(), 'has half of a surrogate pair')
+export const wellFormedShape = z.string('must be a string').refine((value) => value.isWellFormed(), 'contains an unpaired UTF-16 surrogate')
 
 export const textShape = wellFormedShape.min(1, 'must not be empty')
 

@@ -39,7 +39,7 @@ const codes = [...refusalCodes, 'change_refused', 'internal', 'method_not_allowe
 const errorShape = z
   .looseObject({
     code: z.enum(codes).describe('The error code. Codes do not change.'),
-    message: z.string().describe('What is wrong and what to do, for people.'),
+    message: z.string().describe('A human-readable explanation of what is wrong and what to do.'),
   })
   .meta({ id: 'Error' })
 

@@ -8,7 +8,7 @@ export const streamPath = z.object({ stream: z.string().min(1).describe('The nam
 export const snapshotPath = z.object({
   request: z
     .string()
-    .regex(/^([0-9a-f]{2}){1,64}$/, 'must be bytes in hexadecimal digits')
+    .regex(/^([0-9a-f]{2}){1,64}$/, 'must be hex-encoded bytes')
     .describe('The request in hexadecimal digits, as in packages/log/src/snapshot/snapshot-messages.ts.'),
 })
 export const groupPath = z.object({ group: z.string().min(1).describe('The name of the group, percent-encoded.') })

@@ -38,7 +38,7 @@ export class BodyReader {
     const refusalOf = (bytes: number): HttpError | undefined => {
       if (held + bytes > bodyBytesMax) return tooLarge(`the body is larger than ${bodyBytesMax} bytes: split the append`)
       if (this.#inFlight.fits(bytes)) return undefined
-      return busy('this node is handling too many bytes of requests: try again')
+      return busy('this node has too much request data in flight: try again')
     }
     const take = (bytes: number): HttpError | undefined => {
       const refusal = refusalOf(bytes)
@@ -104,7 +104,7 @@ function collect(request: IncomingMessage, take: (bytes: number) => HttpError | 
     }
     const onCut = (): void => {
       stop()
-      reject(invalidArgument('the request ended before its body did'))
+      reject(invalidArgument('the request ended before the whole body had arrived'))
     }
     const stalled = setTimeout(() => refuse(tooSlow(stallMilliseconds)), stallMilliseconds)
     request.on('data', onData)
@@ -123,7 +123,7 @@ function encodedAs(encoding: string): HttpError {
 }
 
 function tooSlow(milliseconds: number): HttpError {
-  return new HttpError(408, 'invalid_argument', `no data of the body arrived for ${milliseconds} ms: send it again`)
+  return new HttpError(408, 'invalid_argument', `the request body stalled for ${milliseconds} ms: send the request again`)
 }
 
 function discard(request: IncomingMessage, why: HttpError): HttpError {

@@ -33,8 +33,8 @@ const boundedThings: readonly BoundedThing[] = [
 ]
 
 export const heldMetrics: readonly SampledMetric[] = [
-  ...boundedMetrics('items', 'How many items', 'on their number'),
-  ...boundedMetrics('bytes', 'How many bytes', 'on their size'),
+  ...boundedMetrics('items', 'How many items', 'on synod_held_items'),
+  ...boundedMetrics('bytes', 'How many bytes', 'on synod_held_bytes'),
 ]
 
 function boundedMetrics(unit: 'items' | 'bytes', howMany: string, ofBound: string): SampledMetric[] {

@@ -27,7 +27,7 @@ export const sampledMetrics: readonly SampledMetric[] = [
   ...named,
   gauge(
     'synod_package_number',
-    'Every other number that a package counts for itself, under its own name. Depending on the number, it may also fall.',
+    'Internal counters of a package that have no metric of their own. Some of them can also decrease.',
     ['package', 'name'],
     ({ counters }) =>
       (['log', 'store', 'transport', 'machine', 'events', 'http', 'clients'] as const).flatMap((from) =>
