@@ -23,7 +23,7 @@ groups:
       - alert: SynodDamagedDisk
         expr: synod_damaged_slots_total > 0
         labels: { severity: ticket }
-        annotations: { summary: 'The disk of {{ $labels.instance }} has damaged its log. The node repairs it from its peers where it can' }
+        annotations: { summary: 'The log of {{ $labels.instance }} is damaged on disk. The node repairs it from its peers where it can' }
       - alert: SynodNodeDown
         expr: up{job="synod"} == 0
         for: 1m

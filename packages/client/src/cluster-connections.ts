@@ -241,7 +241,7 @@ export class ClusterConnections implements ConnectionOwner {
     this.#options.onDenied(
       hasToken
         ? `no node accepts the token of this client (${denial}): pass connect() a valid one (docs/security.md)`
-        : 'the nodes ask who you are: pass a token, as connect({ nodes, token }) (docs/security.md)',
+        : 'the nodes need a token: pass it as connect({ nodes, token }) (docs/security.md)',
     )
   }
 

@@ -107,5 +107,6 @@ export function refuseSystemName(what: string, name: string): void {
 export function refuseStreamName(stream: string): void {
   refuseSystemName('stream', stream)
   // Every URL library treats `.` and `..` as relative path segments, even if they are percent-encoded.
-  if (stream === '.' || stream === '..') throw invalid(`a stream cannot be named ${JSON.stringify(stream)}, because no URL can refer to such a stream`)
+  if (stream === '.' || stream === '..')
+    throw invalid(`a stream cannot be named ${JSON.stringify(stream)}, because no URL can refer to such a stream`)
 }

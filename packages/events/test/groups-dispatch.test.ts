@@ -264,7 +264,9 @@ test('every node reports a stuck partition, and the node of its consumer says wh
   await world.scheduler.run(1000)
   expect((await world.ask(statusOf(home, 'g'))).why).toBeUndefined()
   await world.scheduler.run(19_000)
-  expect((await world.ask(statusOf(home, 'g'))).why).toMatch(/^no progress for 1[0-9] s: its consumer is on node n2, so ask that node for the reason$/)
+  expect((await world.ask(statusOf(home, 'g'))).why).toMatch(
+    /^no progress for 1[0-9] s: its consumer is on node n2, so ask that node for the reason$/,
+  )
   expect((await world.ask(statusOf(node, 'g'))).why).toMatch(
     /^waiting for the answer to position 1, whose handler started (19|20)[0-9]{3} ms ago$/,
   )

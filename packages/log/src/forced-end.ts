@@ -72,7 +72,8 @@ export class ForcedEnd {
    */
   async apply({ without = [], to }: Force, signal: AbortSignal | undefined): Promise<Configuration> {
     const { self, epochs, scheduler, read, isUnavailable } = this.#options
-    if (without.includes(self)) throw new LogError('refused', `${self} cannot remove itself by force: send this request to a member that will remain`)
+    if (without.includes(self))
+      throw new LogError('refused', `${self} cannot remove itself by force: send this request to a member that will remain`)
     // If an election is under way, wait for its result. It may make a forced end unnecessary, because a new leader
     // recovers every acknowledged entry from the voters' stores.
     await until(scheduler, () => epochs.running.loglet.status().available || isUnavailable(), electionMs)
@@ -138,12 +139,12 @@ export class ForcedEnd {
     if (state?.incarnation !== incarnation)
       throw new LogError(
         'refused',
-        `${node} ${state === undefined ? 'does not answer' : 'has lost its store'}: start it with its old store, or remove it (without ${node}) and lose any events that only it has`,
+        `${node} ${state === undefined ? 'does not answer' : 'has lost its store'}: start it with its old store, or abandon it (--without ${node}) and lose any events that only it has`,
       )
     if (state.isAvailable)
       throw new LogError(
         'refused',
-        `${node} accepts appends: the epoch is still running there, so the appends that it acknowledges would be lost. Find out why ${self} is not taking part in that epoch. Remove ${node} (without ${node}) only if its history is the damaged one`,
+        `${node} accepts appends: the epoch is still running there, so the appends that it acknowledges would be lost. Find out why ${self} is not taking part in that epoch. Abandon ${node} (--without ${node}) only if its history is the damaged one`,
       )
     return state
   }

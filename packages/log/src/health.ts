@@ -13,11 +13,13 @@ const behindSlots = 256
 /** Returns the message for a log that has split into two branches. It tells the operator what decision to make. */
 function splitText(self: NodeId, { members, isOurs }: Split, isAvailable: boolean): string {
   const others = members.join(' and ')
-  const advice = `stop ${isOurs ? self : others}, give it an empty database, start it, and let it copy the log again`
+  const discarded = isOurs ? [self] : members
+  const commands = discarded.map((id) => `synod members replace ${id}`).join('; ')
+  const advice = `stop ${discarded.join(' and ')}, and start ${discarded.length === 1 ? 'it' : 'each'} with an empty database to copy the log again (${commands})`
   if (isOurs)
-    return `the epoch that ${self} ended by force continues at ${others}, so ${self} accepts no appends: the log is split, and one branch has to be discarded. To keep what ${others} acknowledged, ${advice} (synod members replace ${self}). To keep what ${self} has instead, stop ${others}`
+    return `the epoch that ${self} ended by force continues at ${others}, so ${self} accepts no appends: the log is split, and one branch has to be discarded. To keep what ${others} acknowledged, ${advice}. To keep what ${self} has instead, stop ${others}`
   if (isAvailable)
-    return `an epoch that continues here was ended by force at ${others}, which has events of its own: the log is split, and one branch has to be discarded. To keep what was acknowledged here, ${advice} (synod members replace ${members[0]})`
+    return `an epoch that continues here was ended by force at ${others}, which has events of its own: the log is split, and one branch has to be discarded. To keep what was acknowledged here, ${advice}`
   return `an epoch was ended by force at ${others} without ${self}, which still has its entries but serves no requests: give it an empty database, start it, and add it to the cluster again (synod members add ${self})`
 }
 

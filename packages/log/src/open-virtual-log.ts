@@ -29,7 +29,9 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
   const options = completeOptions(given)
   const { self, machine } = options
   if (options.keptSlotsMin !== undefined && machine.snapshots === undefined)
-    throw new RangeError('keptSlotsMin needs a state machine that supports snapshots: without them, no new node could join once old slots are gone')
+    throw new RangeError(
+      'keptSlotsMin needs a state machine that supports snapshots: without them, no new node could join once old slots are gone',
+    )
   const found = await openStore(options)
   if (found instanceof StoreError) return new AbsentLog(options, 'foreign', found.message)
   const { genesis: founding, boot } = found

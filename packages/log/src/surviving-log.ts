@@ -80,7 +80,7 @@ export async function readSurvivingLog(options: SurvivingLogOptions): Promise<Su
     if (hash !== undefined && !bytesEqual(hash, state.hash))
       throw new LogError(
         'refused',
-        `${node} and ${furthest} have applied different events: decide which of them is right, and remove the other one (without ${node}, or without ${furthest})`,
+        `${node} and ${furthest} have applied different events: decide which of them is right, and abandon the other one (--without ${node}, or --without ${furthest})`,
       )
   }
   const digests = [...above].map(

@@ -4,7 +4,7 @@ import { connect, type Client, type Upcasters } from '@synod/client'
 import { followUpEvents, project, react, sqliteStore } from '@synod/projections'
 import { startMemoryNode, type MemoryNode } from '@synod/testing'
 
-/** The event types of the current release. */
+/** The current events. */
 type CourseEvent =
   | { type: 'CourseOpened'; data: { seats: number; room: string } }
   | { type: 'StudentEnrolled' | 'StudentLeft'; data: { student: string } }

@@ -116,9 +116,9 @@ describe('addresses', () => {
     await counted(n3, { strangersRefused: 3 })
     n1.send('n2', Uint8Array.of(1))
     expect(n1.counters()).toMatchObject({ droppedUnreachable: 1 })
-    expect(warned.filter((message) => /n1 connected to .* to reach n2: n3 answers there: correct the address of n2/.test(message))).toHaveLength(
-      1,
-    )
+    expect(
+      warned.filter((message) => /n1 connected to .* to reach n2: n3 answers there: correct the address of n2/.test(message)),
+    ).toHaveLength(1)
     expect(warned.filter((message) => /n3 refused a connection .* by n1, which wanted to reach n2/.test(message))).toHaveLength(1)
     expect(warned).toHaveLength(2)
   })

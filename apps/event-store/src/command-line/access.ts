@@ -1,5 +1,6 @@
 /** The commands that create and change the access file, which says who may do what. They need no running node. */
 import { resolve } from 'node:path'
+import { counted } from '../counted.ts'
 import { exitCodes } from '../exit-codes.ts'
 import { everything } from '../node/access/rights.ts'
 import { createToken, hashOfToken } from '../node/access/token.ts'
@@ -60,7 +61,7 @@ export function list(options: AccessOptions): Promise<number> {
   return reporting(() => {
     for (const [name, { tokens = [], ...rights }] of Object.entries(AccessDocument.of(options.config).names)) {
       const given = Object.entries(rights).map(([right, value]) => `${right} ${JSON.stringify(value)}`)
-      const text = `${name}  ${tokens.length} token${tokens.length === 1 ? '' : 's'}  ${given.join('  ')}`
+      const text = `${name}  ${counted(tokens.length, 'token')}  ${given.join('  ')}`
       process.stdout.write(`${options.json === true ? JSON.stringify({ name, ...rights, tokens: tokens.length }) : printable(text)}\n`)
     }
   })

@@ -2,6 +2,7 @@
  * Tracks which lines of the input were appended, which were not and why, and how the user can resume. Formats the
  * result as text and as JSON.
  */
+import { counted } from '../counted.ts'
 import { exitCodes } from '../exit-codes.ts'
 import { describeError, exitCodeOf } from './describe-error.ts'
 import { printable } from './printable.ts'
@@ -88,9 +89,9 @@ export class AppendReport {
   }
 
   summary(seconds: number): string {
-    const events = `${this.#appended} ${this.#appended === 1 ? 'event' : 'events'}`
+    const events = counted(this.#appended, 'event')
     const upTo = this.#appended > 0 ? `, up to position ${this.#lastPosition}` : ''
-    const before = this.#alreadyThere > 0 ? `; ${this.#alreadyThere} were already there` : ''
+    const before = this.#alreadyThere > 0 ? `; ${this.#alreadyThere} ${this.#alreadyThere === 1 ? 'was' : 'were'} already there` : ''
     return `appended ${events} in ${seconds.toFixed(1)} s${upTo}${before}`
   }
 

@@ -2,6 +2,7 @@ import { constants, setPriority } from 'node:os'
 import { bytesToHex, type Bytes } from '@synod/codec'
 import { ServerError } from '@synod/local-servers'
 import { BackupFolder, SnapshotError, type BackupProgress } from '@synod/log'
+import { counted } from '../counted.ts'
 import { exitCodes } from '../exit-codes.ts'
 import { backUp, takeMeasured, type BackedUp } from '../node/back-up.ts'
 import { BackupArchive, standardStream } from './backup-archive.ts'
@@ -48,7 +49,7 @@ export function backup(path: string, { limit, keep, ...options }: BackupOptions)
       .finally(() => bar.stop())
     const size = bytes < mebibyte ? `${bytes} bytes` : `${Math.round(bytes / mebibyte)} MiB`
     const text = `${file} has all events up to position ${position}: ${size} added in ${seconds} s`
-    const more = deleted === 0 ? '' : `\ndeleted ${deleted} older backups`
+    const more = deleted === 0 ? '' : `\ndeleted ${counted(deleted, 'older backup')}`
     const line = isJson ? JSON.stringify({ backup: file, node: id, position, bytes, seconds, deleted }) : text + more
     if (isStream) process.stderr.write(`${line}\n`)
     else await run.output.line(line)

@@ -2,6 +2,7 @@
  * The subcommands of `groups`, except `consume`: they list, show, create, change, delete and repair consumer groups.
  */
 import type { GroupDefinition, GroupStatus, GroupSummary, PartitionStatus } from '@synod/client'
+import { counted } from '../counted.ts'
 import { EventColumns, eventJson, type TextEvent } from './event-lines.ts'
 import { toFilter, type FilterOptions } from './filter-options.ts'
 import { toJsonText } from './json-text.ts'
@@ -56,7 +57,8 @@ export function parkedEvents(group: string, options: ParkedCommandOptions): Prom
     for await (const { event: stored, partition, attempts, reason } of client.groups.parked(group, range)) {
       const event = stored as TextEvent
       const parkedJson = JSON.stringify({ partition, attempts, reason })
-      const why = reason === 'follows' ? 'follows a parked event with the same key' : `after ${attempts} attempts: ${printable(reason)}`
+      const why =
+        reason === 'follows' ? 'follows a parked event with the same key' : `after ${counted(attempts, 'attempt')}: ${printable(reason)}`
       const text = `${columns.line(event)}  ${why}`
       await output.line(options.json ? `{"event":${eventJson(event)},${parkedJson.slice(1)}` : text)
     }
@@ -66,9 +68,7 @@ export function parkedEvents(group: string, options: ParkedCommandOptions): Prom
 export function replayParked(group: string, positions: readonly bigint[], options: ClusterOptions): Promise<number> {
   return runCommand(options, async ({ client, output, signal }) => {
     const { replayed } = await client.groups.replay(group, { ...(positions.length > 0 && { positions }), signal })
-    await output.line(
-      options.json ? JSON.stringify({ group, replayed }) : `${replayed} parked event${replayed === 1 ? '' : 's'} will be delivered again`,
-    )
+    await output.line(options.json ? JSON.stringify({ group, replayed }) : `${counted(replayed, 'parked event')} will be delivered again`)
   })
 }
 
@@ -90,7 +90,7 @@ async function printStatus({ output }: CommandRun, status: GroupStatus, isJson: 
   if (isJson) return output.line(toJsonText(status))
   await output.line(summaryLine(status))
   for (const { consumer, node, partitions } of status.consumers) {
-    await output.line(`  consumer ${printable(consumer)} at ${printable(node)}: ${partitions} partition${partitions === 1 ? '' : 's'}`)
+    await output.line(`  consumer ${printable(consumer)} at ${printable(node)}: ${counted(partitions, 'partition')}`)
   }
   // Show only partitions with something to report, because listing all partitions would fill the screen. If the group
   // has no consumer, every partition has the same `why` as the summary line, so that alone is not worth reporting.
@@ -104,7 +104,7 @@ async function printStatus({ output }: CommandRun, status: GroupStatus, isJson: 
 
 function summaryLine({ group, generation, consumers, settled, lag, parked, why }: GroupSummary): string {
   const reason = why === undefined ? '' : `: ${printable(why)}`
-  const count = `${consumers.length} consumer${consumers.length === 1 ? '' : 's'}`
+  const count = counted(consumers.length, 'consumer')
   return `${printable(group)}  generation ${generation}  ${count}  settled ${settled}  lag ${lag}  parked ${parked}${reason}`
 }
 

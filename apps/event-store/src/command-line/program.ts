@@ -109,7 +109,7 @@ function addAppendWrites(program: Command): void {
     .description('Appends to several streams, all or nothing, with checks and a condition, from a JSON document')
     .argument(
       '[file]',
-      'document {writes: [{stream, expected?, events}], checks?, condition?}, as for POST /append; - is standard input',
+      'document {writes: [{stream, expected?, events}], checks?, condition?, visible?}, as for POST /append; - is standard input',
       '-',
     )
     .addHelpText(

@@ -1,6 +1,7 @@
 /** The commands `streams info`, `streams metadata` and `streams delete`. */
 import type { Expected, StreamMetadata, StreamMetadataState } from '@synod/client'
 import { parseJsonExactly } from '@synod/codec'
+import { counted } from '../counted.ts'
 import { UsageError } from './command-errors.ts'
 import { EventColumns, eventJson } from './event-lines.ts'
 import { toJsonText } from './json-text.ts'
@@ -23,7 +24,7 @@ export function streamInfo(stream: string, options: StreamInfoOptions): Promise<
     await output.line(
       length === 0
         ? `no visible events: all are hidden, up to revision ${lastRevision}`
-        : `${length} event${length === 1 ? '' : 's'}, revisions ${firstRevision} to ${lastRevision}`,
+        : `${counted(length, 'event')}, revisions ${firstRevision} to ${lastRevision}`,
     )
     if (lastEvent !== undefined) await output.line(new EventColumns(process.stdout).line(lastEvent))
   })

@@ -1,3 +1,4 @@
+import { counted } from '../counted.ts'
 import type { Finding } from './finding.ts'
 import type { ObservedCluster } from './observe-cluster.ts'
 import { word, type Site } from './site.ts'
@@ -22,7 +23,7 @@ export function groupFindings({ groups }: ObservedCluster, site: Site): readonly
       findings.push({
         name: 'eventsParked',
         about: group,
-        what: `The group ${group} has set aside ${parked} event${parked === 1 ? '' : 's'} that its consumers could not handle.`,
+        what: `The group ${group} has set aside ${counted(parked, 'event')} that its consumers could not handle.`,
         meaning: `Later events with the same key wait behind them.${why === undefined ? '' : ` The group says: ${why}.`}`,
         steps: [
           { what: 'Look at the events and the reasons, and correct the consumer:', commands: [site.synod(`groups parked ${name}`)] },

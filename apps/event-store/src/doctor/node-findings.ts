@@ -2,6 +2,7 @@
  * Looks for signs of trouble on nodes that still work. Checks their disks, clocks, versions, backups, certificates and
  * progress.
  */
+import { counted } from '../counted.ts'
 import type { Finding, Step } from './finding.ts'
 import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'
 import { word, type Site } from './site.ts'
@@ -33,7 +34,7 @@ function behind({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
       {
         name: 'behind',
         about: id,
-        what: `${id} is ${slots} slots behind.`,
+        what: `${id} is ${counted(slots, 'slot')} behind.`,
         meaning: 'It was down or cut off and is catching up, or its disk or CPU is too slow for the load. Its local reads are stale.',
         steps: [
           { what: 'Watch the column "lag". After an outage, it falls on its own:', commands: [site.synod('status')] },

@@ -71,7 +71,8 @@ export class Site {
   }
 
   renewCertificate(id: string): Step {
-    if (this.#data !== undefined) return this.#startAll('`synod start` renews the certificate. Stop the cluster with Ctrl-C, and start it again:')
+    if (this.#data !== undefined)
+      return this.#startAll('`synod start` renews the certificate. Stop the cluster with Ctrl-C, and start it again:')
     return {
       what: `Renew it on the machine that has the key of the authority, and copy the file to ${id}. The node notices it within seconds:`,
       commands: [`synod certificates node ${id} --config ${this.#configFile(id)}`],
@@ -119,7 +120,9 @@ export class Site {
     )
   }
 
-  #startAll(what = '`synod start` restarts a node that has exited. If it does not, stop the cluster with Ctrl-C, and start it again:'): Step {
+  #startAll(
+    what = '`synod start` restarts a node that has exited. If it does not, stop the cluster with Ctrl-C, and start it again:',
+  ): Step {
     return { what, commands: [this.#startCommand] }
   }
 

@@ -7,6 +7,7 @@ import { closeSync, existsSync, fsyncSync, openSync, readFileSync, renameSync, w
 import { join } from 'node:path'
 import { syncFolder } from '@synod/local-servers'
 import { z } from 'zod'
+import { counted } from '../counted.ts'
 import { drawId } from '../config/drawn-id.ts'
 import { StartError } from './start-error.ts'
 
@@ -97,7 +98,7 @@ function refuseOther(data: string, found: ClusterFile, wanted: WantedCluster): v
   const { protocol, protocolOptions, nodes } = found
   if (wanted.nodes !== undefined && wanted.nodes !== nodes.length) {
     throw new StartError(
-      `${data} holds a cluster of ${nodes.length} nodes (${nodes.map(({ id }) => id).join(', ')}), not of ${wanted.nodes} (--nodes): ${help}`,
+      `${data} holds a cluster of ${counted(nodes.length, 'node')} (${nodes.map(({ id }) => id).join(', ')}), not of ${wanted.nodes} (--nodes): ${help}`,
     )
   }
   // Check the protocol only while the cluster is being founded. After that, it may have been switched, and only the

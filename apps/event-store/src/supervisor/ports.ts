@@ -52,6 +52,7 @@ export async function reserveNodePorts(host: string, first: number, nodes: reado
 export async function requireFreePort(host: string, port: number, what: string): Promise<void> {
   const why = await tryListen(port, host)
   if (why === undefined) return
-  const how = why === 'EADDRINUSE' ? 'is in use by another process' : `cannot be listened on (${why})`
-  throw new StartError(`port ${port} at ${host}, for ${what}, ${how}: stop that process, or choose other ports with --port`)
+  const problem =
+    why === 'EADDRINUSE' ? 'is in use by another process: stop that process, or' : `cannot be listened on (${why}): check --host, or`
+  throw new StartError(`port ${port} at ${host}, for ${what}, ${problem} choose other ports with --port`)
 }

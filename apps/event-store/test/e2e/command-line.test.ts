@@ -136,7 +136,7 @@ describe('a data folder', { timeout: 120_000 }, () => {
     expect(await cluster.stop('SIGINT')).toBe(0)
     const environment = { SYNOD_DATA: cluster.data }
     const size = await run(['start', '--nodes', '3'], environment)
-    expect(size.err).toMatch(/holds a cluster of 1 nodes .*not of 3 \(--nodes\)/)
+    expect(size.err).toMatch(/holds a cluster of 1 node .*not of 3 \(--nodes\)/)
     const mode = await run(['start', '--paxos', 'multi'], environment)
     expect(mode.err).toMatch(/"mode":"basic".*not with .*"mode":"multi"/)
     expect([size.code, mode.code]).toEqual([1, 1])

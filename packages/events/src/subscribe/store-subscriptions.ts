@@ -31,7 +31,8 @@ export class StoreSubscriptions {
     const { stream, from, afterPosition, filter } = options
     const { limits } = this.#parts
     if (stream !== undefined) checkStreamName(stream, limits)
-    if (stream !== undefined && filter !== undefined) throw invalid('a filter only applies to a subscription to all streams: give stream or filter, not both')
+    if (stream !== undefined && filter !== undefined)
+      throw invalid('a filter only applies to a subscription to all streams: give stream or filter, not both')
     if (from !== undefined) checkInteger('from', from)
     if (afterPosition !== undefined) checkInteger('afterPosition', afterPosition)
     if (from !== undefined && afterPosition !== undefined) throw invalid('give from or afterPosition, not both')
