@@ -79,9 +79,8 @@ export default defineConfig(({ mode }) => ({
     sequence: { sequencer: LongestFirst },
     // Tests start thousands of processes, so cache the compiled code for later processes.
     env: { NODE_COMPILE_CACHE: join(tmpdir(), 'node-compile-cache') },
-    // This number may exceed the number of cores. That is fine, because cluster tests spend most of their time waiting,
-    // and one worker is occupied with the simulation seeds.
-    maxWorkers: 3,
+    // There are more workers than the two cores of CI, because tests often wait. Long tests wait less.
+    maxWorkers: mode === 'long' ? 3 : 4,
     projects: projectsOf(mode),
   },
 }))

@@ -58,7 +58,7 @@ test('a certificate does not outlive its authority', async () => {
 })
 
 test('an existing authority is not replaced, and the authority of another cluster cannot issue certificates', async () => {
-  await expect(certificates.createAuthority(100)).rejects.toThrow(/authority.pem exists/)
+  await expect(certificates.createAuthority(100)).rejects.toThrow(/authority.pem already exists/)
   const other = new CertificateFolder({ folder, cluster: 'ab'.repeat(16) })
   await expect(other.issue('n1', 1)).rejects.toThrow(/authority.pem is the authority of URI:synod:\/\/5e5e/)
 })

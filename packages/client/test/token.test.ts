@@ -36,7 +36,7 @@ describe('a token', { concurrent: true }, () => {
       const failures = [client.append('a', event), client.streamInfo('a'), takeEvents(client.subscribe(), 1)].map(rejection)
       for (const error of await Promise.all(failures)) {
         expect(error).toBeInstanceOf(UnauthenticatedError)
-        expect((error as Error).message).toMatch(token === undefined ? /pass a token, as connect/ : /who are you\?\): pass connect/)
+        expect((error as Error).message).toMatch(token === undefined ? /need a token: pass it as connect/ : /who are you\?\): pass connect/)
       }
     }
   })

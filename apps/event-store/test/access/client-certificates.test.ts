@@ -58,7 +58,10 @@ test('a client has the rights of the name in its certificate', async () => {
 
 test('a client without one is refused, and so is an unknown name, another authority, and the certificate of a node', async () => {
   expect(await asked('/events')).toMatchObject({ status: 401 })
-  expect(await asked('/events', await shown('stranger'))).toMatchObject({ status: 401, message: expect.stringContaining('names stranger') })
+  expect(await asked('/events', await shown('stranger'))).toMatchObject({
+    status: 401,
+    message: expect.stringContaining('is for stranger'),
+  })
   const strangers = await TestCertificates.create()
   expect(await asked('/events', await shown('order service', strangers))).toMatchObject({ status: 401 })
   strangers.remove()

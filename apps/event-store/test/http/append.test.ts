@@ -325,7 +325,7 @@ describe('an append', () => {
     await once(socket, 'close')
     clearInterval(trickle)
     expect(answer).toMatch(/^HTTP\/1\.1 408 /)
-    expect(answer).toMatch(/"code":"invalid_argument".*send it again/)
+    expect(answer).toMatch(/"code":"invalid_argument".*send the request again/)
   })
 
   test('a request that arrives while the server closes gets an ordinary error', async () => {
