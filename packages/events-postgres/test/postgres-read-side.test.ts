@@ -1,9 +1,13 @@
 import { readSideConformance } from '@synod/events/conformance'
 import { postgresReadSide } from '@synod/events-postgres'
-import { testDatabase } from '@synod/local-servers'
+import { replaceTypeParsers, testDatabase } from '@synod/local-servers'
+import { beforeAll } from 'vitest'
 
 let schemas = 0
 let database: ReturnType<typeof testDatabase> | undefined
+
+// The read side may share its process with a library that changes how pg parses values, such as Emmett.
+beforeAll(replaceTypeParsers)
 
 readSideConformance('Postgres', async () => {
   // All cases share one database, and each has a schema of its own. This is faster, and shows that schemas do not

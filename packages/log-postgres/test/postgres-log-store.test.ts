@@ -1,10 +1,14 @@
 import { logStoreConformance } from '@synod/log/conformance'
 import { postgresLogStore } from '@synod/log-postgres'
-import { damageTable, testDatabase } from '@synod/local-servers'
+import { damageTable, replaceTypeParsers, testDatabase } from '@synod/local-servers'
+import { beforeAll } from 'vitest'
 import { run } from './store-fixture.ts'
 
 let database: ReturnType<typeof testDatabase> | undefined
 let disks = 0
+
+// The store may share its process with a library that changes how pg parses values, such as Emmett.
+beforeAll(replaceTypeParsers)
 
 logStoreConformance({
   name: 'Postgres',

@@ -1,3 +1,5 @@
+import { typeParsers } from './type-parsers.ts'
+
 /**
  * Checks the options of a store: a connection string, the name of a schema, and whole numbers. Absent options get their
  * defaults. If an option is invalid, throws the error that `invalid` returns. `invalid` is called with the name of the
@@ -35,5 +37,6 @@ export function connectionOptions(
     connectionTimeoutMillis: statementTimeoutMs,
     query_timeout: statementTimeoutMs,
     keepAlive: true,
+    types: typeParsers,
   }
 }

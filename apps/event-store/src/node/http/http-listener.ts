@@ -313,7 +313,7 @@ function onClientError(error: Error & { code?: string }, socket: Socket): void {
         ? [408, 'Request Timeout']
         : [400, 'Bad Request']
   const code = status === 431 ? 'too_large' : 'invalid_argument'
-  const what = status === 408 ? 'the request did not arrive in time: send it again' : 'this is not a valid HTTP request'
+  const what = status === 408 ? 'the request did not arrive in time: send the request again' : 'this is not a valid HTTP request'
   const body = JSON.stringify({ code, message: `${what} (${error.code ?? error.message})` })
   socket.write(
     `HTTP/1.1 ${status} ${reason}\r\ncontent-type: application/json; charset=utf-8\r\ncontent-length: ${Buffer.byteLength(body)}\r\nconnection: close\r\n\r\n${body}`,

@@ -47,7 +47,7 @@ function fromFramework(error: unknown): HttpError | undefined {
   }
   if (statusCode === 413) return tooLarge(message ?? 'the request is too large')
   if (statusCode === 503) return unavailable('this node is stopping: ask another node')
-  if (statusCode === 408) return new HttpError(408, 'invalid_argument', 'the request did not arrive in time: send it again')
+  if (statusCode === 408) return new HttpError(408, 'invalid_argument', 'the request did not arrive in time: send the request again')
   if (statusCode >= 400 && statusCode < 500) return invalidArgument(message ?? 'the request is invalid')
   return undefined
 }
