@@ -54,7 +54,7 @@ function projectsOf(mode: string): TestProjectInlineConfiguration[] {
     .filter((file) => file.endsWith('.long.test.ts') === isLong)
   // Test files in the same worker share their loaded modules, because reloading them for each file took minutes in
   // total. A file gets its own process if it measures memory, because garbage from other files would distort the
-  // measurement. So does a long test that changes its process for good, or that fills the heap.
+  // measurement. So do the long tests that lower their priority, fill the heap, or change environment variables.
   const isAlone = (file: string): boolean =>
     /\/(simulation|explorer|hostile-doors)\.long\./.test(file) ||
     readFileSync(join(import.meta.dirname, file), 'utf8').includes('process.memoryUsage')

@@ -1,10 +1,10 @@
 /**
  * Paxos without a leader: any node proposes, and each slot needs a full round. An offer (an entry that this node wants
  * to add to the log) is proposed for the first slot that is not known to be decided. The offer moves on to another slot
- * only once a different entry is *known* to be decided in its current slot. Moving it sooner would be unsafe, because
- * another node could still get the offer chosen in that slot. If phase 1 reports an accepted entry, the round proposes
- * that entry. Otherwise, it proposes the offer, or a no-op if there is no offer. A round ends early if a peer knows the
- * decision.
+ * only once a different entry is *known* to be decided in its current slot. If it moved sooner, it could be chosen
+ * twice, because another node might still complete the round for the first slot. If phase 1 reports an accepted entry,
+ * the round proposes that entry. Otherwise, it proposes the offer, or a no-op if there is no offer. A round ends early
+ * if a peer knows the decision.
  */
 import { type Bytes, bytesEqual, drawRandom, type NodeId } from '@synod/codec'
 import { type Ballot, ballotText, compareBallots, duelMs, noBallot, type Role, sameBallot } from '@synod/consensus/core-parts'

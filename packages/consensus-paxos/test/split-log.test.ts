@@ -55,6 +55,19 @@ test('a majority that still serves refuses the forced epoch and continues; both 
   expect(cluster.node('n1').list).toEqual(['common', 'forced'])
 })
 
+test('if two nodes were forced together, the majority names a command for each of them', async () => {
+  await cluster.close()
+  cluster = await LogCluster.openFive()
+  await cluster.converge()
+  const others = ['n3', 'n4', 'n5']
+  cluster.faults.partition(['n1', 'n2'], others)
+  await cluster.until(() => status('n1').state === 'unavailable' && status('n2').state === 'unavailable', 20_000)
+  await cluster.wait(cluster.node('n1').log.reconfigure({ kind: 'force', without: others }))
+  cluster.faults.heal()
+  await cluster.until(() => /at n1 and n2/.test(status('n3').split ?? ''), 20_000)
+  expect(status('n3').split).toMatch(/stop n1 and n2, and start each .* \(synod members replace n1; synod members replace n2\)/)
+})
+
 test('if the forced node comes back with an empty store, it learns what the majority has', async () => {
   await forceTheOneThatWasCutOff()
   cluster.faults.heal()

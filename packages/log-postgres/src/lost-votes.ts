@@ -11,7 +11,7 @@ import type { PieceDirectory } from './piece-directory.ts'
 import { replaceTable, salvagePiece } from './salvage-piece.ts'
 
 /**
- * The metadata key, in epoch 0, that holds the write sequence number at the time when votes were lost. Users of the
+ * When votes are lost, the current write sequence number is saved under this metadata key, in epoch 0. Users of the
  * store do not see this key.
  */
 export const lostKey = 'lost_votes'

@@ -17,8 +17,11 @@ const parsers = new Map<number, Parser>([
  */
 export const typeParsers = { getTypeParser: (type: number): Parser => parsers.get(type) ?? String }
 
-function parseBytes(text: string): unknown {
+/** Reads both formats that the setting `bytea_output` can select (Postgres documentation, "Binary Data Types"). */
+function parseBytes(text: string): Buffer {
   if (text.startsWith('\\x')) return Buffer.from(text.slice(2), 'hex')
-  // The server is configured with `bytea_output = escape`, which is rare.
-  return (pg.types.getTypeParser(BYTEA) as Parser)(text)
+  const unescaped = text.replaceAll(/\\(\\|[0-7]{3})/g, (_, code: string) =>
+    code === '\\' ? code : String.fromCharCode(Number.parseInt(code, 8)),
+  )
+  return Buffer.from(unescaped, 'latin1')
 }

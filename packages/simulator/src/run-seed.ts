@@ -263,8 +263,8 @@ function configurationOf(members: readonly NodeId[], plan: SeedPlan): Configurat
     voters: members.map((node, at) => ({
       node,
       incarnation: (at + 1).toString(16).padStart(2, '0').repeat(16),
-      // If nodes move to new addresses in this run, record their original addresses in the log. The log then looks as
-      // if each node had been replaced once.
+      // If nodes move to new addresses in this run, record their original addresses in the log. Normally, the log only
+      // has the addresses of members that were added or replaced.
       ...(plan.faults.move > 0 && { address: node, url: `http://${node}` }),
     })),
   }

@@ -257,8 +257,7 @@ export class OutgoingLink implements Link<Address> {
 
   /** Buffers the peer's answer to the greeting. Once the link is up, returns the bytes that follow the answer. */
   #onGreeting(chunk: Bytes): Bytes | undefined {
-    // Copy only the start of the chunk. It is enough for any valid answer, and a longer answer would be malformed
-    // anyway.
+    // Copy at most twice `greetingBytesMax` from the chunk, because no valid answer is longer than that.
     this.#greeting = Buffer.concat([this.#greeting ?? new Uint8Array(0), chunk.subarray(0, greetingBytesMax * 2)])
     try {
       const greeted = decodeAnswer(this.#greeting)

@@ -12,7 +12,7 @@ export function groupFindings({ groups }: ObservedCluster, site: Site): readonly
       findings.push({
         name: 'groupWithoutConsumer',
         about: group,
-        what: `The group ${group} has no consumer, and is ${lag} positions behind.`,
+        what: `The group ${group} has no consumer, and is ${counted(lag, 'position')} behind.`,
         meaning: 'The service that handles its events is not running, or cannot reach the cluster. No event is lost.',
         steps: [
           { what: 'Start that service. Then check that the group has consumers:', commands: [site.synod(`groups show ${name}`)] },

@@ -150,8 +150,8 @@ export interface RestoreStoreOptions extends Pick<Parameters<typeof restoreBacku
 }
 
 /**
- * Founds the store of one node with the events of a backup. Can be repeated if it was interrupted. Returns the position
- * of the last event.
+ * Initializes a node's store from a backup. If this is interrupted, it can be run again. Returns the position of the
+ * last event.
  * @throws ConfigError, StoreError, SnapshotError, ReadSideError, RestorePointError
  */
 export async function restoreStore(

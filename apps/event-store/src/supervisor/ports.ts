@@ -52,7 +52,9 @@ export async function reserveNodePorts(host: string, first: number, nodes: reado
 export async function requireFreePort(host: string, port: number, what: string): Promise<void> {
   const why = await tryListen(port, host)
   if (why === undefined) return
-  const problem =
-    why === 'EADDRINUSE' ? 'is in use by another process: stop that process, or' : `cannot be listened on (${why}): check --host, or`
-  throw new StartError(`port ${port} at ${host}, for ${what}, ${problem} choose other ports with --port`)
+  const start = `port ${port} at ${host}, for ${what},`
+  if (why === 'EADDRINUSE')
+    throw new StartError(`${start} is in use by another process: stop that process, or choose other ports with --port`)
+  const advice = why === 'EACCES' ? 'choose other ports with --port' : 'check that this machine has that address'
+  throw new StartError(`${start} cannot be listened on (${why}): ${advice}`)
 }

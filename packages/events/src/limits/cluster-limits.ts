@@ -1,7 +1,7 @@
 /**
  * The limits on events, requests and names that were set for the whole cluster. They are part of the replicated state,
- * so they are the same on every node. A request is only checked against them when a node accepts it, and no verdict
- * depends on them. So a request that was accepted before a change is still carried out after it.
+ * so they are the same on every node. A node checks a request against them when it receives the request, but not again
+ * when it applies the command. So a request that was accepted before the limits changed is still carried out.
  *
  *   limits = count u16 · [name string · value u32]…
  */

@@ -59,8 +59,8 @@ export interface EventLimits {
   /** A subscription sends a checkpoint at least this often, provided that its position has advanced. */
   readonly checkpointIntervalMs: number
   /**
-   * A subscription also sends a checkpoint after it has delivered or skipped this many events. While it has nothing to
-   * deliver, it sends at most eight such checkpoints per `checkpointIntervalMs`.
+   * A subscription also sends a checkpoint after it has delivered or skipped this many events. While its filter skips
+   * every event, it sends at most eight such checkpoints per `checkpointIntervalMs`.
    */
   readonly checkpointEventsMax: number
   /**

@@ -83,8 +83,8 @@ export class SlotSource {
   }
 
   /**
-   * Fetches the parts of these slots that a peer has kept, for `reclaim`. Throws a LogError `unavailable` if no peer
-   * sends them within half a minute.
+   * Fetches what is left of these slots after a peer has reclaimed them. The result is the input for `reclaim`. Throws
+   * a LogError `unavailable` if no peer sends them within half a minute.
    */
   async *kept(chain: EpochChain, epoch: Epoch, { from, to }: Piece): AsyncIterable<readonly KeptSlot[]> {
     const { branch } = chain.of(epoch)!

@@ -22,8 +22,8 @@ export interface RetentionOperation {
 }
 
 /**
- * Checks retention operations and stream reads against the changes in the model. `operations` contains only the
- * operations that were answered with a version.
+ * Checks retention operations and stream reads against the changes in the model. Each of the `operations` must have an
+ * answer that includes a version number.
  */
 export function checkRetention(
   operations: readonly RetentionOperation[],

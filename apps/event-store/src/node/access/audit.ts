@@ -1,4 +1,5 @@
 import { SeldomWarning } from '@synod/transport'
+import { counted } from '../../counted.ts'
 import type { NodeLog } from '../node-log.ts'
 
 export interface Asked {
@@ -45,7 +46,11 @@ export class Audit {
   #countOther(): void {
     if (this.#others++ > 0) return
     setTimeout(() => {
-      this.#log.event('deniedOthers', { requests: this.#others }, `denied ${this.#others} more requests, from too many callers to list`)
+      this.#log.event(
+        'deniedOthers',
+        { requests: this.#others },
+        `denied ${counted(this.#others, 'more request')}, from too many callers to list`,
+      )
       this.#others = 0
     }, quietMilliseconds).unref()
   }
