@@ -3,7 +3,7 @@ import type { NodeId } from '@synod/codec'
 import type { Address } from './settings.ts'
 
 /**
- * Of Node's TLS ciphers for pre-shared keys, only this one has forward secrecy: recorded traffic stays protected if the
+ * This is Node's only TLS cipher for pre-shared keys that has forward secrecy: recorded traffic stays protected if the
  * secret leaks later.
  */
 export const suite = { ciphers: 'ECDHE-PSK-CHACHA20-POLY1305', minVersion: 'TLSv1.2', maxVersion: 'TLSv1.2' } as const

@@ -13,7 +13,7 @@ const takenItemsMax = 1024
 /**
  * The messages that a subscription has received but its reader has not taken yet, in order. The total size of the
  * buffered events is limited by the credit that the client gives the node. Messages other than events are called notes.
- * Of the notes that follow an event, only the newest of each kind is kept.
+ * The buffer keeps only the newest note of each kind after each event.
  */
 export class MessageBuffer {
   #items: (StoredRecord | Note)[] = []

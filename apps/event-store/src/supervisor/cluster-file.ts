@@ -1,7 +1,7 @@
 /**
  * `<data>/cluster.json` describes the cluster in a data folder. A cluster is `founding` until every store has its
- * genesis record, and no node runs before it is `founded`. After that, no store in this folder is ever founded again.
- * So a store that was wiped stays wiped, and a node that has forgotten its promises never votes.
+ * genesis record, and no node runs before it is `founded`. After that, no store in this folder is ever founded again. A
+ * wiped store therefore stays wiped, and a node that has forgotten its promises never votes.
  */
 import { closeSync, existsSync, fsyncSync, openSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -68,7 +68,7 @@ export const groupStatus: GroupStatus = {
 export class ScriptedGroups implements ConsumerGroups {
   readonly asked: unknown[] = []
   readonly consumers: ConsumeOptions[] = []
-  /** What the consumers have reported about events: that they have begun, acknowledged or rejected them. */
+  /** The consumers' reports that they have begun, acknowledged or rejected events. */
   readonly said: unknown[] = []
   onAny: (this: void) => Promise<GroupStatus> = async () => groupStatus
   onParked: (this: void) => Promise<readonly ParkedEvent[]> = async () => []

@@ -44,7 +44,7 @@ export class GroupPages {
     }
   }
 
-  /** Of the given events, returns the positions of those that retention has hidden. */
+  /** Checks the given events, and returns the positions of those that retention has hidden. */
   async hidden(places: Iterable<EventPlace>): Promise<readonly number[]> {
     const { visibility } = this.#index
     if (visibility.hidesNothing) return []

@@ -190,7 +190,7 @@ export class StreamTable {
     }
   }
 
-  /** Of the named streams, returns those whose retention has ever been changed. */
+  /** Looks up the named streams, and returns those whose retention has ever been changed. */
   async findRetained(names: ReadonlySet<string>): Promise<Map<string, StreamState>> {
     if (!this.#hasRetention) return new Map()
     for (;;) {

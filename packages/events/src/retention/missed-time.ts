@@ -80,8 +80,8 @@ interface Witness {
 
 export class MissedTime {
   /**
-   * What each voter has reported about its clocks. Only the voters listed in the last tick are kept, so the size of the
-   * map is bounded.
+   * Each voter's report about its clocks. Only the voters listed in the last tick are kept, so the size of the map is
+   * bounded.
    */
   #witnesses = new Map<NodeId, Witness>()
   /**

@@ -11,8 +11,8 @@
  *     / \    / \                       / \
  *    1   2  3   4                     .   4
  *
- * So every cluster node that knows the root computes the same keys, and has the same tree after forgetting the same
- * subjects. A subject takes no space until it is forgotten. After that, it takes about 2 KB on disk.
+ * Every cluster node that knows the root therefore computes the same keys, and has the same tree after forgetting the
+ * same subjects. A subject takes no space until it is forgotten. After that, it takes about 2 KB on disk.
  *
  * The tree is saved in parts, so that forgetting a subject rewrites only a small file. Part 0 is the trunk. At first,
  * it covers the whole tree. When a key is forgotten, the subtree around it moves into a part of its own. That subtree

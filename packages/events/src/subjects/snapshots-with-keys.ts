@@ -4,7 +4,7 @@ import { isKeyPage, type NodeKeys } from './node-keys.ts'
 
 /**
  * Adds the encryption keys for personal data to a machine's snapshots. The keys are read after the machine's own pages.
- * So if the state in a snapshot says that a key was forgotten, the snapshot never contains that key.
+ * A snapshot therefore never contains a key that its own state records as forgotten.
  */
 export function snapshotsWithKeys(snapshots: MachineSnapshots, keys: Pick<NodeKeys, 'pages' | 'addPage'>): MachineSnapshots {
   return {

@@ -5,9 +5,9 @@ import type { SpecificationEvent } from '../specification/specification-event.ts
 import type { Bounds } from './bounds.ts'
 
 /**
- * What the explorer needs to know about a core. M is the type of its messages. A node's clock stands still until the
- * explorer lets the node wait, which advances the clock by `waitMs`. So each timeout in the options must either be well
- * below `waitMs`, or never expire (`neverMs`).
+ * Describes a core to the explorer. M is the type of its messages. A node's clock stands still until the explorer lets
+ * the node wait, which advances the clock by `waitMs`. So each timeout in the options must either be well below
+ * `waitMs`, or never expire (`neverMs`).
  */
 export interface ExploredCore<M> {
   /** The default bounds of `pnpm explore`. A run within them takes a few minutes at most. */
