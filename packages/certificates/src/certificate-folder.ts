@@ -92,7 +92,7 @@ function write(path: string, text: string, mode: number): void {
   const next = `${path}.new`
   // Remove any leftover file with this name first, because its permissions could be too broad.
   rmSync(next, { force: true })
-  writeFileSync(next, text, { mode, flag: 'wx' })
+  writeFileSync(next, text, { mode, flag: 'wx', flush: true })
   const former = statSync(path, { throwIfNoEntry: false })
   if (former !== undefined) {
     const { uid, gid } = statSync(next)

@@ -11,10 +11,10 @@ import type {
   Direction,
   EventFilter,
   EventPlace,
-  Expected,
   GroupNotice,
   Rejection,
   StreamCheck,
+  StreamWrite as SharedStreamWrite,
   SubscriptionNotice,
 } from '@synod/event-record'
 
@@ -45,16 +45,8 @@ export type Start =
    */
   | { readonly kind: 'afterPosition'; readonly position: number; readonly log?: string }
 
-export interface StreamWrite {
-  readonly stream: string
-  /**
-   * The state that the stream must be in before the append begins. This applies even if an earlier write in the same
-   * append goes to the same stream.
-   */
-  readonly expected: Expected
-  /** At least one record. The event ids in the records identify the append, so a retry sends the same records. */
-  readonly records: readonly Bytes[]
-}
+/** A message always states what it expects of the stream. */
+export type StreamWrite = Required<SharedStreamWrite>
 
 /** The fields that `read` and `query` share. */
 interface Reading {

@@ -122,7 +122,7 @@ export class SequencedLoglet implements Loglet {
   }
 
   barrier(): Promise<Index> {
-    if (this.#closed) return Promise.reject(closedError())
+    if (this.#closed) return Promise.reject(LogError.closed())
     if (this.#broken !== undefined) return Promise.reject(new LogError('unavailable', this.#broken))
     return this.#isQuorum ? this.#rounds.barrier() : this.#publications.marker()
   }
@@ -167,8 +167,8 @@ export class SequencedLoglet implements Loglet {
     this.#cancelTick()
     this.#follower.stop()
     this.#entries.close()
-    this.#publications.fail(closedError())
-    this.#rounds.fail(closedError())
+    this.#publications.fail(LogError.closed())
+    this.#rounds.fail(LogError.closed())
     this.#writer.stopWaiting()
   }
 
@@ -295,8 +295,4 @@ export class SequencedLoglet implements Loglet {
     this.#stop()
     this.#options.onFailure(error instanceof Error ? error : new Error(String(error)))
   }
-}
-
-function closedError(): LogError {
-  return new LogError('closed', 'the log was closed')
 }

@@ -148,7 +148,7 @@ export class StreamFollower {
     }
     this.#shortSince ??= scheduler.now()
     this.#isDoubted = true
-    this.#why = `the stream has ${newest} messages, but ${known} have been read from it`
+    this.#why = `the stream has ${newest} ${newest === 1 ? 'message' : 'messages'}, but this node has read ${known} from it`
     if (askedAt - this.#shortSince >= suspicionMs) throw new BrokenEpochError(this.#why)
   }
 

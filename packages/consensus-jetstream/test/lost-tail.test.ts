@@ -94,7 +94,9 @@ describe.each(['quorumDisk', 'external'] as const)('a stream that has changed, w
     await decide('n1', 'a')
     await everywhere(1)
     stream.recreate()
-    await cluster.until(() => cluster.members.every((id) => /the stream has 0 messages, but 1 have been read from it/.test(why(id) ?? '')))
+    await cluster.until(() =>
+      cluster.members.every((id) => /the stream has 0 messages, but this node has read 1 from it/.test(why(id) ?? '')),
+    )
   })
 
   test('a node that was away notices that it was purged', async () => {
@@ -127,7 +129,7 @@ describe.each(['quorumDisk', 'external'] as const)('a stream that has changed, w
     await everywhere(2)
     stream.lag(1)
     await cluster.scheduler.run(500)
-    for (const id of cluster.members) expect(why(id)).toBe('the stream has 1 messages, but 2 have been read from it')
+    for (const id of cluster.members) expect(why(id)).toBe('the stream has 1 message, but this node has read 2 from it')
     stream.stop()
     await cluster.scheduler.run(15_000)
     stream.start()

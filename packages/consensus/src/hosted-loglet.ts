@@ -102,7 +102,7 @@ export class HostedLoglet<M> implements Loglet {
   }
 
   barrier(): Promise<Index> {
-    if (this.#closed) return Promise.reject(closedError())
+    if (this.#closed) return Promise.reject(LogError.closed())
     const id = ++this.#nextId
     return new Promise((resolve, reject) => {
       this.#barriers.set(id, { resolve, reject })
@@ -167,7 +167,7 @@ export class HostedLoglet<M> implements Loglet {
     this.#delivery.close()
     for (const settle of this.#offers.values()) settle('abandoned')
     this.#offers.clear()
-    for (const { reject } of this.#barriers.values()) reject(closedError())
+    for (const { reject } of this.#barriers.values()) reject(LogError.closed())
     this.#barriers.clear()
   }
 
@@ -309,8 +309,4 @@ export class HostedLoglet<M> implements Loglet {
     this.#stop()
     this.#options.onFailure(error instanceof Error ? error : new Error(String(error)))
   }
-}
-
-function closedError(): LogError {
-  return new LogError('closed', 'the log was closed')
 }

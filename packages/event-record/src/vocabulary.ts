@@ -2,6 +2,7 @@
  * The types of the API, shared by the store, the client, and the messages between client and node. `N` is the type of
  * revisions and positions: a number in nodes and messages, a bigint in the client.
  */
+import type { Bytes } from '@synod/codec'
 
 export const expectedWords = ['any', 'noStream', 'streamExists'] as const
 /** The state that an append expects its stream to be in. A number is the stream's last revision. */
@@ -62,6 +63,18 @@ export interface AppendCondition<N extends number | bigint = number> {
    * all events count.
    */
   readonly after?: N
+}
+
+/** The encoded events that an append writes to one stream. */
+export interface StreamWrite {
+  readonly stream: string
+  /** At least one record. The event ids in the records identify the append, so a retry sends the same records. */
+  readonly records: readonly Bytes[]
+  /**
+   * The state that the stream must be in before the append begins. This applies even if an earlier write in the same
+   * append goes to the same stream. Defaults to `any`.
+   */
+  readonly expected?: Expected
 }
 
 /** A requirement on the state of a stream before the append, whether or not the append writes to it. */

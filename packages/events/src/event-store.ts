@@ -10,11 +10,11 @@ import type {
   Direction,
   EventFilter,
   EventPlace,
-  Expected,
   StreamCheck,
   StreamInfo as StreamInfoOf,
   StreamOrder,
   StreamPage as StreamPageOf,
+  StreamWrite,
   SubscriptionNotice,
 } from '@synod/event-record'
 import type { ConsumerGroups } from './groups/consumer-groups.ts'
@@ -32,6 +32,7 @@ export type {
   Expected,
   QueryItem,
   StreamCheck,
+  StreamWrite,
 } from '@synod/event-record'
 
 /**
@@ -42,25 +43,12 @@ export interface RecordedEvent extends EventPlace {
   readonly record: Bytes
 }
 
-/** Events for one stream. */
-export interface StreamWrite {
-  readonly stream: string
-  /**
-   * At least one record, as @synod/event-record encodes them. The node writes the time into each record, and replaces
-   * an all-zero id with a random one. The store holds on to the records until the append completes, so the caller must
-   * not change them until then.
-   */
-  readonly records: readonly Bytes[]
-  /**
-   * The state that the stream must be in. This always refers to the state before the append, even if an earlier write
-   * in the same append goes to this stream. Defaults to `any`.
-   */
-  readonly expected?: Expected
-}
-
 /**
  * An append is atomic: either all of its events are appended, or none are. A second request with the same event ids
  * appends nothing and gets the same answer.
+ *
+ * The node writes the time into each record, and replaces an all-zero id with a random one. The store holds on to the
+ * records until the append completes, so the caller must not change them until then.
  */
 export interface AppendRequest {
   /**

@@ -8,6 +8,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { EventFilter, SubscribeOptions, SubscriptionMessage } from '@synod/events'
 import { memoryReadSide } from '@synod/events/memory'
+import { VirtualScheduler } from '@synod/scheduler/virtual'
 import { drawnEvent, drawnFilter, oddReadSide, passes, streams, type DrawnEvent, type KnownEvent } from './filter-fixtures.ts'
 import { Hiding } from './hiding.ts'
 import { appendEvents, event, eventsOf, openNode, take, type TestNode } from './node.ts'
@@ -188,12 +189,15 @@ describe('a filtered subscription moves its checkpoint', () => {
   })
 
   test('after a number of events, long before the interval ends', async () => {
-    const node = await openNode({ limits: { checkpointIntervalMs: 800, checkpointEventsMax: 10 } })
-    const before = performance.now()
-    const moved = words(node, { filter: quiet }, 30)
+    const scheduler = new VirtualScheduler()
+    const node = await openNode({ scheduler, limits: { checkpointIntervalMs: 800, checkpointEventsMax: 10 } })
+    let said: string[] = []
+    void words(node, { filter: quiet }, 30).then((all) => (said = all))
+    // The first checkpoint comes early anyway, so let it pass. The next interval then ends after 825 ms.
+    await scheduler.run(50)
     await append(node, 30)
-    expect((await moved).at(-1)).toBe('checkpoint:30')
-    expect(performance.now() - before).toBeLessThan(500)
+    await scheduler.runUntil(() => said.length > 0, 200)
+    expect(said.at(-1)).toBe('checkpoint:30')
   })
 
   test('after a number of events in a replay without matches, and then catches up', async () => {

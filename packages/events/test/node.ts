@@ -19,6 +19,7 @@ import { memoryReadSide, memoryReadSideStorage, type MemoryReadSideStorage } fro
 import type { Bytes } from '@synod/codec'
 import { encodeRecord, parseUuid, type EventToRecord } from '@synod/event-record'
 import type { OrderedLog } from '@synod/log'
+import { systemScheduler, type Scheduler } from '@synod/scheduler'
 import { SequentialLog } from './sequential-log.ts'
 
 export interface NodeOptions {
@@ -28,6 +29,7 @@ export interface NodeOptions {
   readonly readSide?: ReadSide
   readonly slots?: Bytes[]
   readonly keys?: KeyStore
+  readonly scheduler?: Scheduler
 }
 
 export interface TestNode {
@@ -45,8 +47,9 @@ export async function openNode({
   slots = [],
   keys = memoryKeyStore(),
   readSide = memoryReadSide({ storage }),
+  scheduler = systemScheduler,
 }: NodeOptions = {}): Promise<TestNode> {
-  const machine = createEventMachine({ readSide, keys, limits: machineLimits })
+  const machine = createEventMachine({ readSide, keys, limits: machineLimits, scheduler })
   const log = await SequentialLog.open(machine, slots)
   const store = openEventStore({ log: log as unknown as OrderedLog<Verdict>, machine, limits, now: () => 1_700_000_000_000 })
   return { store, machine, log, storage }

@@ -1,9 +1,10 @@
 import { execFile } from 'node:child_process'
+import { Socket } from 'node:dgram'
 import { once } from 'node:events'
 import { createServer } from 'node:net'
 import { promisify } from 'node:util'
 import { freePort, reservePort, reservePortBlock, tryListen } from '@synod/local-servers'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 
 test('no port is chosen twice, although nobody listens on it yet', async () => {
   // Without reservations, 400 random ports would contain a duplicate in 998 of 1,000 runs.
@@ -44,4 +45,15 @@ test('blocks do not overlap, and a port can be reserved again after its release'
   const second = await reservePort(inside)
   expect(second?.port).toBe(inside)
   for (const reservation of [...blocks, first, second]) reservation?.release()
+})
+
+test('the search gives up and names its range if every port is reserved', async () => {
+  // Really reserving every port would take them away from the tests that run at the same time.
+  using _ = vi.spyOn(Socket.prototype, 'bind').mockImplementation(function (this: Socket) {
+    this.emit('error', new Error('bind EADDRINUSE'))
+    return this
+  })
+  const noneIn = (range: string): object => ({ code: 'no_free_port', message: expect.stringContaining(range) as string })
+  await expect(freePort()).rejects.toMatchObject(noneIn('from 20000 to 32767'))
+  await expect(reservePortBlock()).rejects.toMatchObject(noneIn('from 12000 to 19999'))
 })

@@ -21,6 +21,7 @@ import {
 import { open } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { syncFolder } from '@synod/log/durable-files'
 import { endBytes } from './journal-record.ts'
 import { readSegmentHeader, type FoundSegment } from './recover-journal.ts'
 import { encodeHeader, headerBytes, openSegment, saltOf, type SegmentFile, type SegmentHeader } from './segment-file.ts'
@@ -108,7 +109,7 @@ export class JournalFolder {
     try {
       await file.write(encodeHeader({ ...header, bytes }), 0)
       renameSync(ready, path)
-      syncFolder(this.path)
+      await syncFolder(this.path)
     } catch (error) {
       file.close()
       throw error
@@ -171,16 +172,5 @@ async function fill(path: string, bytes: number, demand: () => Demand): Promise<
     await file.sync()
   } finally {
     await file.close()
-  }
-}
-
-/** A new file name is only durable once its folder is synced. */
-function syncFolder(path: string): void {
-  if (process.platform === 'win32') return // Windows cannot open a folder
-  const folder = openSync(path, 'r')
-  try {
-    fsyncSync(folder)
-  } finally {
-    closeSync(folder)
   }
 }

@@ -84,7 +84,7 @@ export class LogExchange {
    * within `forMs`, or `refused` with the reason that the other node gives.
    */
   ask(peer: NodeId, topic: Topic, body: Bytes, forMs: number): Promise<Bytes> {
-    if (this.#closed) return Promise.reject(new LogError('closed', 'the log was closed'))
+    if (this.#closed) return Promise.reject(LogError.closed())
     const id = ++this.#asked
     return new Promise<Bytes>((resolve, reject) => {
       const late = (): void => {
@@ -111,7 +111,7 @@ export class LogExchange {
 
   close(): void {
     this.#closed = true
-    for (const { reject } of this.#questions.values()) reject(new LogError('closed', 'the log was closed'))
+    for (const { reject } of this.#questions.values()) reject(LogError.closed())
   }
 
   #onQuestion(from: NodeId, bytes: Bytes): void {

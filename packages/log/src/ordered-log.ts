@@ -130,4 +130,9 @@ export class LogError extends Error {
     this.name = 'LogError'
     this.code = code
   }
+
+  /** The error for a call that was still waiting when the log was closed, or that came afterwards. */
+  static closed(): LogError {
+    return new LogError('closed', 'the log was closed')
+  }
 }

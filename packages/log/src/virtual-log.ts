@@ -330,7 +330,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
 
   async #close(): Promise<void> {
     this.#proposals.close()
-    this.#waiters.close(new LogError('closed', 'the log was closed'))
+    this.#waiters.close(LogError.closed())
     for (const end of this.#endings) end()
     this.#peers.exchange.close()
     await this.#epochs.close()

@@ -35,7 +35,7 @@ export function countersFromZero() {
      * refused, or the answer was invalid. For example, the address leads to the wrong node or to another program, or
      * the peer does not know this node or runs a different version.
      */
-    dialsMisdirected: 0,
+    dialsRejected: 0,
     accepted: 0,
     /** Connections that did not begin with a greeting. */
     strangersMalformed: 0,

@@ -305,7 +305,7 @@ export class OutgoingLink implements Link<Address> {
   }
 
   #refuse(why: string): void {
-    this.#with.counters.dialsMisdirected++
+    this.#with.counters.dialsRejected++
     this.#refusal = why
     this.#say(why)
     this.#socket?.destroy()

@@ -1,4 +1,7 @@
-/** The answer to `GET /cluster`, which docs/http.md describes. */
+/**
+ * The part of the answer to `GET /cluster` (docs/http.md) that the console uses. The console cannot import the node's
+ * type, so apps/event-store/test/http/answer-types.test.ts checks that the two agree.
+ */
 export interface ClusterAnswer {
   readonly cluster: string
   /** The node that answered. */
@@ -10,7 +13,7 @@ export interface ClusterAnswer {
   readonly transport: string
   readonly epoch: number
   /** Absent if the node has no access control. */
-  readonly caller?: Caller
+  readonly caller?: Caller | undefined
   readonly nodes: readonly ClusterNode[]
 }
 

@@ -58,7 +58,8 @@ export class AccessDocument {
     // Remove any leftover file with this name, because its permissions could be too broad.
     rmSync(next, { force: true })
     try {
-      writeFileSync(next, `${JSON.stringify({ ...this.#content, names: this.names }, undefined, 2)}\n`, { mode: 0o600, flag: 'wx' })
+      const text = JSON.stringify({ ...this.#content, names: this.names }, undefined, 2)
+      writeFileSync(next, `${text}\n`, { mode: 0o600, flag: 'wx', flush: true })
       checkAccessFile(next)
       const former = statSync(this.path, { throwIfNoEntry: false })
       if (former !== undefined) {

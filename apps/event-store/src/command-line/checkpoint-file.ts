@@ -3,11 +3,11 @@
  * temporary name and then renamed, so it is always complete. A checkpoint is saved only after the events up to it were
  * printed. So after a crash, some events may be printed again, but none is missing.
  */
-import { open, readFile, rename } from 'node:fs/promises'
-import { dirname } from 'node:path'
+import { readFile } from 'node:fs/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { z } from 'zod'
 import type { EventFilter } from '@synod/client'
+import { writeWhole } from '@synod/log/durable-files'
 import { InputError } from './command-errors.ts'
 import type { Output } from './output.ts'
 
@@ -65,15 +65,7 @@ export class CheckpointFile {
     const temporary = `${this.#file}.${process.pid}.tmp`
     const text = JSON.stringify({ stream: this.#stream, ...(this.#filter && { filter: this.#filter }), checkpoint })
     try {
-      const handle = await open(temporary, 'w')
-      try {
-        await handle.writeFile(`${text}\n`)
-        await handle.sync()
-      } finally {
-        await handle.close()
-      }
-      await rename(temporary, this.#file)
-      await syncFolder(dirname(this.#file))
+      await writeWhole(this.#file, `${text}\n`, temporary)
     } catch (error) {
       throw new InputError(`the checkpoint ${this.#file} cannot be written: ${(error as Error).message}`)
     }
@@ -93,16 +85,6 @@ async function readCheckpoint(file: string): Promise<z.infer<typeof content> | u
     return content.parse(JSON.parse(text))
   } catch {
     throw new InputError(`${file} is not a checkpoint file ({"stream", "checkpoint"}): choose another file, or remove it`)
-  }
-}
-
-async function syncFolder(folder: string): Promise<void> {
-  if (process.platform === 'win32') return // Windows cannot open a folder
-  const handle = await open(folder, 'r')
-  try {
-    await handle.sync()
-  } finally {
-    await handle.close()
   }
 }
 

@@ -1,4 +1,6 @@
 import { readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { syncFolder } from '@synod/log/durable-files'
 import { initStore } from '../node/found-store.ts'
 import type { NodeConfig } from '../config/node-config.ts'
 import { drawId } from '../config/drawn-id.ts'
@@ -55,9 +57,10 @@ async function foundFrom(file: string, configFile: string, write: Found): Promis
 async function foundNewCluster(configFile: string, write: Found): Promise<NodeConfig> {
   const aside = `${configFile}.new`
   try {
-    writeFileSync(aside, withNewIds(readFileSync(configFile, 'utf8')), { mode: statSync(configFile).mode })
+    writeFileSync(aside, withNewIds(readFileSync(configFile, 'utf8')), { mode: statSync(configFile).mode, flush: true })
     const config = await foundFrom(aside, configFile, write)
     renameSync(aside, configFile)
+    await syncFolder(dirname(configFile))
     return config
   } catch (error) {
     rmSync(aside, { force: true })

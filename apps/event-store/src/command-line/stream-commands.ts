@@ -3,7 +3,7 @@ import type { Command } from 'commander'
 import { clusterOptions, countMax, examples, usageGuarded } from './command-parts.ts'
 import type { ListCommandOptions } from './list-streams.ts'
 import { expected, integer, place, wordOption } from './option-values.ts'
-import type { DeleteStreamOptions, StreamInfoOptions, StreamMetadataOptions } from './streams.ts'
+import type { DeleteStreamOptions, StreamInfoCommandOptions, StreamMetadataOptions } from './streams.ts'
 
 /** The commands that list streams, or that act on a stream as a whole. */
 export function addStreams(program: Command): void {
@@ -32,7 +32,9 @@ export function addStreams(program: Command): void {
     .argument('<stream>', 'name of the stream')
     .option('--local', "read one node's own store, without asking the others")
     .addHelpText('after', examples('synod streams info course-1'))
-    .action(usageGuarded(async (stream: string, options: StreamInfoOptions) => (await import('./streams.ts')).streamInfo(stream, options)))
+    .action(
+      usageGuarded(async (stream: string, options: StreamInfoCommandOptions) => (await import('./streams.ts')).streamInfo(stream, options)),
+    )
   clusterOptions(streams.command('metadata'))
     .description('Shows the metadata of a stream or, with options, replaces it: whatever you leave out is removed')
     .argument('<stream>', 'name of the stream, which need not exist yet')

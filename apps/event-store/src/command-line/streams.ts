@@ -8,11 +8,11 @@ import { toJsonText } from './json-text.ts'
 import { printable } from './printable.ts'
 import { runCommand, type ClusterOptions } from './run-command.ts'
 
-export interface StreamInfoOptions extends ClusterOptions {
+export interface StreamInfoCommandOptions extends ClusterOptions {
   readonly local?: boolean
 }
 
-export function streamInfo(stream: string, options: StreamInfoOptions): Promise<number> {
+export function streamInfo(stream: string, options: StreamInfoCommandOptions): Promise<number> {
   return runCommand(options, async ({ client, output, signal }) => {
     const info = await client.streamInfo(stream, { ...(options.local && { consistency: 'local' as const }), signal })
     const { firstRevision, lastRevision, length, lastEvent } = info

@@ -8,9 +8,8 @@
  * its data.
  */
 import { Command, CommanderError, InvalidArgumentError } from 'commander'
-import { ServerError } from '@synod/local-servers'
 import { exitCodes } from '../exit-codes.ts'
-import { StartError } from '../supervisor/start-error.ts'
+import { describeFailure } from '../supervisor/describe-failure.ts'
 import { TemporaryCluster } from '../supervisor/temporary-cluster.ts'
 import { DemoError } from './demo-error.ts'
 import { DemoScreen } from './demo-screen.ts'
@@ -58,9 +57,7 @@ async function runWithCleanUp(flights: number): Promise<number> {
     cluster = await TemporaryCluster.create({ report: (message) => screen.say(message) })
     verdict = await Promise.race([runDemo({ cluster, flights, screen, signal: ending.signal }), rejectedBy(ending.signal)])
   } catch (error) {
-    // A DemoError is self-explanatory, so print only its message. Print the stack of any other error.
-    const isKnown = error instanceof DemoError || error instanceof StartError || error instanceof ServerError
-    verdict = [isKnown ? error.message : ((error as Error).stack ?? String(error))]
+    verdict = [error instanceof DemoError ? error.message : describeFailure(error)]
   }
   clearTimeout(deadline)
   screen.endProgress()

@@ -4,6 +4,7 @@
  * logged at `info`.
  */
 import type { Formats } from '@synod/log'
+import { SeldomWarning } from '@synod/transport'
 import type { Asked } from './access/audit.ts'
 import type { BackedUp } from './back-up.ts'
 import { destination, pino, stdTimeFunctions, type Logger } from 'pino'
@@ -122,24 +123,20 @@ const quietMilliseconds = 10_000
 /** Logs store transactions that took over a second, with at most one line every ten seconds. */
 export class SlowCommits {
   readonly #log: Pick<NodeLog, 'event'>
-  readonly #now: () => number
-  #loggedAt = -Infinity
-  #unlogged = 0
+  readonly #seldom = new SeldomWarning(undefined, quietMilliseconds)
   #longest = 0
 
-  constructor(log: Pick<NodeLog, 'event'>, now: () => number = () => performance.now()) {
+  constructor(log: Pick<NodeLog, 'event'>) {
     this.#log = log
-    this.#now = now
   }
 
   committed({ milliseconds }: { readonly milliseconds: number }): void {
     if (milliseconds < slowMilliseconds) return
-    this.#unlogged++
     this.#longest = Math.max(this.#longest, milliseconds)
-    if (this.#now() - this.#loggedAt < quietMilliseconds) return
+    const untold = this.#seldom.untold('storeSlow')
+    if (untold === undefined) return
     const longest = Math.round(this.#longest)
-    this.#log.event('storeSlow', { milliseconds: longest, commits: this.#unlogged }, `the store took ${longest} ms to make a write durable`)
-    this.#loggedAt = this.#now()
-    this.#unlogged = this.#longest = 0
+    this.#log.event('storeSlow', { milliseconds: longest, commits: untold + 1 }, `the store took ${longest} ms to make a write durable`)
+    this.#longest = 0
   }
 }

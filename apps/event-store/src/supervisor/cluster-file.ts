@@ -3,7 +3,7 @@
  * genesis record, and no node runs before it is `founded`. After that, no store in this folder is ever founded again. A
  * wiped store therefore stays wiped, and a node that has forgotten its promises never votes.
  */
-import { closeSync, existsSync, fsyncSync, openSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { syncFolder } from '@synod/local-servers'
 import { z } from 'zod'
@@ -76,10 +76,7 @@ export function openClusterFile(data: string, wanted: WantedCluster): ClusterFil
 export function writeClusterFile(data: string, file: ClusterFile): void {
   const path = join(data, 'cluster.json')
   const aside = `${path}.new`
-  const descriptor = openSync(aside, 'w', 0o644)
-  writeFileSync(descriptor, `${JSON.stringify(file, undefined, 2)}\n`)
-  fsyncSync(descriptor)
-  closeSync(descriptor)
+  writeFileSync(aside, `${JSON.stringify(file, undefined, 2)}\n`, { mode: 0o644, flush: true })
   renameSync(aside, path)
   syncFolder(data)
 }

@@ -2,12 +2,11 @@
  * The command `start`. It turns the options into a supervisor, reports progress on standard error, and prints one line
  * `ready …` on standard output.
  */
-import { dataFolder, ServerError } from '@synod/local-servers'
-import { StoreError } from '@synod/log'
+import { dataFolder } from '@synod/local-servers'
 import { packageName } from '../command-line/package-name.ts'
-import { ConfigError } from '../config/config-error.ts'
 import { exitCodes } from '../exit-codes.ts'
 import { paxosPackage, type WantedConsensus } from './cluster-file.ts'
+import { describeFailure } from './describe-failure.ts'
 import { jetstreamPackage, sequencerOptions } from './sequencer-nats.ts'
 import { StartError } from './start-error.ts'
 import { Supervisor } from './supervisor.ts'
@@ -77,9 +76,7 @@ export async function start(options: StartCommandOptions): Promise<number> {
     return exitCodes.ok
   } catch (error) {
     await supervisor.stop()
-    // These errors explain themselves, so print only their message. Print the stack of any other error.
-    const known = error instanceof StartError || error instanceof ServerError || error instanceof ConfigError || error instanceof StoreError
-    report(`error: ${known ? error.message : ((error as Error).stack ?? String(error))}`)
+    report(`error: ${describeFailure(error)}`)
     return exitCodes.failure
   }
 }

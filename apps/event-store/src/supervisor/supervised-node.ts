@@ -80,7 +80,7 @@ export class SupervisedNode {
   async stopProcess(): Promise<void> {
     this.#stopping.abort()
     const child = this.#child
-    if (child !== undefined && isAlive(child)) {
+    if (child !== undefined && isRunning(child)) {
       child.kill('SIGTERM')
       const timer = setTimeout(() => {
         this.#options.report(`${this.id}: it did not stop within ${stopMillisecondsMax / 1000} s; killing it`)
@@ -211,6 +211,6 @@ export class SupervisedNode {
  */
 const sameForAll = new Set(['SYNOD_TRANSPORT_OPTIONS', 'SYNOD_TRACING_URL'])
 
-function isAlive(child: ChildProcess): boolean {
+function isRunning(child: ChildProcess): boolean {
   return child.exitCode === null && child.signalCode === null
 }

@@ -81,14 +81,16 @@ describe('appends', () => {
     await client.next('appended')
   })
 
-  test('are refused at a node that does not serve, without asking the store', async () => {
-    served.state = 'unavailable'
-    const startedAt = performance.now()
-    client.send(append(1), append(2))
-    expect(await client.next('refused')).toMatchObject({ request: 1, code: 'unavailable', message: 'n1 is unavailable: no quorum answers' })
-    expect(await client.next('refused')).toMatchObject({ request: 2, code: 'unavailable' })
-    expect(performance.now() - startedAt).toBeLessThan(250)
-    expect(served.store.appends).toEqual([])
+  test('are refused at a node that does not serve, without waiting for the deadline or asking the store', async ({ onTestFinished }) => {
+    // The deadline of this node is far beyond the time-out of the test.
+    const patient = await serve({ answerMillisecondsMax: 3_600_000 })
+    onTestFinished(() => patient.close())
+    await using own = await FrameClient.connect(patient.port)
+    patient.state = 'unavailable'
+    own.send(append(1), append(2))
+    expect(await own.next('refused')).toMatchObject({ request: 1, code: 'unavailable', message: 'n1 is unavailable: no quorum answers' })
+    expect(await own.next('refused')).toMatchObject({ request: 2, code: 'unavailable' })
+    expect(patient.store.appends).toEqual([])
   })
 
   test.each<[string, Partial<EventToRecord>, string, string]>([

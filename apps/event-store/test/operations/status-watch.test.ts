@@ -1,6 +1,6 @@
 import { firstFormats } from '@synod/log'
 import { SlowCommits, StatusWatch } from 'synod'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 
 type Status = ReturnType<ConstructorParameters<typeof StatusWatch>[0]['status']>
 
@@ -139,13 +139,13 @@ test('a learner that gets its vote has time to find its peers before it is repor
 
 test('slow commits are logged at most once in ten seconds, with their number', () => {
   const lines: string[] = []
-  let now = 0
-  const slow = new SlowCommits({ event: (event, fields) => void lines.push(`${event} ${JSON.stringify(fields)}`) }, () => now)
+  using now = vi.spyOn(performance, 'now').mockReturnValue(0)
+  const slow = new SlowCommits({ event: (event, fields) => void lines.push(`${event} ${JSON.stringify(fields)}`) })
   slow.committed({ milliseconds: 999 })
   expect(lines).toEqual([])
   slow.committed({ milliseconds: 1500.4 })
   for (const milliseconds of [2000, 1200]) slow.committed({ milliseconds })
-  now = 10_000
+  now.mockReturnValue(10_000)
   slow.committed({ milliseconds: 1100 })
   expect(lines).toEqual(['storeSlow {"milliseconds":1500,"commits":1}', 'storeSlow {"milliseconds":2000,"commits":3}'])
 })

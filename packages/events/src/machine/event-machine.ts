@@ -32,7 +32,7 @@ import { StreamTable } from './stream-table.ts'
 import type { KeyStore } from '../subjects/key-store.ts'
 import { NodeKeys } from '../subjects/node-keys.ts'
 import { snapshotsWithKeys } from '../subjects/snapshots-with-keys.ts'
-import { SubjectsPart, type ForgottenSubject } from '../subjects/subjects-part.ts'
+import { SubjectsPart, type SubjectState } from '../subjects/subjects-part.ts'
 import { Tail } from './tail.ts'
 import type { Verdict } from './verdict.ts'
 import type { Visibility } from './visibility.ts'
@@ -126,7 +126,7 @@ class Machine implements EventMachine {
 
   constructor({ readSide, keys, limits = {}, scheduler = systemScheduler, drawBytes, onFailure = () => {} }: EventMachineOptions) {
     this.#limits = checkEventMachineLimits({ ...eventMachineLimits, ...limits })
-    const forgotten = new Map<string, ForgottenSubject>()
+    const forgotten = new Map<string, SubjectState>()
     const nodeKeys = new NodeKeys({ store: keys, forgotten, scheduler, drawBytes, onFailure })
     this.#nodeKeys = nodeKeys
     const snapshots: MachineSnapshots = {

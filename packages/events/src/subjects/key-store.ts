@@ -4,6 +4,7 @@ import { closeSync, openSync, readSync } from 'node:fs'
 import { mkdir, open, readdir, readFile, rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Bytes } from '@synod/codec'
+import { syncFolder } from '@synod/log/durable-files'
 
 /**
  * A sequence of bytes that is either in memory or on disk. If it is on disk, `subarray` reads only the requested range.
@@ -93,8 +94,7 @@ async function replace(path: string, change: () => Promise<void>, folder: string
     throw error
   })
   await change()
-  await using names = await open(folder, 'r')
-  await names.sync()
+  await syncFolder(folder)
   if (previous === undefined) return
   await previous.write(Buffer.alloc((await previous.stat()).size), 0, null, 0)
   await previous.datasync()

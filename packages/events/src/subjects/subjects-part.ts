@@ -24,7 +24,8 @@ export type SubjectCommand =
   /** Gives the subject a new key, but only if `generation` is still the generation of its current key. */
   | { readonly op: 'renew'; readonly subject: string; readonly generation: number }
 
-export interface ForgottenSubject {
+/** What the state machine records about a subject that was forgotten at least once. */
+export interface SubjectState {
   readonly count: number
   /** Whether the subject may have events that were appended since it was last forgotten. */
   readonly hasEvents: boolean
@@ -33,13 +34,13 @@ export interface ForgottenSubject {
 /**
  * The state that most forgotten subjects are in. They all share this one object, because there may be millions of them.
  */
-const onceForgotten: ForgottenSubject = { count: 1, hasEvents: false }
+const onceForgotten: SubjectState = { count: 1, hasEvents: false }
 
 const ops = { use: 1, forget: 2, renew: 3 } as const
 const treeCell = 'keys'
 const cellPrefix = 'forgotten/'
 const treeId = hex(treeIdBytes)
-const forgottenSubject = record<ForgottenSubject>({ count: u32, hasEvents: bool })
+const subjectState = record<SubjectState>({ count: u32, hasEvents: bool })
 
 export function encodeSubjectCommand(command: SubjectCommand): Bytes {
   const writer = kindWriter('subject').u8(ops[command.op])
@@ -53,7 +54,7 @@ export class SubjectsPart implements CommandPart<SubjectCommand> {
   readonly #readSide: ReadSide
   readonly #builder: SlotBuilder
   readonly #keys: NodeKeys
-  readonly #forgotten: Map<string, ForgottenSubject>
+  readonly #forgotten: Map<string, SubjectState>
   readonly #head: () => number
   #tree: string | undefined
   /**
@@ -63,7 +64,7 @@ export class SubjectsPart implements CommandPart<SubjectCommand> {
   #awaited: string | undefined
 
   /** `forgotten` is the same map that `keys` uses. `head` returns the position of the latest event. */
-  constructor(readSide: ReadSide, builder: SlotBuilder, keys: NodeKeys, forgotten: Map<string, ForgottenSubject>, head: () => number) {
+  constructor(readSide: ReadSide, builder: SlotBuilder, keys: NodeKeys, forgotten: Map<string, SubjectState>, head: () => number) {
     this.#readSide = readSide
     this.#builder = builder
     this.#keys = keys
@@ -83,7 +84,7 @@ export class SubjectsPart implements CommandPart<SubjectCommand> {
 
   async open(): Promise<void> {
     for await (const { key, value } of cellsWith(this.#readSide, cellPrefix))
-      this.#remember(key.slice(cellPrefix.length), decodeCell(key, value, forgottenSubject.read))
+      this.#remember(key.slice(cellPrefix.length), decodeCell(key, value, subjectState.read))
     this.#tree = await readCell(this.#readSide, treeCell, treeId.read)
     await this.#keys.open(this.#tree)
   }
@@ -139,15 +140,15 @@ export class SubjectsPart implements CommandPart<SubjectCommand> {
     this.#keys.forget(subject, generation)
   }
 
-  #remember(subject: string, state: ForgottenSubject): void {
+  #remember(subject: string, state: SubjectState): void {
     this.#forgotten.set(subject, state.count === 1 && !state.hasEvents ? onceForgotten : state)
   }
 
-  #set(subject: string, state: ForgottenSubject): void {
+  #set(subject: string, state: SubjectState): void {
     this.#remember(subject, state)
     this.#builder.cell(
       cellPrefix + subject,
-      encodeCell((writer) => forgottenSubject.write(writer, state)),
+      encodeCell((writer) => subjectState.write(writer, state)),
     )
   }
 }

@@ -5,9 +5,10 @@
  *   2026-12-24T03-05-00.000Z_n2_<sha256 of the manifest>.backup
  *   pages/<first two digits>/<sha256 of the page>
  */
-import { mkdir, open, readdir, readFile, rename, rm, stat } from 'node:fs/promises'
-import { join } from 'node:path'
+import { mkdir, readdir, readFile, rm, stat } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
 import { bytesToHex, type Bytes } from '@synod/codec'
+import { syncFolder, writeWhole } from '../durable-files.ts'
 import { decodeManifest, digestOf, nameOf, type Manifest, type PageDigest } from '../snapshot/manifest.ts'
 import { SnapshotError } from '../snapshot/snapshot-error.ts'
 
@@ -70,8 +71,10 @@ export class BackupFolder {
   }
 
   async addPage(digest: PageDigest, page: Bytes): Promise<void> {
-    await mkdir(join(this.#pathOf(digest), '..'), { recursive: true })
-    await writeWhole(this.#pathOf(digest), page)
+    const path = this.#pathOf(digest)
+    const isNewFolder = (await mkdir(dirname(path), { recursive: true })) !== undefined
+    if (isNewFolder) for (const parent of [join(this.path, 'pages'), this.path]) await syncFolder(parent)
+    await writeWhole(path, page)
   }
 
   /** Adds a backup. All of its pages must already be in the folder. */
@@ -129,19 +132,6 @@ function parseFile(file: string): Backup {
   const takenAt = new Date(`${day}T${hour}:${minute}:${seconds}`)
   if (Number.isNaN(takenAt.getTime())) throw new SnapshotError('damaged', `${file} does not have the name of a backup: was it renamed?`)
   return { file, takenAt, node: decodeURIComponent(node), name }
-}
-
-/** Writes a file atomically: after a crash, the file is either complete or absent. */
-async function writeWhole(path: string, bytes: Bytes): Promise<void> {
-  const part = `${path}.part`
-  const handle = await open(part, 'w')
-  try {
-    await handle.writeFile(bytes)
-    await handle.sync()
-  } finally {
-    await handle.close()
-  }
-  await rename(part, path)
 }
 
 function damaged(file: string): SnapshotError {

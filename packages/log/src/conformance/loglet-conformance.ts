@@ -37,23 +37,23 @@ export function logletConformance({ create, sizes = [1, 3, 5] }: LogletConforman
 
     it.each(sizes)('decides every offer once and in one order on %i nodes', async (size) => {
       await open(size)
-      for (let at = 0; at < 20; at++) await cluster.decide(member(at % size), entryOf(at))
+      for (let at = 0; at < 20; at++) await cluster.decide(member(at % size), numberedEntry(at))
       await everywhere(20)
-      for (const node of cluster.nodes.values()) expect(texts(node.delivered)).toEqual(range(20))
+      for (const node of cluster.nodes.values()) expect(texts(node.delivered)).toEqual(firstTexts(20))
     })
 
     it('decides simultaneous offers at every node', async () => {
       await open()
-      await Promise.all(range(60).map((at) => decideConcurrently(Number(at))))
+      await Promise.all(firstTexts(60).map((at) => decideConcurrently(Number(at))))
       await everywhere(60)
       const first = cluster.node('n1').delivered
-      expect(texts(first).toSorted()).toEqual(range(60).toSorted())
+      expect(texts(first).toSorted()).toEqual(firstTexts(60).toSorted())
       expectOneOrder()
     })
 
     it('delivers indexes from 1 without gaps', async () => {
       await open()
-      for (let at = 0; at < 10; at++) await cluster.decide('n2', entryOf(at))
+      for (let at = 0; at < 10; at++) await cluster.decide('n2', numberedEntry(at))
       await everywhere(10)
       for (const { delivered } of cluster.nodes.values())
         expect(delivered.map(({ index }) => index)).toEqual(delivered.map((_, at) => at + 1))
@@ -72,11 +72,11 @@ export function logletConformance({ create, sizes = [1, 3, 5] }: LogletConforman
 
     it('continues without a minority, which catches up when it is back', async () => {
       await open()
-      await cluster.decide('n1', entryOf(0))
+      await cluster.decide('n1', numberedEntry(0))
       const down = mostMissed()
       const up = cluster.members.filter((id) => id !== down)
       await cluster.crash(down)
-      for (let at = 1; at < 40; at++) await cluster.decide(up[at % 2] ?? 'n1', entryOf(at))
+      for (let at = 1; at < 40; at++) await cluster.decide(up[at % 2] ?? 'n1', numberedEntry(at))
       await cluster.startNode(down)
       await everywhere(40)
       expectOneOrder()
@@ -84,31 +84,31 @@ export function logletConformance({ create, sizes = [1, 3, 5] }: LogletConforman
 
     it('keeps decided entries through a crash of all nodes', async () => {
       await open()
-      for (let at = 0; at < 20; at++) await cluster.decide(member(at % 3), entryOf(at))
+      for (let at = 0; at < 20; at++) await cluster.decide(member(at % 3), numberedEntry(at))
       for (const id of cluster.members) await cluster.crash(id)
       await cluster.start()
       await cluster.ready()
-      await cluster.decide('n1', entryOf(20))
+      await cluster.decide('n1', numberedEntry(20))
       await everywhere(21)
-      for (const { delivered } of cluster.nodes.values()) expect(texts(delivered)).toEqual(range(21))
+      for (const { delivered } of cluster.nodes.values()) expect(texts(delivered)).toEqual(firstTexts(21))
     })
 
     it('keeps decided entries when the nodes crash one after the other', async () => {
       await open()
       for (let round = 0; round < 9; round++) {
-        await cluster.decide(member(round % 3), entryOf(round))
+        await cluster.decide(member(round % 3), numberedEntry(round))
         await cluster.crash(member(round % 3))
         await cluster.startNode(member(round % 3))
         await cluster.ready()
       }
       await everywhere(9)
-      for (const { delivered } of cluster.nodes.values()) expect([...new Set(texts(delivered))]).toEqual(range(9))
+      for (const { delivered } of cluster.nodes.values()) expect([...new Set(texts(delivered))]).toEqual(firstTexts(9))
     })
 
     it('a barrier at any node covers everything that was decided before it', async () => {
       await open()
       for (let at = 0; at < 12; at++) {
-        await cluster.decide(member(at % 3), entryOf(at))
+        await cluster.decide(member(at % 3), numberedEntry(at))
         await cluster.until(() => [...cluster.nodes.values()].some((node) => indexOf(node.delivered, `${at}`) > 0))
         const decided = Math.max(...[...cluster.nodes.values()].map((node) => indexOf(node.delivered, `${at}`)))
         expect(await barrier(member((at + 1) % 3))).toBeGreaterThanOrEqual(decided)
@@ -118,7 +118,7 @@ export function logletConformance({ create, sizes = [1, 3, 5] }: LogletConforman
     it('agrees even if the network loses, duplicates, delays and reorders frames', async () => {
       await open(3, 7)
       cluster.network.faults.set({}, { lossRate: 0.15, duplicateRate: 0.3, delayMsMax: 40, stragglerRate: 0.02, stragglerMsMax: 3000 })
-      await Promise.all(range(30).map((at) => decideConcurrently(Number(at))))
+      await Promise.all(firstTexts(30).map((at) => decideConcurrently(Number(at))))
       cluster.network.faults.heal()
       await everywhere(30)
       expectOneOrder()
@@ -130,10 +130,10 @@ export function logletConformance({ create, sizes = [1, 3, 5] }: LogletConforman
       const [left, right] = cluster.members.filter((id) => id !== leader)
       if (left === undefined || right === undefined) throw new Error('this case needs three members')
       cluster.network.faults.cut(leader, left)
-      await cluster.decide(right, entryOf(0))
+      await cluster.decide(right, numberedEntry(0))
       cluster.network.faults.heal()
       cluster.network.faults.cut(left, leader)
-      await cluster.decide(leader, entryOf(1))
+      await cluster.decide(leader, numberedEntry(1))
       cluster.network.faults.heal()
       await everywhere(2)
       expectOneOrder()
@@ -152,7 +152,7 @@ export function logletConformance({ create, sizes = [1, 3, 5] }: LogletConforman
       await open()
       const attacker = cluster.node('n3').transport
       for (let at = 0; at < 2000; at++) attacker.send('n1', noise(at))
-      await cluster.decide('n1', entryOf(0))
+      await cluster.decide('n1', numberedEntry(0))
       await everywhere(1)
     })
 
@@ -167,7 +167,7 @@ export function logletConformance({ create, sizes = [1, 3, 5] }: LogletConforman
           [...cluster.nodes.values()].every(({ loglet }) => loglet.status().leader !== undefined && loglet.status().leader !== leader),
         )
       }
-      await cluster.decide('n1', entryOf(0))
+      await cluster.decide('n1', numberedEntry(0))
     })
 
     it('ends delivery at close, and refuses offers afterwards', async () => {
@@ -175,7 +175,7 @@ export function logletConformance({ create, sizes = [1, 3, 5] }: LogletConforman
       const { loglet } = cluster.node('n1')
       await cluster.wait(loglet.close())
       await cluster.wait(loglet.close())
-      expect(await loglet.offer(entryOf(0))).toBe('refused')
+      expect(await loglet.offer(numberedEntry(0))).toBe('refused')
       await expect(loglet.barrier()).rejects.toMatchObject({ code: 'closed' })
     })
 
@@ -186,17 +186,17 @@ export function logletConformance({ create, sizes = [1, 3, 5] }: LogletConforman
     const quorumCases = (): void => {
       it('decides nothing without a quorum, and continues when there is one again', async () => {
         await open()
-        await cluster.decide('n1', entryOf(0))
+        await cluster.decide('n1', numberedEntry(0))
         await cluster.crash('n2')
         await cluster.crash('n3')
-        const offer = cluster.node('n1').loglet.offer(entryOf(1))
+        const offer = cluster.node('n1').loglet.offer(numberedEntry(1))
         await cluster.scheduler.run(5000)
         expect(cluster.node('n1').loglet.status().available).toBe(false)
         expect(texts(cluster.node('n1').delivered)).toEqual(['0'])
         await cluster.startNode('n2')
         await cluster.ready()
         await cluster.wait(offer)
-        await cluster.decide('n1', entryOf(2))
+        await cluster.decide('n1', numberedEntry(2))
         await cluster.until(() => texts(cluster.node('n2').delivered).includes('2'))
         expectOneOrder()
       })
@@ -205,20 +205,20 @@ export function logletConformance({ create, sizes = [1, 3, 5] }: LogletConforman
         await open()
         cluster.network.faults.isolate('n1')
         await cluster.scheduler.run(5000)
-        expect(['refused', 'abandoned']).toContain(await cluster.wait(cluster.node('n1').loglet.offer(entryOf(1))))
+        expect(['refused', 'abandoned']).toContain(await cluster.wait(cluster.node('n1').loglet.offer(numberedEntry(1))))
         cluster.network.faults.heal()
         await cluster.ready()
-        await cluster.decide('n1', entryOf(2))
+        await cluster.decide('n1', numberedEntry(2))
       })
 
       it('finds what may have been chosen if a majority is lost, whatever else a survivor was offered', async () => {
         await open(5)
-        await cluster.decide('n1', entryOf(0))
+        await cluster.decide('n1', numberedEntry(0))
         const cut = mostMissed()
         cluster.network.faults.isolate(cut)
-        for (const at of [1, 2, 3]) void cluster.node(cut).loglet.offer(entryOf(at))
+        for (const at of [1, 2, 3]) void cluster.node(cut).loglet.offer(numberedEntry(at))
         const others = cluster.members.filter((id) => id !== cut)
-        await cluster.decide(others[0]!, entryOf(4))
+        await cluster.decide(others[0]!, numberedEntry(4))
         for (const id of cluster.members) await cluster.crash(id)
         const withIt: string[] = []
         for (const id of others) if (texts(await cluster.survivingLog([id])).includes('4')) withIt.push(id)
@@ -228,7 +228,7 @@ export function logletConformance({ create, sizes = [1, 3, 5] }: LogletConforman
 
       it('a node that is cut off does not confirm a barrier', async () => {
         await open()
-        await cluster.decide('n1', entryOf(0))
+        await cluster.decide('n1', numberedEntry(0))
         const cut = mostMissed()
         cluster.network.faults.isolate(cut)
         const late = cluster.node(cut).loglet.barrier()
@@ -238,7 +238,7 @@ export function logletConformance({ create, sizes = [1, 3, 5] }: LogletConforman
           () => undefined,
         )
         const other = cluster.members.find((id) => id !== cut) ?? 'n2'
-        await cluster.decide(other, entryOf(1))
+        await cluster.decide(other, numberedEntry(1))
         await cluster.scheduler.run(3000)
         expect(confirmed).toBe(false)
         cluster.network.faults.heal()
@@ -257,20 +257,20 @@ export function logletConformance({ create, sizes = [1, 3, 5] }: LogletConforman
         await open()
         const leader = leaderOr('n1')
         const others = cluster.members.filter((id) => id !== leader)
-        for (let at = 0; at < 20; at++) await cluster.decide(member(at % 3), entryOf(at))
+        for (let at = 0; at < 20; at++) await cluster.decide(member(at % 3), numberedEntry(at))
         // These offers are in flight when the leader crashes. They may be decided before the crash, after the leader
         // restarts, or never.
-        const late = others.map((id) => cluster.node(id).loglet.offer(entryOf(20)))
+        const late = others.map((id) => cluster.node(id).loglet.offer(numberedEntry(20)))
         await cluster.crash(leader)
         for (const offer of late) expect(await cluster.wait(offer)).toBe('abandoned')
         await cluster.until(() => others.every((id) => !cluster.node(id).loglet.status().available))
-        for (const id of others) expect(await cluster.wait(cluster.node(id).loglet.offer(entryOf(21)))).not.toBe('offered')
+        for (const id of others) expect(await cluster.wait(cluster.node(id).loglet.offer(numberedEntry(21)))).not.toBe('offered')
         await cluster.startNode(leader)
         await cluster.ready()
         expect([...cluster.nodes.values()].map(({ loglet }) => loglet.status().leader)).toEqual(cluster.members.map(() => leader))
-        await cluster.decide('n2', entryOf(22))
+        await cluster.decide('n2', numberedEntry(22))
         await cluster.until(() => [...cluster.nodes.values()].every(({ delivered }) => texts(delivered).includes('22')))
-        for (const { delivered } of cluster.nodes.values()) expect(texts(delivered).slice(0, 20)).toEqual(range(20))
+        for (const { delivered } of cluster.nodes.values()) expect(texts(delivered).slice(0, 20)).toEqual(firstTexts(20))
         expectOneOrder()
       })
     }
@@ -316,7 +316,7 @@ export function logletConformance({ create, sizes = [1, 3, 5] }: LogletConforman
     /** Keeps offering an entry until it is decided. Several calls may run at the same time. */
     const decideConcurrently = async (at: number): Promise<void> => {
       for (;;) {
-        const as = await cluster.wait(cluster.node(member(at % 3)).loglet.offer(entryOf(at)))
+        const as = await cluster.wait(cluster.node(member(at % 3)).loglet.offer(numberedEntry(at)))
         if (as === 'offered') return
         if ([...cluster.nodes.values()].some(({ delivered }) => texts(delivered).includes(`${at}`))) return
         await cluster.scheduler.run(60)
@@ -342,7 +342,7 @@ export function logletConformance({ create, sizes = [1, 3, 5] }: LogletConforman
 const encoder = new TextEncoder()
 const decoder = new TextDecoder()
 
-function entryOf(at: number): Bytes {
+function numberedEntry(at: number): Bytes {
   return encoder.encode(`${at}`)
 }
 
@@ -354,7 +354,7 @@ function indexOf(delivered: readonly { readonly index: Index; readonly entry: By
   return delivered.find(({ entry }) => decoder.decode(entry) === text)?.index ?? 0
 }
 
-function range(count: number): string[] {
+function firstTexts(count: number): string[] {
   return Array.from({ length: count }, (_, at) => `${at}`)
 }
 

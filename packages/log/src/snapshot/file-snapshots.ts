@@ -5,6 +5,7 @@
 import { mkdir, open, readdir, rename, rm, type FileHandle } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import type { Bytes } from '@synod/codec'
+import { syncFolder } from '../durable-files.ts'
 import type { Slot } from '../slot.ts'
 import type { MachineRestoration, MachineSnapshots } from './machine-snapshots.ts'
 
@@ -92,17 +93,6 @@ async function readPage(handle: FileHandle, place: number, pageBytes: number): P
   const { bytesRead } = await handle.read(page, 0, pageBytes, place * pageBytes)
   if (bytesRead === 0) throw new RangeError(`the snapshot file has no page ${place}`)
   return page.subarray(0, bytesRead)
-}
-
-/** Makes a rename in this folder durable. On Windows, a folder cannot be opened, and the sync is not needed. */
-async function syncFolder(folder: string): Promise<void> {
-  if (process.platform === 'win32') return
-  const handle = await open(folder)
-  try {
-    await handle.sync()
-  } finally {
-    await handle.close()
-  }
 }
 
 /** Encodes the snapshot header: version u8 · page size u32. */

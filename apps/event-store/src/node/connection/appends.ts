@@ -8,6 +8,7 @@
  */
 import type { ClientMessage, RequestNumber } from '@synod/client-protocol'
 import type { Appended, EventStore } from '@synod/events'
+import { tooMuchInFlight } from '../http/bytes-in-flight.ts'
 import { busy, unavailable } from '../http/http-error.ts'
 import { servingStore } from '../http/serving.ts'
 import { deadlineFactor } from '../http/with-deadline.ts'
@@ -102,7 +103,7 @@ class FrameAppends implements OpenRequest {
     if (requests.size >= limits.connectionRequestsMax) throw tooManyRequests(limits.connectionRequestsMax)
     this.#store ??= servingStore(this.#parts)
     this.#holdsBytes ||= bytes.take(this.#frameBytes)
-    if (!this.#holdsBytes) throw busy('this node has too much request data in flight: try again')
+    if (!this.#holdsBytes) throw busy(tooMuchInFlight)
     const { signal } = this.#controller
     checkJson(message.writes, limits.jsonDepthMax)
     return this.#store.append(message, { signal })

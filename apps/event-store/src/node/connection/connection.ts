@@ -10,6 +10,7 @@ import { MalformedError, type Bytes } from '@synod/codec'
 import { readClientFrame, unauthenticatedCode, type ClientMessage, type RequestNumber } from '@synod/client-protocol'
 import type { WebSocket } from 'ws'
 import type { Caller } from '../access/caller.ts'
+import { tooMuchInFlight } from '../http/bytes-in-flight.ts'
 import { unavailable } from '../http/http-error.ts'
 import { Appends } from './appends.ts'
 import { Closing } from './closing.ts'
@@ -102,7 +103,7 @@ export class Connection {
   onChunk(length: number): void {
     if (this.#isEnded) return this.#closing?.onChunk(length)
     this.#heardAt = this.#options.shared.clock.now
-    if (!this.#intake.onChunk(length)) this.#end('overloaded', 1013, 'this node has too much request data in flight: try again')
+    if (!this.#intake.onChunk(length)) this.#end('overloaded', 1013, tooMuchInFlight)
   }
 
   announce(topology: Topology): void {

@@ -4,6 +4,7 @@
  */
 import type { ClientMessage, NodeMessage } from '@synod/client-protocol'
 import type { ReadOptions } from '@synod/events'
+import { tooMuchInFlight } from '../http/bytes-in-flight.ts'
 import { busy, tooLarge, unavailable } from '../http/http-error.ts'
 import { storeFor } from '../http/serving.ts'
 import { call } from './calls.ts'
@@ -56,7 +57,7 @@ export class Reads {
     if (message.kind !== 'call') return 0
     const { length } = message.argument
     if (length > argumentLengthMax) throw tooLarge(`the argument has ${length} characters: at most ${argumentLengthMax} are allowed`)
-    if (!bytes.take(length)) throw busy('this node has too much request data in flight: try again')
+    if (!bytes.take(length)) throw busy(tooMuchInFlight)
     return length
   }
 

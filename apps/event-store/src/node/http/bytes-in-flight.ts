@@ -1,3 +1,6 @@
+/** What a client is told if its request does not fit within the limit. */
+export const tooMuchInFlight = 'this node has too much request data in flight: try again'
+
 /**
  * Counts the bytes of requests that have arrived at this node and are not answered yet, over HTTP and on client
  * connections. Both kinds of request share one limit.

@@ -6,7 +6,7 @@
 import type { IncomingMessage } from 'node:http'
 import type { Bytes } from '@synod/codec'
 import type { HttpLimits } from '../../config/node-config.ts'
-import type { BytesInFlight } from './bytes-in-flight.ts'
+import { tooMuchInFlight, type BytesInFlight } from './bytes-in-flight.ts'
 import { busy, HttpError, invalidArgument, tooLarge } from './http-error.ts'
 
 const discardedBytesMax = 67_108_864
@@ -38,7 +38,7 @@ export class BodyReader {
     const refusalOf = (bytes: number): HttpError | undefined => {
       if (held + bytes > bodyBytesMax) return tooLarge(`the body is larger than ${bodyBytesMax} bytes: split the append`)
       if (this.#inFlight.fits(bytes)) return undefined
-      return busy('this node has too much request data in flight: try again')
+      return busy(tooMuchInFlight)
     }
     const take = (bytes: number): HttpError | undefined => {
       const refusal = refusalOf(bytes)

@@ -1,0 +1,21 @@
+/**
+ * The client and the console cannot import this package, so they declare the answers that they read. It is the compiler
+ * that fails if such a declaration no longer agrees with the node's.
+ */
+import { expectTypeOf, test } from 'vitest'
+import type { EventJson as ClientEventJson } from '@synod/client/event-codec'
+import type * as inConsole from '@synod/console/cluster-answer'
+import type { ClusterAnswer, ClusterNode } from '../../src/node/http/cluster-json.ts'
+import type { EventJson } from '../../src/node/http/event-shapes.ts'
+
+test('the client knows the fields of an event as the node sends them', () => {
+  expectTypeOf<EventJson>().toExtend<ClientEventJson>()
+  expectTypeOf<keyof ClientEventJson>().toEqualTypeOf<keyof EventJson>()
+})
+
+test('the console reads only fields of the cluster that the node sends', () => {
+  expectTypeOf<ClusterAnswer>().toExtend<inConsole.ClusterAnswer>()
+  // An optional field that the node has renamed would pass the check above.
+  expectTypeOf<keyof inConsole.ClusterAnswer>().toExtend<keyof ClusterAnswer>()
+  expectTypeOf<keyof inConsole.ClusterNode>().toExtend<keyof ClusterNode>()
+})
