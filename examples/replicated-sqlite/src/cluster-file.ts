@@ -1,7 +1,8 @@
 /** The file `cluster.json`, which tells every node about the others. The folder of each node is next to it. */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { foundCluster } from '@synod/log'
+import { makeFolder, writeWhole } from '@synod/log/durable-files'
 import { sqliteLogStore } from '@synod/log-sqlite'
 
 export interface Cluster {
@@ -16,13 +17,13 @@ export interface Cluster {
 export async function foundNodes(folder: string, nodes: Cluster['nodes']): Promise<void> {
   const records = foundCluster(Object.keys(nodes), '@synod/consensus-paxos')
   for (const [node, record] of records) {
-    mkdirSync(join(folder, node), { recursive: true })
+    await makeFolder(join(folder, node))
     const store = sqliteLogStore({ file: join(folder, node, 'log.db') })
     await store.writeGenesis(record)
     await store.close()
   }
   const [first] = records.values()
-  writeFileSync(join(folder, 'cluster.json'), JSON.stringify({ id: first!.configuration.cluster, nodes }, undefined, 2))
+  await writeWhole(join(folder, 'cluster.json'), JSON.stringify({ id: first!.configuration.cluster, nodes }, undefined, 2))
 }
 
 export function readCluster(folder: string): Cluster {

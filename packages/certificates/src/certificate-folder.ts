@@ -3,8 +3,22 @@
  * but never the key of the authority, because anybody who has that key can pretend to be any node.
  */
 import { createPrivateKey, X509Certificate } from 'node:crypto'
-import { chmodSync, chownSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import {
+  chmodSync,
+  chownSync,
+  closeSync,
+  existsSync,
+  fsyncSync,
+  mkdirSync,
+  openSync,
+  readFileSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
+import { dirname, join } from 'node:path'
 import type { NodeId } from '@synod/codec'
 import { CertificateError } from './certificate-error.ts'
 import type { CertificateRequest } from './issue-certificate.ts'
@@ -42,6 +56,7 @@ export class CertificateFolder {
     const { createAuthority } = await loadIssuer()
     const { certificate, key } = await createAuthority(cluster, days)
     mkdirSync(folder, { recursive: true })
+    for (let level = realpathSync(folder); level !== dirname(level); level = dirname(level)) sync(dirname(level))
     write(this.authorityKey, key, 0o600)
     write(this.authority, certificate, 0o644)
   }
@@ -85,8 +100,8 @@ export class CertificateFolder {
 const loadIssuer = () => import('./issue-certificate.ts')
 
 /**
- * Replaces the file atomically, because a node may be reading it. Keeps the owner, the group and the group's
- * permissions, so that the node can still read the file.
+ * Replaces the file durably, and atomically because a node may be reading it. Keeps the owner, the group and the
+ * group's permissions, so that the node can still read the file.
  */
 function write(path: string, text: string, mode: number): void {
   const next = `${path}.new`
@@ -99,8 +114,27 @@ function write(path: string, text: string, mode: number): void {
     const ofGroup = former.mode & 0o070
     if (former.uid !== uid || (ofGroup !== 0 && former.gid !== gid)) chownSync(next, former.uid, former.gid)
     chmodSync(next, mode | ofGroup)
+    sync(next)
   }
   renameSync(next, path)
+  sync(dirname(path))
+}
+
+/**
+ * Syncs a file or folder, unless the system cannot do that or does not allow it. This package may not import
+ * `@synod/log/durable-files`.
+ */
+function sync(path: string): void {
+  if (process.platform === 'win32') return // Windows cannot sync what is only open for reading
+  let descriptor: number | undefined
+  try {
+    descriptor = openSync(path, 'r')
+    fsyncSync(descriptor)
+  } catch (error) {
+    if (!['EINVAL', 'EACCES', 'EPERM', 'EROFS'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error
+  } finally {
+    if (descriptor !== undefined) closeSync(descriptor)
+  }
 }
 
 function read(path: string, remedy: string): string {

@@ -5,19 +5,7 @@
  * writes its own mark before it reads the segments, so it finds every write that was ever acknowledged.
  */
 import { randomBytes } from 'node:crypto'
-import {
-  closeSync,
-  constants,
-  fsyncSync,
-  mkdirSync,
-  openSync,
-  readdirSync,
-  readSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeSync,
-} from 'node:fs'
+import { closeSync, constants, fsyncSync, openSync, readdirSync, readSync, renameSync, rmSync, statSync, writeSync } from 'node:fs'
 import { open } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -65,12 +53,11 @@ export class JournalFolder {
   readonly #found = Buffer.alloc(ownerBytes)
   readonly #owner: number
 
-  /** Takes over the folder, and creates it if it does not exist. */
+  /** Takes over the folder, which must exist. */
   constructor(path: string, segmentBytes = segmentBytesDefault, open: (path: string) => SegmentFile = openSegment) {
     this.path = path
     this.#segmentBytes = segmentBytes
     this.#open = open
-    mkdirSync(path, { recursive: true })
     this.#owner = openSync(join(path, 'owner'), constants.O_RDWR | constants.O_CREAT, 0o600)
     writeSync(this.#owner, this.#mark, 0, ownerBytes, 0)
     fsyncSync(this.#owner)

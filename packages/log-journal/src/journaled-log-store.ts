@@ -7,7 +7,6 @@
  * they are restored from the journal. If that is impossible, `open` reports that the store was set back.
  */
 import { randomBytes } from 'node:crypto'
-import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Bytes } from '@synod/codec'
 import {
@@ -29,6 +28,7 @@ import {
   type StoredSlot,
   type StoreOperation,
 } from '@synod/log'
+import { makeFolder } from '@synod/log/durable-files'
 import { journalError } from './journal-error.ts'
 import { JournalFolder } from './journal-folder.ts'
 import { linkKey, linkOperation } from './journal-link.ts'
@@ -120,7 +120,7 @@ class JournaledLogStore implements LogStore {
   async open(self: Genesis['node'], cluster?: string): Promise<Recovered> {
     const { folder, lock } = this.#options
     try {
-      mkdirSync(folder, { recursive: true })
+      await makeFolder(folder)
       // The journal is locked before the inner store is opened. So if somebody starts a second copy of this node, the
       // copy stops here, and does not take the store away from the first one.
       this.#lock = lock?.(join(folder, 'lock'))

@@ -1,5 +1,7 @@
-import { chmodSync, chownSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { chmodSync, chownSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs'
+import { open } from 'node:fs/promises'
 import { dirname, resolve } from 'node:path'
+import { syncFolder } from '@synod/log/durable-files'
 import type { z } from 'zod'
 import { ConfigError } from '../config/config-error.ts'
 import { readClusterConfig } from '../config/read-node-config.ts'
@@ -49,17 +51,18 @@ export class AccessDocument {
   }
 
   /**
-   * Replaces the file atomically, because nodes may be reading it. The file keeps its owner, its group and the group's
-   * read permission, so that the nodes can still read it.
+   * Replaces the file durably, and atomically because nodes may be reading it. The file keeps its owner, its group and
+   * the group's read permission, so that the nodes can still read it.
    * @throws ConfigError if a node could not use the new content. The file is then left unchanged.
    */
-  save(): void {
+  async save(): Promise<void> {
     const next = `${this.path}.new`
     // Remove any leftover file with this name, because its permissions could be too broad.
     rmSync(next, { force: true })
     try {
       const text = JSON.stringify({ ...this.#content, names: this.names }, undefined, 2)
-      writeFileSync(next, `${text}\n`, { mode: 0o600, flag: 'wx', flush: true })
+      await using file = await open(next, 'wx', 0o600)
+      await file.writeFile(`${text}\n`)
       checkAccessFile(next)
       const former = statSync(this.path, { throwIfNoEntry: false })
       if (former !== undefined) {
@@ -67,11 +70,13 @@ export class AccessDocument {
         if (former.uid !== uid || former.gid !== gid) chownSync(next, former.uid, former.gid)
         chmodSync(next, 0o600 | (former.mode & 0o040))
       }
+      await file.sync()
       renameSync(next, this.path)
     } catch (error) {
       rmSync(next, { force: true })
       throw error
     }
+    await syncFolder(dirname(this.path))
   }
 }
 

@@ -69,10 +69,10 @@ export function list(options: AccessOptions): Promise<number> {
 
 /** Changes the access file. If `change` returns a token, prints the token, and nothing else, on standard output. */
 function changing({ config }: AccessOptions, change: (document: AccessDocument) => string | undefined): Promise<number> {
-  return reporting(() => {
+  return reporting(async () => {
     const document = AccessDocument.of(config)
     const token = change(document)
-    document.save()
+    await document.save()
     if (token !== undefined) {
       process.stdout.write(`${token}\n`)
       process.stderr.write('this is the only time that the token is shown: the file stores only its hash\n')
@@ -101,9 +101,9 @@ function entryOf({ names, path }: AccessDocument, name: string): Entry {
   throw new InputError(`${path} has no name ${JSON.stringify(name)}${known && `, only ${known}`}: create it with "synod access grant"`)
 }
 
-async function reporting(work: () => void): Promise<number> {
+async function reporting(work: () => void | Promise<void>): Promise<number> {
   try {
-    work()
+    await work()
     return exitCodes.ok
   } catch (error) {
     process.stderr.write(`error: ${(error as Error).message}\n`)

@@ -65,7 +65,7 @@ export class CheckpointFile {
     const temporary = `${this.#file}.${process.pid}.tmp`
     const text = JSON.stringify({ stream: this.#stream, ...(this.#filter && { filter: this.#filter }), checkpoint })
     try {
-      await writeWhole(this.#file, `${text}\n`, temporary)
+      await writeWhole(this.#file, `${text}\n`, { temporary })
     } catch (error) {
       throw new InputError(`the checkpoint ${this.#file} cannot be written: ${(error as Error).message}`)
     }

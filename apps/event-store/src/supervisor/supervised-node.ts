@@ -5,7 +5,7 @@
  * until the next `start` stops it and starts a new one.
  */
 import { spawn, type ChildProcess } from 'node:child_process'
-import { closeSync, existsSync, mkdirSync, openSync, renameSync, statSync } from 'node:fs'
+import { closeSync, existsSync, openSync, renameSync, statSync } from 'node:fs'
 import { constants, setPriority } from 'node:os'
 import { extname, join } from 'node:path'
 import { startPostgres, type PostgresServer } from '@synod/local-servers'
@@ -16,7 +16,7 @@ import { RestartPause } from './restart-pause.ts'
 
 export interface SupervisedNodeOptions {
   readonly id: string
-  /** The folder `<data>/<node id>`. */
+  /** The folder `<data>/<node id>`, which must exist. */
   readonly folder: string
   /** Writes the node's config file, which includes the address of its database. Returns the path of the file. */
   readonly configure: (postgres: PostgresServer) => string
@@ -57,7 +57,6 @@ export class SupervisedNode {
   constructor(options: SupervisedNodeOptions) {
     this.id = options.id
     this.#options = options
-    mkdirSync(options.folder, { recursive: true, mode: 0o755 })
   }
 
   /** The reason why the process has stopped permanently. Undefined if it is running or will be restarted. */

@@ -4,10 +4,11 @@
  * check the ports, found the stores while no node can run, and then run the nodes. If any step fails, everything that
  * was started is stopped.
  */
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
+import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { lockFolder, ServerError, type PortReservation, type PostgresServer } from '@synod/local-servers'
+import { makeFolder } from '@synod/log/durable-files'
 import { askWith, describeCluster } from '../command-line/describe-cluster.ts'
 import { checkPackages, initStore } from '../node/found-store.ts'
 import { ownConsensus, type NodeConfig } from '../config/node-config.ts'
@@ -103,7 +104,7 @@ export class Supervisor {
 
   async #startAll(): Promise<void> {
     const { data, report, host, port } = this.#options
-    makeFolder(data)
+    await makeDataFolder(data)
     this.#lock = lockFolder(join(data, 'start.lock'))
     const found = openClusterFile(data, this.#options)
     const { transport, allowed = [], restarts } = this.#options
@@ -120,6 +121,7 @@ export class Supervisor {
     await this.#createLocks(file, places)
     await this.#runSequencer(file)
     writeClusterFile(data, file)
+    for (const id of ids) await makeFolder(join(data, id), 0o755)
     this.#nodes = ids.map((id, index) => this.#node(file, places, id, index))
     if (this.#stopping.signal.aborted) return
     report(`starting Postgres for ${ids.join(', ')}`)
@@ -142,7 +144,7 @@ export class Supervisor {
     const isOpen = !isLoopback(host)
     const reachable = reachableHosts(host)
     if (usesCertificates && (isOpen || isReachable)) this.#certificates = await createOwnCertificates(file, data, [...reachable, ...hosts])
-    if (isOpen && usesCertificates) this.#access = createOwnAccess(data)
+    if (isOpen && usesCertificates) this.#access = await createOwnAccess(data)
     else if (isOpen)
       report(
         `warning: ${host} can be reached from other machines, and anybody can read and change everything, because ${transport} uses no certificates`,
@@ -302,9 +304,9 @@ function inUrl(host: string): string {
   return host.includes(':') ? `[${host}]` : host
 }
 
-function makeFolder(path: string): void {
+async function makeDataFolder(path: string): Promise<void> {
   try {
-    mkdirSync(path, { recursive: true })
+    await makeFolder(path)
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException
     const what = code === 'EEXIST' || code === 'ENOTDIR' ? 'is not a folder, or part of its path is a file' : `cannot be created (${code})`

@@ -1,10 +1,10 @@
 /** Where a node keeps the keys of subjects on disk: small files, separate from the log and its database. */
 import { hash } from 'node:crypto'
 import { closeSync, openSync, readSync } from 'node:fs'
-import { mkdir, open, readdir, readFile, rename, rm } from 'node:fs/promises'
+import { open, readdir, readFile, rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Bytes } from '@synod/codec'
-import { syncFolder } from '@synod/log/durable-files'
+import { makeFolder, syncFolder } from '@synod/log/durable-files'
 
 /**
  * A sequence of bytes that is either in memory or on disk. If it is on disk, `subarray` reads only the requested range.
@@ -35,9 +35,14 @@ const ending = '.keys'
  */
 export function keyFolder(folder: string): KeyStore {
   const pathOf = (name: string): string => join(folder, name + ending)
+  let isMade = false
+  async function makeOnce(): Promise<void> {
+    if (!isMade) await makeFolder(folder, 0o700)
+    isMade = true
+  }
   return {
     async load() {
-      await mkdir(folder, { recursive: true, mode: 0o700 })
+      await makeOnce()
       const contents = new Map<string, SavedKeys>()
       for (const file of await readdir(folder)) {
         // A crash may have left an incomplete file.
@@ -52,7 +57,7 @@ export function keyFolder(folder: string): KeyStore {
       return contents
     },
     async save(name, content) {
-      await mkdir(folder, { recursive: true, mode: 0o700 })
+      await makeOnce()
       const [path, next] = [pathOf(name), join(folder, `${name}.new`)]
       await using file = await open(next, 'w', 0o600)
       await file.writeFile(Buffer.concat([hash('sha256', content, 'buffer'), content]))

@@ -8,7 +8,7 @@
 import { mkdir, readdir, readFile, rm, stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { bytesToHex, type Bytes } from '@synod/codec'
-import { syncFolder, writeWhole } from '../durable-files.ts'
+import { makeFolder, syncFolder, writeWhole } from '../durable-files.ts'
 import { decodeManifest, digestOf, nameOf, type Manifest, type PageDigest } from '../snapshot/manifest.ts'
 import { SnapshotError } from '../snapshot/snapshot-error.ts'
 
@@ -72,15 +72,17 @@ export class BackupFolder {
 
   async addPage(digest: PageDigest, page: Bytes): Promise<void> {
     const path = this.#pathOf(digest)
-    const isNewFolder = (await mkdir(dirname(path), { recursive: true })) !== undefined
-    if (isNewFolder) for (const parent of [join(this.path, 'pages'), this.path]) await syncFolder(parent)
+    await mkdir(dirname(path), { recursive: true })
     await writeWhole(path, page)
   }
 
-  /** Adds a backup. All of its pages must already be in the folder. */
+  /** Adds a backup, and resolves when it is durable. All of its pages must already be in the folder. */
   async add(manifest: Bytes, node: string, takenAt: Date): Promise<Backup> {
     const backup = backupOf(manifest, node, takenAt)
-    await mkdir(this.path, { recursive: true })
+    await makeFolder(join(this.path, 'pages'))
+    // An interrupted backup may have left a page whose name is not durable yet.
+    const parts = new Set(pagesOf(decodeManifest(manifest)).map((digest) => dirname(this.#pathOf(digest))))
+    for (const part of parts) await syncFolder(part)
     await writeWhole(join(this.path, backup.file), manifest)
     return backup
   }
@@ -93,17 +95,20 @@ export class BackupFolder {
     const all = await this.backups()
     const old = all.slice(0, Math.max(0, all.length - count))
     for (const { file } of old) await rm(join(this.path, file))
+    // Otherwise a power failure could bring back a manifest whose pages are gone.
+    await syncFolder(this.path)
     const needed = new Set<string>()
     for (const backup of all.slice(old.length))
       for (const { sha256 } of pagesOf(await this.manifest(backup))) needed.add(bytesToHex(sha256))
     let pages = 0
     const folder = join(this.path, 'pages')
-    for (const part of await readdir(folder))
-      for (const page of await readdir(join(folder, part))) {
-        if (needed.has(page)) continue
-        await rm(join(folder, part, page))
-        pages++
-      }
+    for (const part of await readdir(folder)) {
+      const unneeded = (await readdir(join(folder, part))).filter((page) => !needed.has(page))
+      for (const page of unneeded) await rm(join(folder, part, page))
+      // A page may hold the keys of personal data that has been forgotten since, so it must not come back.
+      if (unneeded.length > 0) await syncFolder(join(folder, part))
+      pages += unneeded.length
+    }
     return { backups: old.length, pages }
   }
 

@@ -2,10 +2,10 @@
  * Snapshots of a state machine whose state is one file, such as a database. A copy of the file is split into pages of
  * equal size, which the restoring node joins again.
  */
-import { mkdir, open, readdir, rename, rm, type FileHandle } from 'node:fs/promises'
+import { open, readdir, rename, rm, type FileHandle } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import type { Bytes } from '@synod/codec'
-import { syncFolder } from '../durable-files.ts'
+import { makeFolder, syncFolder } from '../durable-files.ts'
 import type { Slot } from '../slot.ts'
 import type { MachineRestoration, MachineSnapshots } from './machine-snapshots.ts'
 
@@ -60,7 +60,7 @@ export function fileSnapshots(options: FileSnapshotsOptions): MachineSnapshots {
 
 async function restoreFile({ file, discard }: FileSnapshotsOptions, name: string, pageBytes: number): Promise<MachineRestoration> {
   const folder = `${file}.restoring`
-  await mkdir(folder, { recursive: true })
+  await makeFolder(folder)
   for (const other of await readdir(folder)) if (other !== name) await rm(join(folder, other))
   const path = join(folder, name)
   const handle = await open(path, 'a')

@@ -1,0 +1,241 @@
+/** Whatever is reported as done must survive a power failure that comes immediately afterwards. */
+import fs, { chmodSync, mkdirSync, promises, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { CertificateFolder } from '@synod/certificates'
+import { encodeRecord, parseUuid } from '@synod/event-record'
+import { keyFolder } from '@synod/events'
+import { memoryReadSideStorage } from '@synod/events/memory'
+import { reservePortBlock } from '@synod/local-servers'
+import { fileSnapshots } from '@synod/log'
+import { syncFolder } from '@synod/log/durable-files'
+import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
+import { journaledLogStore } from '@synod/log-journal'
+import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { CheckpointFile } from '../../src/command-line/checkpoint-file.ts'
+import { backUp } from '../../src/node/back-up.ts'
+import { Supervisor } from '../../src/supervisor/supervisor.ts'
+import { runSynodHere } from '../command-line/run-synod-here.ts'
+import { openSoloNode, soloGenesis, type SoloNode } from '../fixtures/solo-node.ts'
+import { watchFolder, wrap, type WatchedFolder } from '../fixtures/watched-folder.ts'
+
+const cluster = '5e'.repeat(16)
+let disk: WatchedFolder
+beforeEach(async () => {
+  disk = await watchFolder()
+})
+
+/** Returns what was at risk just before the first change to a file whose name matches. */
+const atRiskBefore = (name: RegExp): readonly string[] => disk.changes.find((change) => name.test(change.name))!.atRisk
+
+describe('the watcher', () => {
+  test('reports a file that was renamed before its content was synced, even if it is synced later', async () => {
+    writeFileSync(disk.path('a.new'), 'text')
+    renameSync(disk.path('a.new'), disk.path('a'))
+    await syncFolder(disk.path())
+    expect(disk.atRisk()).toContain('the content of a')
+    writeFileSync(disk.path('a'), 'text', { flush: true })
+    expect(disk.atRisk()).toEqual(['the content of a, which was renamed before it was synced'])
+  })
+
+  test('reports a new, replaced or removed name until its folder is synced', async () => {
+    for (const name of ['replaced', 'removed']) writeFileSync(disk.path(name), 'text')
+    disk.settle()
+    for (const name of ['new', 'next']) await promises.writeFile(disk.path(name), 'text', { flush: true })
+    await promises.rename(disk.path('next'), disk.path('replaced'))
+    rmSync(disk.path('removed'))
+    expect(disk.atRisk()).toEqual(['the name of new', 'the name of replaced', 'the removal of removed'])
+    await syncFolder(disk.path())
+    expect(disk.atRisk()).toEqual([])
+  })
+
+  test('reports every level of a new folder until its parent is synced', async () => {
+    mkdirSync(disk.path('a/b/c'), { recursive: true })
+    await syncFolder(disk.path('a/b/c'))
+    expect(disk.atRisk()).toEqual(['the name of a', 'the name of a/b', 'the name of a/b/c'])
+    for (const parent of ['a/b', '']) await syncFolder(disk.path(parent))
+    expect(disk.atRisk()).toEqual(['the name of a/b'])
+  })
+})
+
+describe('a command', () => {
+  beforeEach(() => {
+    const deployed = JSON.parse(readFileSync(join(import.meta.dirname, '../../../../deploy/config/node.json'), 'utf8')) as object
+    const store = { package: join(import.meta.dirname, '../fixtures/memory-adapters.ts'), options: { disk: disk.path() } }
+    writeFileSync(disk.path('node.json'), JSON.stringify({ ...deployed, id: 'n1', cluster, store }))
+    disk.settle()
+  })
+
+  async function expectDurable(...given: readonly string[]): Promise<void> {
+    expect(await runSynodHere([...given, '--config', disk.path('node.json')], [])).toMatchObject({ code: 0 })
+    expect.soft(disk.atRisk(), given.join(' ')).toEqual([])
+  }
+
+  test('grants and revokes access durably, and the nodes can still read the file', async () => {
+    await expectDurable('access', 'grant', 'orders', '--all')
+    chmodSync(disk.path('access.json'), 0o640)
+    disk.settle()
+    await expectDurable('access', 'revoke', 'orders')
+  })
+
+  test('creates and renews certificates durably, and the nodes can still read them', async () => {
+    await expectDurable('certificates', 'authority')
+    expect.soft(atRiskBefore(/authority.pem$/)).not.toContain('the name of certificates/authority-key.pem')
+    await expectDurable('certificates', 'node', 'n1')
+    chmodSync(disk.path('certificates/node-n1.pem'), 0o640)
+    disk.settle()
+    await expectDurable('certificates', 'node', 'n1')
+  })
+
+  test('writes the ids of a new cluster durably', () => expectDurable('init', '--new'))
+
+  test('saves a checkpoint durably', async () => {
+    await (await CheckpointFile.open(disk.path('checkpoint'), undefined, undefined)).save('17')
+    expect(disk.atRisk()).toEqual([])
+  })
+})
+
+describe('a backup', () => {
+  let node: SoloNode
+  let taken = 0
+  beforeEach(async () => {
+    node = await openSoloNode({ disk: new MemoryDisk(), storage: memoryReadSideStorage() })
+    return () => node[Symbol.asyncDispose]()
+  })
+
+  async function append(): Promise<void> {
+    const record = encodeRecord({ type: 'Added', data: new Uint8Array(10) }, parseUuid(crypto.randomUUID())!, 0)
+    await node.events.append({ writes: [{ stream: 'a', records: [record] }] })
+  }
+
+  async function take(path: string, keep?: number): ReturnType<typeof backUp> {
+    const source = node.source()
+    const ask = async (request: Uint8Array): Promise<Uint8Array> => (await source.answer(request))!
+    try {
+      return await backUp({ path, keep, ask, node: 'n1', now: () => new Date(1000 * ++taken) })
+    } finally {
+      await source.close()
+    }
+  }
+
+  test('is durable in a folder that exists, and its pages are durable before its manifest appears', async () => {
+    await append()
+    await take(disk.path())
+    expect(disk.atRisk()).toEqual([])
+    expect(atRiskBefore(/\.backup$/).filter((risk) => risk.includes('pages'))).toEqual([])
+  })
+
+  test('is durable in a new folder', async () => {
+    await append()
+    await take(disk.path('backups/orders'))
+    expect(disk.atRisk()).toEqual([])
+  })
+
+  test('is durable if it uses a page that an interrupted backup has left', async () => {
+    await append()
+    let isInterrupted = false
+    wrap(promises, 'open', (call, [path]: [string]) => {
+      if (isInterrupted || !/pages\/..$/.test(path)) return call()
+      isInterrupted = true
+      throw new Error('the process is killed before it syncs the name of its first page')
+    })
+    await expect(take(disk.path())).rejects.toThrow('killed')
+    await take(disk.path())
+    expect(disk.atRisk()).toEqual([])
+  })
+
+  test('is durably deleted before its pages are, and they do not come back either', async () => {
+    await append()
+    const { file } = await take(disk.path())
+    await append()
+    expect(await take(disk.path(), 1)).toMatchObject({ deleted: 1 })
+    const next = disk.changes[disk.changes.findLastIndex(({ name }) => name === file) + 1]
+    expect.soft(next).toEqual({ name: expect.stringMatching(/^pages/), atRisk: [] })
+    expect(disk.atRisk()).toEqual([])
+  })
+})
+
+describe('a node', () => {
+  async function writeToJournal(folder: string): Promise<void> {
+    const store = journaledLogStore(memoryLogStore(new MemoryDisk()), { folder, segmentBytes: 16 * 1024 })
+    await store.writeGenesis(soloGenesis)
+    await store.open(soloGenesis.node)
+    await store.write([{ op: 'slot', epoch: 1, index: 1, header: Uint8Array.of(1), entry: Uint8Array.of(2) }])
+    // The journal prepares its next segment in the background, and no write depends on that file yet.
+    const atRisk = disk.atRisk().filter((risk) => !/(\.new|-2\.segment)$/.test(risk))
+    await store.close()
+    expect(atRisk).toEqual([])
+  }
+
+  test('acknowledges a write only when the new folder of its journal is durable', () => writeToJournal(disk.path('n1/journal')))
+
+  test('also syncs a journal folder that a killed process has just created', async () => {
+    mkdirSync(disk.path('n1/journal'), { recursive: true })
+    await writeToJournal(disk.path('n1/journal'))
+  })
+
+  test('starts although it may not read a folder above its own', async () => {
+    // Permissions would not stop a test that runs as root.
+    const refuse = (call: () => unknown, [path]: [string]): unknown => {
+      if (path === dirname(disk.path())) throw Object.assign(new Error('permission denied'), { code: 'EACCES', syscall: 'open' })
+      return call()
+    }
+    wrap(promises, 'open', refuse)
+    wrap(fs, 'openSync', refuse)
+    await new CertificateFolder({ folder: disk.path('n1/certificates'), cluster }).createAuthority(1)
+    await writeToJournal(disk.path('n1/journal'))
+  })
+
+  test('saves and removes keys durably', async () => {
+    const keys = keyFolder(disk.path('journal/keys'))
+    await keys.save('a-0', Uint8Array.of(1))
+    expect(disk.atRisk()).toEqual([])
+    await keys.remove('a-0')
+    expect(disk.atRisk()).toEqual([])
+  })
+
+  test('relies on the keys that a killed process has saved only when they are durable', async () => {
+    mkdirSync(disk.path('keys'))
+    writeFileSync(disk.path('keys/a-0.keys'), 'keys', { flush: true })
+    await keyFolder(disk.path('keys')).load()
+    expect(disk.atRisk()).toEqual([])
+  })
+
+  test('restores the file of a state machine durably', async () => {
+    const copy = (to: string): Promise<number> => promises.writeFile(to, 'state').then(() => 1)
+    const snapshot = await fileSnapshots({ file: disk.path('from'), copy }).take(async () => undefined)
+    const page = await snapshot.page(0)
+    await snapshot.release()
+    disk.settle()
+    const restoration = await fileSnapshots({ file: disk.path('n2/state'), copy }).restore('ab', snapshot.header)
+    await restoration.add(page)
+    await restoration.finish()
+    expect(disk.atRisk()).toEqual([])
+  })
+})
+
+test('the folders, certificates and token of `start` are durable before any store is founded', async () => {
+  const ports = await reservePortBlock()
+  vi.stubEnv('NATS_URL', process.env.NATS_URL) // the supervisor changes it
+  const supervisor = new Supervisor({
+    data: disk.path('synod/data'),
+    host: '0.0.0.0',
+    port: ports.port,
+    nodes: 1,
+    consensus: {},
+    transport: '@synod/transport-tcp',
+    restarts: false,
+    report(message) {
+      if (message.startsWith('starting Postgres')) throw new Error('this is far enough')
+    },
+  })
+  onTestFinished(async () => {
+    await supervisor.stop()
+    ports.release()
+    vi.unstubAllEnvs()
+  })
+  await expect(supervisor.start()).rejects.toThrow('far enough')
+  expect(disk.atRisk()).toEqual([])
+  // No token is created if the access file exists, so the token has to be durable first.
+  expect(atRiskBefore(/access.json$/).filter((risk) => risk.includes('admin-token'))).toEqual([])
+  for (const secret of ['admin-token', 'access.json']) expect(statSync(disk.path('synod/data', secret)).mode & 0o777).toBe(0o600)
+})
