@@ -124,15 +124,16 @@ function readRecord(folder: string): ClusterRecord {
   return JSON.parse(readFileSync(join(folder, recordName), 'utf8')) as ClusterRecord
 }
 
-/** Writes the record to a temporary file and then renames that file, so that a crash cannot lose the password. */
+/** Replaces the record atomically and durably, so that neither a crash nor a power failure can lose the password. */
 export function writeRecord(folder: string, record: ClusterRecord): void {
   const path = join(folder, recordName)
   const descriptor = openSync(`${path}.new`, 'w', 0o600)
   writeFileSync(descriptor, `${JSON.stringify(record)}\n`)
+  giveToServer(`${path}.new`, folder)
   fsyncSync(descriptor)
   closeSync(descriptor)
-  giveToServer(`${path}.new`, folder)
   renameSync(`${path}.new`, path)
+  syncFolder(folder)
 }
 
 function giveToServer(path: string, folder: string): void {

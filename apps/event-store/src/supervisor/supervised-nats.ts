@@ -5,6 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseNatsUrl, type NatsServers } from '@synod/nats-dial/nats-url'
 import { natsNameAt, startNats, type NatsServer } from '@synod/local-servers'
+import { makeFolder } from '@synod/log/durable-files'
 import { RestartPause } from './restart-pause.ts'
 import { StartError } from './start-error.ts'
 
@@ -38,6 +39,7 @@ export class SupervisedNats {
 
   /** Resolves when the server accepts clients. @throws ServerError `nats_not_found`, `server_did_not_start` */
   async start(): Promise<void> {
+    await makeFolder(this.#options.folder)
     const server = await this.#startServer()
     this.#server = server
     this.#keeping = this.#keepRunning(server)

@@ -5,7 +5,7 @@ import { CertificateFolder } from '@synod/certificates'
 import { encodeRecord, parseUuid } from '@synod/event-record'
 import { keyFolder } from '@synod/events'
 import { memoryReadSideStorage } from '@synod/events/memory'
-import { reservePortBlock } from '@synod/local-servers'
+import { freePort, reservePortBlock, startPostgres } from '@synod/local-servers'
 import { fileSnapshots } from '@synod/log'
 import { syncFolder } from '@synod/log/durable-files'
 import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
@@ -13,6 +13,7 @@ import { journaledLogStore } from '@synod/log-journal'
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { CheckpointFile } from '../../src/command-line/checkpoint-file.ts'
 import { backUp } from '../../src/node/back-up.ts'
+import { SupervisedNats } from '../../src/supervisor/supervised-nats.ts'
 import { Supervisor } from '../../src/supervisor/supervisor.ts'
 import { runSynodHere } from '../command-line/run-synod-here.ts'
 import { openSoloNode, soloGenesis, type SoloNode } from '../fixtures/solo-node.ts'
@@ -238,4 +239,20 @@ test('the folders, certificates and token of `start` are durable before any stor
   // No token is created if the access file exists, so the token has to be durable first.
   expect(atRiskBefore(/access.json$/).filter((risk) => risk.includes('admin-token'))).toEqual([])
   for (const secret of ['admin-token', 'access.json']) expect(statSync(disk.path('synod/data', secret)).mode & 0o777).toBe(0o600)
+})
+
+// The servers sync their own files, which the watcher cannot see.
+describe('a server of `start`', () => {
+  test('Postgres has a durable folder, and its password is durable', async () => {
+    const server = await startPostgres({ dataDir: disk.path('postgres') })
+    await server.stop()
+    expect(disk.atRisk().filter((risk) => /( postgres|synod-server\.json)$/.test(risk))).toEqual([])
+  })
+
+  test('JetStream has a durable folder', async () => {
+    const nats = new SupervisedNats({ folder: disk.path('nats'), port: await freePort(), jetstream: true, restarts: false, report() {} })
+    await nats.start()
+    await nats.stop()
+    expect(disk.atRisk().filter((risk) => risk.endsWith(' nats'))).toEqual([])
+  })
 })
