@@ -4,7 +4,7 @@ import type { Decide } from './stock.ts'
  * The interface of the service. There is one implementation for each store. Any number of instances may run at the same
  * time.
  */
-export interface Shop {
+interface Shop {
   /** Runs `decide` for a product. Concurrent calls are safe. Resolves once the result is visible through `pieces`. */
   decide(product: string, decide: Decide): Promise<void>
   /** Returns how many units of the product are in stock, without reading the events. */
@@ -12,7 +12,7 @@ export interface Shop {
   close(): Promise<void>
 }
 
-export interface ShopOptions {
+interface ShopOptions {
   /** The address of the event store. */
   readonly store: string
   /** The connection string of the Postgres database for the read model. */

@@ -5,7 +5,7 @@
  */
 import type { Client, NewEvent, StreamWrite } from '@synod/client'
 
-export interface OldEvent {
+interface OldEvent {
   /** The event's position in the old store, as a string. */
   readonly place: string
   readonly stream: string
@@ -16,7 +16,7 @@ export interface OldEvent {
 export type OldStore = (after: string | undefined) => AsyncIterable<OldEvent>
 
 /** The stream that records the progress. Delete it when the migration is done. */
-export const progressStream = 'migration'
+const progressStream = 'migration'
 
 /** An append can have up to 256 writes and 8 MiB. One of the writes is needed to record the progress. */
 const writesMax = 255

@@ -16,7 +16,7 @@ import type { ClientCounters, ConnectionStatus } from './client-status.ts'
 import { NodeConnection, type ConnectionOwner, type ConnectionRequest, type Topology } from './node-connection.ts'
 import { restTicks, restTicksMax, tickMilliseconds, type Ticker } from './ticker.ts'
 
-export interface ConnectionNeeds {
+interface ConnectionNeeds {
   /** Whether any request needs a node. */
   readonly any: boolean
   /**

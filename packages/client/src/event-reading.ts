@@ -11,7 +11,7 @@ import type { RecordedEvent } from './event-types.ts'
 import type { Page, PageQuery, PageRequest } from './page-request.ts'
 
 /** The maximum number of events requested in one page. */
-export const pageEventsMax = 1024
+const pageEventsMax = 1024
 /**
  * The size of the first page. It is smaller than later pages, so that a reader that wants only a few events does not
  * have to wait for a large page.

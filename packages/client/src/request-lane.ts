@@ -13,7 +13,7 @@ import type { PendingRequest, Refusal } from './pending-request.ts'
 import { RequestQueue } from './request-queue.ts'
 import type { Ticker } from './ticker.ts'
 
-export interface LaneLimits {
+interface LaneLimits {
   readonly timeoutMilliseconds: number
   readonly inFlightMax: number
   readonly bytesInFlightMax: number

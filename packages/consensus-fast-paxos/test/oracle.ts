@@ -8,7 +8,7 @@ import { majorityAndFast, type FastQuorums } from '@synod/consensus/quorums'
 import { decodeSlotHeader, type Ballot, type FastPaxosMessage } from '@synod/consensus-fast-paxos'
 import type { StoreOperation } from '@synod/log'
 
-export function text(ballot: Ballot): string {
+function text(ballot: Ballot): string {
   return `${ballot.round}.${ballot.node}.${ballot.boot}`
 }
 

@@ -139,7 +139,7 @@ export class LogletNodes {
   }
 }
 
-export function textsOf(delivered: readonly DecidedEntry[]): string[] {
+function textsOf(delivered: readonly DecidedEntry[]): string[] {
   return delivered.map(({ entry }) => decoder.decode(entry))
 }
 

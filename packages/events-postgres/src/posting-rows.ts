@@ -18,7 +18,7 @@ const version = 1
  * The maximum number of positions in a row. A position usually takes one to three bytes, so a row fits into one
  * Postgres page. The limit also keeps reads small when only a few positions are needed.
  */
-export const postingsRowMax = 512
+const postingsRowMax = 512
 /**
  * The approximate number of terms whose rows are sent in one COPY. That is about half a megabyte if each term occurs
  * once.

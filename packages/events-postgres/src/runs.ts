@@ -16,7 +16,7 @@ const version = 1
  * The maximum number of events in a run. An event takes about 8 bytes, so a row fits into one Postgres page. The limit
  * also keeps reads small when only a single event is needed.
  */
-export const runEventsMax = 512
+const runEventsMax = 512
 /** The maximum number of bytes that one event takes in a row's `places`. */
 const placeBytesMax = 4 * varintBytesMax
 const rowBytes = 34

@@ -10,13 +10,13 @@ export interface ModelWrite {
   readonly events: readonly ProposedModelEvent[]
 }
 
-export interface ProposedModelEvent {
+interface ProposedModelEvent {
   readonly id: number
   readonly type: string
   readonly tags: readonly string[]
 }
 
-export interface ModelItem {
+interface ModelItem {
   readonly types: readonly string[]
   readonly tags: readonly string[]
 }

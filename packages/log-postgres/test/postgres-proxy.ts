@@ -7,7 +7,7 @@ import { connect, createServer, type AddressInfo, type Socket } from 'node:net'
  * - `lateStatement`: the connection of the client is cut, and the server gets the statement at `deliverLate`;
  * - `noAnswer`: the server executes it, but the answer never arrives.
  */
-export type Fault = 'lostAnswer' | 'lostStatement' | 'lateStatement' | 'noAnswer'
+type Fault = 'lostAnswer' | 'lostStatement' | 'lateStatement' | 'noAnswer'
 
 export interface PostgresProxy {
   readonly port: number

@@ -10,7 +10,7 @@ export { decodeEntry, encodeEntry, noopEntry, principalBytesMax } from './entry-
 export type { Entry, EntryId, Envelope } from './entry.ts'
 export { GroupCommit } from './group-commit.ts'
 export { EpochChain } from './epoch-chain.ts'
-export { firstFormats, formatsText, knownFormats, type Formats } from './formats.ts'
+export { firstFormats, knownFormats, type Formats } from './formats.ts'
 export { foundCluster } from './found-cluster.ts'
 export {
   fencedError,

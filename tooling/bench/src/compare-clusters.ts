@@ -31,7 +31,7 @@ export interface CompareClustersOptions {
   readonly signal: AbortSignal
 }
 
-export interface MeasuredRound extends Round {
+interface MeasuredRound extends Round {
   /**
    * The processor time that the nodes use per append, in microseconds. `postgresMicroseconds` is the same for their
    * databases.

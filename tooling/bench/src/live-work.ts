@@ -5,7 +5,7 @@ import { callAtRate, type Rate } from './call-at-rate.ts'
 import { medianOf } from './median-of.ts'
 import type { LiveDoor, StoreKey, Target } from './target.ts'
 
-export interface LiveRound {
+interface LiveRound {
   /** The median time from the call that appends an event until the subscriber has parsed that event. */
   readonly p50Milliseconds: number
   readonly p99Milliseconds: number

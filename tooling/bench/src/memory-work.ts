@@ -14,7 +14,7 @@ export interface MemoryFigures {
 }
 
 /** The resident memory of the node process itself, in bytes. */
-export interface NodeMemory {
+interface NodeMemory {
   readonly id: string
   readonly isLeader: boolean
   readonly mostBytes: number

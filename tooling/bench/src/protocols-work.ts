@@ -22,7 +22,7 @@ export interface ProtocolFigures extends AppendFigures {
 }
 
 /** The result of killing a process while clients append. */
-export interface Pause {
+interface Pause {
   readonly killed: string
   /** For each round, the longest time without an acknowledgement. */
   readonly milliseconds: readonly number[]

@@ -11,7 +11,7 @@ import { twoLeaders } from './two-leaders.ts'
 export const scenes: readonly Scene[] = [repair, duel, leaderDies, twoLeaders, election, collision]
 
 /** Returns a scene without a script, in which visitors do what they like. */
-export function freeScene(protocol: ProtocolKey, nodes: number): Scene {
+function freeScene(protocol: ProtocolKey, nodes: number): Scene {
   const { name, hasLeader } = protocols[protocol]
   return {
     id: `free-${protocol}-${nodes}`,

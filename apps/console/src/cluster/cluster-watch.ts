@@ -10,7 +10,7 @@ import { explain, nodeUrl } from '../store.ts'
 import { endOf, type ClusterAnswer } from './cluster-answer.ts'
 import { ReadTimer } from './read-timer.ts'
 
-export interface Sample {
+interface Sample {
   /** Seconds since 1970. */
   readonly time: number
   /** The appends per second that each node has acknowledged, by node id. A node is left out if its rate is unknown. */

@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'preact/hooks'
 import UPlot from 'uplot'
 import 'uplot/dist/uPlot.min.css'
 
-export interface Curve {
+interface Curve {
   readonly label: string
   /** One value for each time. Undefined leaves a gap. */
   readonly values: readonly (number | undefined)[]

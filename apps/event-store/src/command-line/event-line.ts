@@ -88,7 +88,7 @@ export function toExpected(given: ExpectedJson = 'any'): Expected {
  * Derives an event id from the source, the line number and the text. So the same line of the same source is appended
  * only once, however often the command runs.
  */
-export function lineId(source: string, number: number, text: string): string {
+function lineId(source: string, number: number, text: string): string {
   const digest = createHash('sha256').update(`${source}\0${number}\0${text}`).digest()
   // Version 8 of RFC 9562 is for custom formats.
   digest[6] = ((digest[6] ?? 0) & 0x0f) | 0x80

@@ -14,7 +14,7 @@ export function integer(min: number, max: number): (value: string) => number {
   }
 }
 
-export function oneOf(...words: readonly string[]): (value: string) => string {
+function oneOf(...words: readonly string[]): (value: string) => string {
   return (value) => {
     if (!words.includes(value)) throw new InvalidArgumentError(`It must be one of ${words.join(', ')}.`)
     return value

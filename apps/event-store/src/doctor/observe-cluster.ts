@@ -16,7 +16,7 @@ export interface ObservedNode extends ClusterNode {
   readonly stranger?: { readonly id: string; readonly cluster: string }
 }
 
-export type ObservedGroup = z.infer<typeof groupsShape>['groups'][number]
+type ObservedGroup = z.infer<typeof groupsShape>['groups'][number]
 
 export interface ObservedCluster extends Omit<ClusterAnswer, 'nodes'> {
   readonly nodes: readonly ObservedNode[]

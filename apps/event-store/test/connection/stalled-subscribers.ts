@@ -29,7 +29,7 @@ export interface Load {
   readonly rounds: number
 }
 
-export interface Phase {
+interface Phase {
   readonly deliveries: number
   readonly p50: number
   readonly p99: number
@@ -201,7 +201,7 @@ async function memoryOf(child: ChildProcess): Promise<NodeMemory> {
   return memory
 }
 
-export function medianOf(values: readonly number[]): number {
+function medianOf(values: readonly number[]): number {
   return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0
 }
 

@@ -1,7 +1,7 @@
 import { test, type TestAPI } from 'vitest'
 import { connect, type Client, type ConnectOptions, type RecordedEvent, type SubscriptionMessage, type UpcastOptions } from '../index.ts'
 
-export interface ClientFixtures {
+interface ClientFixtures {
   /** Connects another client, which is closed after the test. */
   readonly open: (options?: Omit<ConnectOptions, 'nodes'> & UpcastOptions) => Client
   readonly client: Client

@@ -33,7 +33,7 @@ export interface CommandWrite {
   readonly count: number
 }
 
-export interface IdempotencyKey {
+interface IdempotencyKey {
   readonly key: string
   /** A hash of the request. If the key was already used with a different digest, the append is refused. */
   readonly digest: Bytes

@@ -110,7 +110,7 @@ export function sampleName(number: number): string {
  * Returns the terms of the sample event at this position. All events have the same category. Every third event has one
  * of five types, and every 97th has the tag `rare`.
  */
-export function sampleTerms(position: number): Term[] {
+function sampleTerms(position: number): Term[] {
   const terms = [termOf('category', 'all')]
   if (position % 3 === 0) terms.push(termOf('type', `type ${position % 5}`))
   if (position % 97 === 5) terms.push(termOf('tag', 'rare'))

@@ -16,7 +16,7 @@ export interface DefinitionParts {
 
 type Fixed = Pick<Required<GroupDefinition>, 'filter' | 'from' | 'partitionBy' | 'partitions'>
 
-export const definitionDefaults = { partitions: 64, ackDeadlineMs: 30_000, attemptsMax: 10, parkedMax: 1000 } as const
+const definitionDefaults = { partitions: 64, ackDeadlineMs: 30_000, attemptsMax: 10, parkedMax: 1000 } as const
 
 export function definitionParts(definition: GroupDefinition): DefinitionParts {
   const { filter = {}, from = 1, partitionBy = 'stream', partitions = definitionDefaults.partitions } = definition

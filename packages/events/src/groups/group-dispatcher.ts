@@ -23,7 +23,7 @@ import { memberId, type GroupView } from './group-state.ts'
 import { LocalConsumer, type EventSource, type DeliveredEvent } from './local-consumer.ts'
 import type { FeedShare, PartitionFeed } from './partition-feed.ts'
 
-export type GroupDispatchLimits = Pick<EventLimits, 'groupWindowMax' | 'groupProgressMs'>
+type GroupDispatchLimits = Pick<EventLimits, 'groupWindowMax' | 'groupProgressMs'>
 
 export interface GroupDispatcherOptions {
   readonly group: string

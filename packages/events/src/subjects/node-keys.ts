@@ -46,7 +46,7 @@ type Question =
 const questions = messages<Question>('question about keys', { hold: { root: bytes }, page: { tree: hex(treeIdBytes), from: u32 } })
 
 /** How many times each subject was forgotten. */
-export type Forgotten = ReadonlyMap<string, { readonly count: number }>
+type Forgotten = ReadonlyMap<string, { readonly count: number }>
 
 export interface NodeKeysOptions {
   /**

@@ -128,7 +128,7 @@ export function backupOf(manifest: Bytes, node: string, takenAt: Date): Backup {
   return parseFile(`${time}_${encodeURIComponent(node)}_${nameOf(manifest)}${extension}`)
 }
 
-export function pagesOf({ logPages, machinePages }: Manifest): readonly PageDigest[] {
+function pagesOf({ logPages, machinePages }: Manifest): readonly PageDigest[] {
   return [...logPages, ...machinePages]
 }
 

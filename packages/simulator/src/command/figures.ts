@@ -2,7 +2,7 @@
 import type { SeedReport } from './seed-task.ts'
 import type { Mode } from '../cores/index.ts'
 
-export interface ModeFigures {
+interface ModeFigures {
   seeds: number
   simulatedMs: number
   /** The processor time of all threads. */
@@ -42,7 +42,7 @@ export function add(figures: Figures, report: SeedReport): void {
 }
 
 /** Simulated time divided by processor time. This is the speed of the simulation on one idle core. */
-export function ratio({ simulatedMs, processorMs }: ModeFigures): number {
+function ratio({ simulatedMs, processorMs }: ModeFigures): number {
   return simulatedMs / Math.max(1, processorMs)
 }
 

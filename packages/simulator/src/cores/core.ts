@@ -42,4 +42,4 @@ export interface CoreSurroundings {
  * Returns the core's `protocol`, or a loglet. If the core has `isReplayed` set, the factory wraps the protocol with
  * `around.recorder`. The explorer calls the factory without `around`.
  */
-export type CoreFactory = (options: unknown, around?: CoreSurroundings) => ProtocolDefinition<unknown> | LogletFactory
+type CoreFactory = (options: unknown, around?: CoreSurroundings) => ProtocolDefinition<unknown> | LogletFactory

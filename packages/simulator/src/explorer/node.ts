@@ -41,7 +41,7 @@ export interface NodeSetting {
   readonly seed: number
 }
 
-export interface Sent {
+interface Sent {
   readonly to: readonly NodeId[]
   readonly message: unknown
 }

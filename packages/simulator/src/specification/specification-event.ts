@@ -12,7 +12,7 @@ import type { Index, RecoveredEpoch, StoreOperation } from '@synod/log'
 import { hash } from 'node:crypto'
 
 /** An acceptor's vote, as a promise reports it. `value` is a result of `valueOf`. */
-export interface ReportedVote {
+interface ReportedVote {
   readonly index: Index
   readonly ballot: Ballot
   readonly value: string

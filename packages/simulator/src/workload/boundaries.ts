@@ -16,7 +16,7 @@ export function drawLabels(dice: Dice): Labels {
   return { type: dice.pick(types), tags: dice.shuffled(tags).slice(0, dice.whole(0, 3)) }
 }
 
-export function drawItem(dice: Dice): QueryItem {
+function drawItem(dice: Dice): QueryItem {
   return {
     ...(dice.chance(0.6) ? { types: dice.shuffled(types).slice(0, dice.whole(1, 2)) } : {}),
     ...(dice.chance(0.7) ? { tags: dice.shuffled(tags).slice(0, dice.whole(1, 2)) } : {}),

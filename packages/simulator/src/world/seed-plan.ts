@@ -84,7 +84,7 @@ export interface SeedPlan {
   readonly retention: RetentionRates
 }
 
-export interface RetentionRates {
+interface RetentionRates {
   /** The maximum error of the wall clocks that ticks use. */
   readonly clockMsMax: number
   /** The additional error of the first node's wall clock. 0 if it has none. */

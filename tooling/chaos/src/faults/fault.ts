@@ -16,7 +16,7 @@ export interface Fault {
   run(strike: Strike): Promise<void>
 }
 
-export interface Strike {
+interface Strike {
   readonly cluster: Cluster
   readonly dice: Dice
   readonly struck: () => void

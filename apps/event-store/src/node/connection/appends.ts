@@ -18,7 +18,7 @@ import type { Deadline } from './deadlines.ts'
 import type { OpenRequest } from './open-requests.ts'
 import { tooManyRequests } from './refusal.ts'
 
-export type AppendMessage = Extract<ClientMessage, { kind: 'append' }>
+type AppendMessage = Extract<ClientMessage, { kind: 'append' }>
 
 export class Appends {
   readonly #parts: ConnectionParts

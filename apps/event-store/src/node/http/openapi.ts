@@ -26,7 +26,7 @@ declare module 'fastify' {
   }
 }
 
-export interface Answer {
+interface Answer {
   readonly description: string
   /** The shape of a JSON answer. */
   readonly json?: z.ZodType

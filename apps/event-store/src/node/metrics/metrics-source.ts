@@ -28,7 +28,7 @@ export interface ServerCounters {
   readonly groups: readonly GroupSize[]
 }
 
-export interface AllCounters extends NodeCounters, ServerCounters {}
+interface AllCounters extends NodeCounters, ServerCounters {}
 
 /** A part of the node that keeps counters. */
 export type Counting = Exclude<keyof AllCounters, 'peers' | 'groups'>
