@@ -63,8 +63,8 @@ export async function beginOwned(client: ClientBase, schema: string, boot: numbe
 }
 
 /**
- * Replaces the rows `former` with the rows `now` in the table `pieces`. Throws a StoreError `damaged` if one of the
- * `former` rows is missing.
+ * Deletes the `former` rows from the table `pieces`, and inserts their replacements. Throws a StoreError `damaged` if
+ * one of the `former` rows is missing.
  */
 export async function replacePieces(
   client: ClientBase,

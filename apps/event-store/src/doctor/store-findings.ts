@@ -20,7 +20,7 @@ const explained: Readonly<Record<string, Explained>> = {
     steps: ({ id }, site) => [
       { what: `If the store of ${id} still exists, connect the node to it, and restart the node.`, commands: [] },
       site.change(
-        `if the store is lost, let ${id} catch up from the others and get a new vote. Clients can keep appending:`,
+        `replace ${id} if its store is gone for good. It then catches up from the others and votes again. Clients can keep appending:`,
         `members replace ${id}`,
       ),
     ],

@@ -26,10 +26,7 @@ const none = [] as const
 export interface CommandWrite {
   readonly stream: string
   readonly expected: Expected
-  /**
-   * The number of events in this write. In the command's blobs, their records come after the records of the earlier
-   * writes.
-   */
+  /** The number of events in this write. The command's blobs hold the records of all writes, write by write. */
   readonly count: number
 }
 

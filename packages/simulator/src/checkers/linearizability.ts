@@ -98,8 +98,8 @@ class Sweep {
     if (place >= 0) this.#calledBy[place] = operation.call
     const { outcome } = operation
     if (outcome.kind === 'rejected') {
-      // A refused append is checked like a read. But if the append is in the log, another attempt took effect, and it
-      // is checked like an append without an answer.
+      // A refused append is checked like a read. But if the append is in the log, another attempt took effect. In
+      // that case, treat the refusal as if no answer had arrived.
       if (place >= 0) return { low: coordinateOfAppend(place), high: coordinateOfAppend(place) + 1, part: 2 }
       return { ...whileRevisionIs(operation.stream, outcome.actual, this.#witness), part: 1 }
     }
