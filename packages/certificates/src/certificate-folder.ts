@@ -131,7 +131,7 @@ function sync(path: string): void {
     descriptor = openSync(path, 'r')
     fsyncSync(descriptor)
   } catch (error) {
-    if (!['EINVAL', 'EACCES', 'EPERM', 'EROFS'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error
+    if (!['EACCES', 'EPERM', 'EINVAL', 'ENOTSUP'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error
   } finally {
     if (descriptor !== undefined) closeSync(descriptor)
   }

@@ -121,6 +121,7 @@ class JournaledLogStore implements LogStore {
     const { folder, lock } = this.#options
     try {
       await makeFolder(folder)
+      this.#requireNotClosed()
       // The journal is locked before the inner store is opened. So if somebody starts a second copy of this node, the
       // copy stops here, and does not take the store away from the first one.
       this.#lock = lock?.(join(folder, 'lock'))
@@ -306,8 +307,12 @@ class JournaledLogStore implements LogStore {
     return slot.entry.subarray(offset, offset + length)
   }
 
-  #usable(): Opened {
+  #requireNotClosed(): void {
     if (this.#closing !== undefined) throw new StoreError('closed', 'the store is closed: open another one on the same folder')
+  }
+
+  #usable(): Opened {
+    this.#requireNotClosed()
     if (this.#commits.failure !== undefined) throw this.#commits.failure
     if (this.#opened === undefined) throw new StoreError('closed', 'the store is not open yet')
     return this.#opened

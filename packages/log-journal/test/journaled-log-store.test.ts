@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { logStoreConformance } from '@synod/log/conformance'
 import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
 import { journaledLogStore } from '@synod/log-journal'
+import { expect, onTestFinished, test } from 'vitest'
 
 logStoreConformance({
   name: 'a journal before a store in memory',
@@ -16,4 +17,17 @@ logStoreConformance({
       dispose: () => rm(folder, { recursive: true, force: true }),
     }
   },
+})
+
+test('a store that is closed while it opens keeps no lock', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'synod-journal-'))
+  onTestFinished(() => rm(folder, { recursive: true, force: true }))
+  let locks = 0
+  const lock = (): { release(): void } => {
+    locks++
+    return { release: () => void locks-- }
+  }
+  const store = journaledLogStore(memoryLogStore(new MemoryDisk()), { folder, lock })
+  await Promise.all([expect(store.open('n1')).rejects.toMatchObject({ code: 'closed' }), store.close()])
+  expect(locks).toBe(0)
 })

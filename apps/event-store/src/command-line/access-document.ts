@@ -1,12 +1,15 @@
 import { chmodSync, chownSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs'
 import { open } from 'node:fs/promises'
 import { dirname, resolve } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { lockFolder, ServerError } from '@synod/local-servers'
 import { syncFolder } from '@synod/log/durable-files'
 import type { z } from 'zod'
 import { ConfigError } from '../config/config-error.ts'
 import { readClusterConfig } from '../config/read-node-config.ts'
 import { checkAccessFile } from '../node/access/access-file.ts'
 import type { rightsShape } from '../node/access/rights.ts'
+import { InputError } from './command-errors.ts'
 
 /** The access file's entry for one name. Keys that the commands do not know are preserved. */
 export type Entry = { tokens?: readonly string[] } & {
@@ -14,6 +17,7 @@ export type Entry = { tokens?: readonly string[] } & {
 }
 
 const usualName = 'access.json'
+const lockWaitMillisecondsMax = 10_000
 
 /** The access file, which says who may do what, in the form in which the commands edit it. */
 export class AccessDocument {
@@ -78,6 +82,22 @@ export class AccessDocument {
     }
     await syncFolder(dirname(this.path))
   }
+}
+
+/**
+ * Waits until no other command is changing the access file at `path`, and locks the file. Without the lock, one command
+ * could overwrite the change of another one, and bring back a revoked token.
+ */
+export async function lockAccessFile(path: string): Promise<Disposable> {
+  for (const deadline = performance.now() + lockWaitMillisecondsMax; performance.now() < deadline; await sleep(20)) {
+    try {
+      const lock = lockFolder(`${path}.lock`)
+      return { [Symbol.dispose]: () => lock.release() }
+    } catch (error) {
+      if (!(error instanceof ServerError)) throw error
+    }
+  }
+  throw new InputError(`another command is changing ${path}: try again when it has ended. Its process id is in ${path}.lock`)
 }
 
 function read(path: string): Readonly<Record<string, unknown>> | undefined {

@@ -4,7 +4,7 @@ import { counted } from '../counted.ts'
 import { exitCodes } from '../exit-codes.ts'
 import { everything } from '../node/access/rights.ts'
 import { createToken, hashOfToken } from '../node/access/token.ts'
-import { AccessDocument, type Entry } from './access-document.ts'
+import { AccessDocument, lockAccessFile, type Entry } from './access-document.ts'
 import { InputError } from './command-errors.ts'
 import { printable } from './printable.ts'
 
@@ -70,6 +70,8 @@ export function list(options: AccessOptions): Promise<number> {
 /** Changes the access file. If `change` returns a token, prints the token, and nothing else, on standard output. */
 function changing({ config }: AccessOptions, change: (document: AccessDocument) => string | undefined): Promise<number> {
   return reporting(async () => {
+    using _lock = await lockAccessFile(AccessDocument.of(config).path)
+    // Read the file again, because the command that held the lock may have changed it.
     const document = AccessDocument.of(config)
     const token = change(document)
     await document.save()

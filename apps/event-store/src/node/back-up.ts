@@ -26,7 +26,7 @@ export interface BackedUp extends MeasuredBackup {
 }
 
 /**
- * Adds a backup to a folder, and deletes old ones. Rejects with a ServerError `data_in_use` if another process is
+ * Adds a backup to a folder, and deletes old ones. Rejects with a ServerError `data_folder_in_use` if another process is
  * backing up to the same folder. Other errors are the same as for `takeBackup`.
  */
 export async function backUp({ path, keep, ...options }: BackUpOptions): Promise<BackedUp> {

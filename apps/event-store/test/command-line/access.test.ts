@@ -1,7 +1,8 @@
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
+import { grant, revoke } from '../../src/command-line/access.ts'
 import { openSoloNode, type SoloNode } from '../connection/solo-node.ts'
 import { jsonLines, SynodProcess, type SynodResult } from './run-synod.ts'
 
@@ -122,4 +123,13 @@ test('a change that no node would accept leaves the file as it is', async () => 
     err: expect.stringContaining('must have 1 to 64 characters'),
   })
   expect(readFileSync(file, 'utf8')).toBe(before)
+})
+
+test('two commands that run at the same time both take effect, so a grant cannot undo a revocation', async () => {
+  const muted = [process.stdout, process.stderr].map((stream) => vi.spyOn(stream, 'write').mockReturnValue(true))
+  onTestFinished(() => muted.forEach((spy) => spy.mockRestore()))
+  await grant('leaving', { config, all: true })
+  expect(await Promise.all([revoke('leaving', { config }), grant('joining', { config, monitor: true })])).toEqual([0, 0])
+  const { names } = JSON.parse(readFileSync(file, 'utf8')) as { names: object }
+  expect(['leaving' in names, 'joining' in names]).toEqual([false, true])
 })

@@ -87,6 +87,15 @@ describe('a command', () => {
     await expectDurable('certificates', 'node', 'n1')
   })
 
+  test('prints the new token although it may not read the folder, and so cannot sync it', async () => {
+    wrap(promises, 'open', (call, [path]: [string]) => {
+      if (path === disk.path()) throw Object.assign(new Error('permission denied'), { code: 'EACCES', syscall: 'open' })
+      return call()
+    })
+    const granted = await runSynodHere(['access', 'grant', 'orders', '--all', '--config', disk.path('node.json')], [])
+    expect(granted).toMatchObject({ code: 0, out: expect.stringMatching(/^[\w-]{43}\n$/) })
+  })
+
   test('writes the ids of a new cluster durably', () => expectDurable('init', '--new'))
 
   test('saves a checkpoint durably', async () => {
