@@ -8,6 +8,11 @@ const threads = Math.min(2, availableParallelism())
 const hour = 3_600_000
 // Tests of real clusters run at the same time and have time limits. The threads inherit this low priority.
 setPriority(19)
+/**
+ * In `.ci/run`, the seeds only get the processor time that all other steps leave, so they end last. This time-out must
+ * therefore be well above the duration of the whole run. `SeedThread` stops an endless seed much earlier.
+ */
+const seedsMsMax = 2 * hour
 
 /**
  * Checks that the steps of a Paxos core were replayed through the specification, and that the runs included the
@@ -36,31 +41,35 @@ function requireReplayed(mode: (typeof modes)[number], counts: Readonly<Record<s
 }
 
 describe('simulation', () => {
-  test('500 seeds and two simulated hours of each protocol have no violation, and one seed in a hundred gives the same trace twice', async () => {
-    const { figures, failed, text } = await runSeeds({ modes, first: 1, count: seeds, threads })
-    console.log(text)
-    expect(
-      failed.map(
-        ({ mode, seed, isShort, violations }) =>
-          `pnpm simulate --protocol ${mode} --seed ${seed}${isShort ? ' --short' : ''}: ${violations[0]?.kind} ${violations[0]?.message}`,
-      ),
-    ).toEqual([])
-    for (const mode of modes) {
-      const of = figures[mode]
-      expect(of?.seeds).toBe(seeds)
-      expect(of?.twice).toBe(seeds / 100)
-      expect(of?.simulatedMs).toBeGreaterThan(2 * hour)
-      if (coreOf(mode).isReplayed) requireReplayed(mode, of?.counts ?? {})
-      // The runs included multi-stream appends, filters and groups.
-      for (const what of ['boundary appends appended', 'boundary appends refused', 'queries answered', 'group deliveries'])
-        expect(of?.counts[what]).toBeGreaterThan(1_000)
-      // Clients changed retention, and nodes reclaimed space.
-      for (const what of ['changes of retention answered', 'hidden events', 'pieces given back'])
-        expect(of?.counts[what]).toBeGreaterThan(500)
-      expect(of?.counts['changes after the healing']).toBeGreaterThan(150)
-      expect(of?.counts['upgrades finished']).toBeGreaterThan(20)
-    }
-  }, 1_800_000)
+  test(
+    '500 seeds and two simulated hours of each protocol have no violation, and one seed in a hundred gives the same trace twice',
+    async () => {
+      const { figures, failed, text } = await runSeeds({ modes, first: 1, count: seeds, threads })
+      console.log(text)
+      expect(
+        failed.map(
+          ({ mode, seed, isShort, violations }) =>
+            `pnpm simulate --protocol ${mode} --seed ${seed}${isShort ? ' --short' : ''}: ${violations[0]?.kind} ${violations[0]?.message}`,
+        ),
+      ).toEqual([])
+      for (const mode of modes) {
+        const of = figures[mode]
+        expect(of?.seeds).toBe(seeds)
+        expect(of?.twice).toBe(seeds / 100)
+        expect(of?.simulatedMs).toBeGreaterThan(2 * hour)
+        if (coreOf(mode).isReplayed) requireReplayed(mode, of?.counts ?? {})
+        // The runs included multi-stream appends, filters and groups.
+        for (const what of ['boundary appends appended', 'boundary appends refused', 'queries answered', 'group deliveries'])
+          expect(of?.counts[what]).toBeGreaterThan(1_000)
+        // Clients changed retention, and nodes reclaimed space.
+        for (const what of ['changes of retention answered', 'hidden events', 'pieces given back'])
+          expect(of?.counts[what]).toBeGreaterThan(500)
+        expect(of?.counts['changes after the healing']).toBeGreaterThan(150)
+        expect(of?.counts['upgrades finished']).toBeGreaterThan(20)
+      }
+    },
+    seedsMsMax,
+  )
 
   test('regression jetstream 87: a node that follows the rest of an epoch does not need the slots that it has reclaimed', async () => {
     expect((await runSeed({ mode: 'jetstream', seed: 87 })).violations).toEqual([])
