@@ -24,7 +24,7 @@ export type SubjectCommand =
   /** Gives the subject a new key, but only if `generation` is still the generation of its current key. */
   | { readonly op: 'renew'; readonly subject: string; readonly generation: number }
 
-/** What the state machine records about a subject that was forgotten at least once. */
+/** The state machine keeps this record for each subject that was forgotten at least once. */
 export interface SubjectState {
   readonly count: number
   /** Whether the subject may have events that were appended since it was last forgotten. */

@@ -95,7 +95,7 @@ export class BackupFolder {
     const all = await this.backups()
     const old = all.slice(0, Math.max(0, all.length - count))
     for (const { file } of old) await rm(join(this.path, file))
-    // Otherwise a power failure could bring back a manifest whose pages are gone.
+    // Sync before any page is deleted, or a power failure could bring back a manifest whose pages are gone.
     await syncFolder(this.path)
     const needed = new Set<string>()
     for (const backup of all.slice(old.length))

@@ -1,4 +1,4 @@
-/** What a client is told if its request does not fit within the limit. */
+/** A client gets this message if its request does not fit within the limit. */
 export const tooMuchInFlight = 'this node has too much request data in flight: try again'
 
 /**
