@@ -191,6 +191,9 @@ importers:
       '@synod/console':
         specifier: workspace:*
         version: link:../console
+      '@synod/durable-files':
+        specifier: workspace:*
+        version: link:../../packages/durable-files
       '@synod/event-record':
         specifier: workspace:*
         version: link:../../packages/event-record
@@ -426,6 +429,9 @@ importers:
       '@synod/consensus-paxos':
         specifier: workspace:*
         version: link:../../packages/consensus-paxos
+      '@synod/durable-files':
+        specifier: workspace:*
+        version: link:../../packages/durable-files
       '@synod/log':
         specifier: workspace:*
         version: link:../../packages/log
@@ -519,6 +525,9 @@ importers:
       '@synod/codec':
         specifier: workspace:*
         version: link:../codec
+      '@synod/durable-files':
+        specifier: workspace:*
+        version: link:../durable-files
       '@synod/transport':
         specifier: workspace:*
         version: link:../transport
@@ -759,6 +768,18 @@ importers:
         specifier: 5.1.0
         version: 5.1.0(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(vite@8.3.8(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
 
+  packages/durable-files:
+    devDependencies:
+      '@synod/tsconfig':
+        specifier: workspace:*
+        version: link:../../tooling/tsconfig
+      '@types/node':
+        specifier: 26.6.6
+        version: 26.6.6
+      vitest:
+        specifier: 5.1.0
+        version: 5.1.0(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(vite@8.3.8(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
+
   packages/event-record:
     dependencies:
       '@synod/codec':
@@ -783,6 +804,9 @@ importers:
       '@synod/codec':
         specifier: workspace:*
         version: link:../codec
+      '@synod/durable-files':
+        specifier: workspace:*
+        version: link:../durable-files
       '@synod/event-record':
         specifier: workspace:*
         version: link:../event-record
@@ -851,6 +875,9 @@ importers:
 
   packages/local-servers:
     dependencies:
+      '@synod/durable-files':
+        specifier: workspace:*
+        version: link:../durable-files
       pg:
         specifier: 8.23.1
         version: 8.23.1
@@ -873,6 +900,9 @@ importers:
       '@synod/codec':
         specifier: workspace:*
         version: link:../codec
+      '@synod/durable-files':
+        specifier: workspace:*
+        version: link:../durable-files
       '@synod/scheduler':
         specifier: workspace:*
         version: link:../scheduler
@@ -898,6 +928,9 @@ importers:
       '@synod/codec':
         specifier: workspace:*
         version: link:../codec
+      '@synod/durable-files':
+        specifier: workspace:*
+        version: link:../durable-files
       '@synod/log':
         specifier: workspace:*
         version: link:../log

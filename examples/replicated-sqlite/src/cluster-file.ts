@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { foundCluster } from '@synod/log'
-import { makeFolder, writeWhole } from '@synod/log/durable-files'
+import { makeFolder, writeWhole } from '@synod/durable-files'
 import { sqliteLogStore } from '@synod/log-sqlite'
 
 export interface Cluster {

@@ -3,23 +3,10 @@
  * but never the key of the authority, because anybody who has that key can pretend to be any node.
  */
 import { createPrivateKey, X509Certificate } from 'node:crypto'
-import {
-  chmodSync,
-  chownSync,
-  closeSync,
-  existsSync,
-  fsyncSync,
-  mkdirSync,
-  openSync,
-  readFileSync,
-  realpathSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs'
-import { dirname, join } from 'node:path'
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import type { NodeId } from '@synod/codec'
+import { makeFolder, writeWhole } from '@synod/durable-files'
 import { CertificateError } from './certificate-error.ts'
 import type { CertificateRequest } from './issue-certificate.ts'
 import { authorityName, clientName, nodeName } from './names.ts'
@@ -55,10 +42,9 @@ export class CertificateFolder {
     if (this.hasAuthority) throw new CertificateError(`${this.authority} already exists. To replace the authority, see docs/security.md`)
     const { createAuthority } = await loadIssuer()
     const { certificate, key } = await createAuthority(cluster, days)
-    mkdirSync(folder, { recursive: true })
-    for (let level = realpathSync(folder); level !== dirname(level); level = dirname(level)) sync(dirname(level))
-    write(this.authorityKey, key, 0o600)
-    write(this.authority, certificate, 0o644)
+    await makeFolder(folder)
+    await writeWhole(this.authorityKey, key, { mode: 0o600 })
+    await writeWhole(this.authority, certificate, { mode: 0o644 })
   }
 
   /**
@@ -92,50 +78,12 @@ export class CertificateFolder {
       throw new CertificateError(`${this.authorityKey} is not the key of ${this.authority}: use the two files that were created together`)
     const { issueCertificate } = await loadIssuer()
     const issued = await issueCertificate({ ...request, authority })
-    write(path, issued.certificate + issued.key, 0o600)
+    await writeWhole(path, issued.certificate + issued.key, { mode: 0o600, keepsReaders: true })
   }
 }
 
 /** Loaded only when a certificate is issued, because loading it would slow down the start of a node. */
 const loadIssuer = () => import('./issue-certificate.ts')
-
-/**
- * Replaces the file durably, and atomically because a node may be reading it. Keeps the owner, the group and the
- * group's permissions, so that the node can still read the file.
- */
-function write(path: string, text: string, mode: number): void {
-  const next = `${path}.new`
-  // Remove any leftover file with this name first, because its permissions could be too broad.
-  rmSync(next, { force: true })
-  writeFileSync(next, text, { mode, flag: 'wx', flush: true })
-  const former = statSync(path, { throwIfNoEntry: false })
-  if (former !== undefined) {
-    const { uid, gid } = statSync(next)
-    const ofGroup = former.mode & 0o070
-    if (former.uid !== uid || (ofGroup !== 0 && former.gid !== gid)) chownSync(next, former.uid, former.gid)
-    chmodSync(next, mode | ofGroup)
-    sync(next)
-  }
-  renameSync(next, path)
-  sync(dirname(path))
-}
-
-/**
- * Syncs a file or folder, unless the system cannot do that or does not allow it. This package may not import
- * `@synod/log/durable-files`.
- */
-function sync(path: string): void {
-  if (process.platform === 'win32') return // Windows cannot sync what is only open for reading
-  let descriptor: number | undefined
-  try {
-    descriptor = openSync(path, 'r')
-    fsyncSync(descriptor)
-  } catch (error) {
-    if (!['EACCES', 'EPERM', 'EINVAL', 'ENOTSUP'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error
-  } finally {
-    if (descriptor !== undefined) closeSync(descriptor)
-  }
-}
 
 function read(path: string, remedy: string): string {
   try {

@@ -8,7 +8,6 @@ export { freePort, reservePort, reservePortBlock, tryListen } from './free-port.
 export type { PortReservation } from './free-port.ts'
 export { natsNameAt } from './nats-greeting.ts'
 export { replaceTypeParsers } from './replace-type-parsers.ts'
-export { syncFolder } from './sync-folder.ts'
 export { isAlive } from './process-table.ts'
 export { ServerError } from './server-error.ts'
 export type { ServerErrorCode } from './server-error.ts'

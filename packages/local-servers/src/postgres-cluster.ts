@@ -4,7 +4,6 @@ import {
   chownSync,
   closeSync,
   existsSync,
-  fsyncSync,
   mkdirSync,
   mkdtempSync,
   openSync,
@@ -17,10 +16,10 @@ import {
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { promisify } from 'node:util'
+import { syncFolder, writeWhole } from '@synod/durable-files'
 import type { PostgresPrograms } from './find-postgres.ts'
 import { freePort } from './free-port.ts'
 import { ServerError } from './server-error.ts'
-import { syncFolder } from './sync-folder.ts'
 import { blockedFolder, unprivilegedUser } from './unprivileged-user.ts'
 
 export const superuser = 'synod'
@@ -85,11 +84,11 @@ export async function ensureCluster(folder: string, programs: PostgresPrograms, 
   const password = isCopy ? readRecord(half).password : randomBytes(18).toString('base64url')
   if (!isCopy) await initdb(half, programs, password, durable)
   const record = { port: await freePort(), password }
-  writeRecord(half, record)
+  await writeRecord(half, record)
   if (template !== undefined && !isCopy) await keepAsTemplate(half, template)
   rmSync(folder, { recursive: true, force: true })
   renameSync(half, folder)
-  if (durable) syncFolder(parent)
+  if (durable) await syncFolder(parent)
   return record
 }
 
@@ -125,15 +124,8 @@ function readRecord(folder: string): ClusterRecord {
 }
 
 /** Replaces the record atomically and durably, so that neither a crash nor a power failure can lose the password. */
-export function writeRecord(folder: string, record: ClusterRecord): void {
-  const path = join(folder, recordName)
-  const descriptor = openSync(`${path}.new`, 'w', 0o600)
-  writeFileSync(descriptor, `${JSON.stringify(record)}\n`)
-  giveToServer(`${path}.new`, folder)
-  fsyncSync(descriptor)
-  closeSync(descriptor)
-  renameSync(`${path}.new`, path)
-  syncFolder(folder)
+export function writeRecord(folder: string, record: ClusterRecord): Promise<void> {
+  return writeWhole(join(folder, recordName), `${JSON.stringify(record)}\n`, { mode: 0o600, owner: unprivilegedUser(folder) })
 }
 
 function giveToServer(path: string, folder: string): void {

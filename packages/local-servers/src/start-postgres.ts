@@ -81,7 +81,7 @@ async function startIn(folder: string, options: PostgresOptions): Promise<Postgr
     await stopLeftover(folder)
     for (let attempt = 1; ; attempt++) {
       const port = await freePort(record.port)
-      if (port !== record.port) writeRecord(folder, (record = { ...record, port }))
+      if (port !== record.port) await writeRecord(folder, (record = { ...record, port }))
       const started = await spawnPostgres(folder, programs, { ...settings, port: String(port) })
       if (started.child !== undefined) return handle(folder, started.child, record.password, port, lock)
       // Another process may have taken the port since it was found to be free. If so, try another port.

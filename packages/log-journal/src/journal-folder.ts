@@ -9,7 +9,7 @@ import { closeSync, constants, fsyncSync, openSync, readdirSync, readSync, renam
 import { open } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { syncFolder } from '@synod/log/durable-files'
+import { syncFolder } from '@synod/durable-files'
 import { endBytes } from './journal-record.ts'
 import { readSegmentHeader, type FoundSegment } from './recover-journal.ts'
 import { encodeHeader, headerBytes, openSegment, saltOf, type SegmentFile, type SegmentHeader } from './segment-file.ts'

@@ -28,7 +28,7 @@ import {
   type StoredSlot,
   type StoreOperation,
 } from '@synod/log'
-import { makeFolder } from '@synod/log/durable-files'
+import { makeFolder } from '@synod/durable-files'
 import { journalError } from './journal-error.ts'
 import { JournalFolder } from './journal-folder.ts'
 import { linkKey, linkOperation } from './journal-link.ts'

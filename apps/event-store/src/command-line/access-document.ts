@@ -1,9 +1,8 @@
-import { chmodSync, chownSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs'
-import { open } from 'node:fs/promises'
+import { readFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { lockFolder, ServerError } from '@synod/local-servers'
-import { syncFolder } from '@synod/log/durable-files'
+import { writeWhole } from '@synod/durable-files'
 import type { z } from 'zod'
 import { ConfigError } from '../config/config-error.ts'
 import { readClusterConfig } from '../config/read-node-config.ts'
@@ -16,26 +15,36 @@ export type Entry = { tokens?: readonly string[] } & {
   -readonly [right in keyof z.input<typeof rightsShape>]: z.input<typeof rightsShape>[right]
 }
 
-const usualName = 'access.json'
+export const usualName = 'access.json'
 const lockWaitMillisecondsMax = 10_000
+
+/** What a node's config says about the access file. */
+interface AccessFilePlace {
+  readonly path: string
+  /** Whether the config refers to this access file. If it does not, the file has its usual name. */
+  readonly isUsed: boolean
+  /** The other members of the cluster, which need the same file. */
+  readonly others: readonly string[]
+}
+
+/** @throws ConfigError */
+export function findAccessFile(configFile: string): AccessFilePlace {
+  const { access, id, peers } = readClusterConfig(configFile, { environment: process.env })
+  const others = Object.keys(peers).filter((peer) => peer !== id)
+  return { path: resolve(dirname(configFile), access ?? usualName), isUsed: access !== undefined, others }
+}
 
 /** The access file, which says who may do what, in the form in which the commands edit it. */
 export class AccessDocument {
   readonly path: string
-  readonly usualName = usualName
-  /** Whether the node's config refers to this access file. */
-  readonly isUsed: boolean
   /** Whether the file did not exist before. */
   readonly isNew: boolean
-  /** The other members of the cluster, which need the same file. */
-  readonly others: readonly string[]
   readonly names: Record<string, Entry>
   readonly #content: Readonly<Record<string, unknown>>
 
-  private constructor(path: string, isUsed: boolean, others: readonly string[]) {
+  /** Reads the file, or begins a new one if there is none. @throws ConfigError */
+  constructor(path: string) {
     this.path = path
-    this.isUsed = isUsed
-    this.others = others
     const content = read(path)
     this.isNew = content === undefined
     this.#content = content ?? {}
@@ -43,44 +52,13 @@ export class AccessDocument {
     this.names = Object.assign(Object.create(null) as Record<string, Entry>, this.#content.names)
   }
 
-  /** Opens the access file for a config, or begins a new one if there is none. @throws ConfigError */
-  static of(configFile: string): AccessDocument {
-    const { access, id, peers } = readClusterConfig(configFile, { environment: process.env })
-    const path = resolve(dirname(configFile), access ?? usualName)
-    return new AccessDocument(
-      path,
-      access !== undefined,
-      Object.keys(peers).filter((peer) => peer !== id),
-    )
-  }
-
   /**
-   * Replaces the file durably, and atomically because nodes may be reading it. The file keeps its owner, its group and
-   * the group's read permission, so that the nodes can still read it.
+   * Replaces the file durably. The nodes can still read it afterwards, even if they run as another user.
    * @throws ConfigError if a node could not use the new content. The file is then left unchanged.
    */
-  async save(): Promise<void> {
-    const next = `${this.path}.new`
-    // Remove any leftover file with this name, because its permissions could be too broad.
-    rmSync(next, { force: true })
-    try {
-      const text = JSON.stringify({ ...this.#content, names: this.names }, undefined, 2)
-      await using file = await open(next, 'wx', 0o600)
-      await file.writeFile(`${text}\n`)
-      checkAccessFile(next)
-      const former = statSync(this.path, { throwIfNoEntry: false })
-      if (former !== undefined) {
-        const { uid, gid } = statSync(next)
-        if (former.uid !== uid || former.gid !== gid) chownSync(next, former.uid, former.gid)
-        chmodSync(next, 0o600 | (former.mode & 0o040))
-      }
-      await file.sync()
-      renameSync(next, this.path)
-    } catch (error) {
-      rmSync(next, { force: true })
-      throw error
-    }
-    await syncFolder(dirname(this.path))
+  save(): Promise<void> {
+    const text = JSON.stringify({ ...this.#content, names: this.names }, undefined, 2)
+    return writeWhole(this.path, `${text}\n`, { mode: 0o600, keepsReaders: true, beforeRename: checkAccessFile })
   }
 }
 

@@ -4,7 +4,7 @@ import { counted } from '../counted.ts'
 import { exitCodes } from '../exit-codes.ts'
 import { everything } from '../node/access/rights.ts'
 import { createToken, hashOfToken } from '../node/access/token.ts'
-import { AccessDocument, lockAccessFile, type Entry } from './access-document.ts'
+import { AccessDocument, findAccessFile, lockAccessFile, usualName, type Entry } from './access-document.ts'
 import { InputError } from './command-errors.ts'
 import { printable } from './printable.ts'
 
@@ -59,7 +59,8 @@ export function revoke(name: string, options: RevokeOptions): Promise<number> {
 
 export function list(options: AccessOptions): Promise<number> {
   return reporting(() => {
-    for (const [name, { tokens = [], ...rights }] of Object.entries(AccessDocument.of(options.config).names)) {
+    const { names } = new AccessDocument(findAccessFile(options.config).path)
+    for (const [name, { tokens = [], ...rights }] of Object.entries(names)) {
       const given = Object.entries(rights).map(([right, value]) => `${right} ${JSON.stringify(value)}`)
       const text = `${name}  ${counted(tokens.length, 'token')}  ${given.join('  ')}`
       process.stdout.write(`${options.json === true ? JSON.stringify({ name, ...rights, tokens: tokens.length }) : printable(text)}\n`)
@@ -70,22 +71,22 @@ export function list(options: AccessOptions): Promise<number> {
 /** Changes the access file. If `change` returns a token, prints the token, and nothing else, on standard output. */
 function changing({ config }: AccessOptions, change: (document: AccessDocument) => string | undefined): Promise<number> {
   return reporting(async () => {
-    using _lock = await lockAccessFile(AccessDocument.of(config).path)
-    // Read the file again, because the command that held the lock may have changed it.
-    const document = AccessDocument.of(config)
+    const { path, isUsed, others } = findAccessFile(config)
+    using _lock = await lockAccessFile(path)
+    const document = new AccessDocument(path)
     const token = change(document)
     await document.save()
     if (token !== undefined) {
       process.stdout.write(`${token}\n`)
       process.stderr.write('this is the only time that the token is shown: the file stores only its hash\n')
     }
-    const { path, isUsed, isNew, others } = document
-    if (isNew) process.stderr.write(`only you can read ${path}: change its owner to the user that runs the node, for example with chown\n`)
+    if (document.isNew)
+      process.stderr.write(`only you can read ${path}: change its owner to the user that runs the node, for example with chown\n`)
     const copy = others.length === 0 ? '' : `copy it to the machines of the other nodes (${others.join(', ')}); `
     process.stderr.write(
       isUsed
         ? `changed ${path}: ${copy}a running node notices it within a second\n`
-        : `changed ${path}: ${copy}to use it, add "access": ${JSON.stringify(document.usualName)} to ${resolve(config)}, and restart the nodes one by one\n`,
+        : `changed ${path}: ${copy}to use it, add "access": ${JSON.stringify(usualName)} to ${resolve(config)}, and restart the nodes one by one\n`,
     )
   })
 }

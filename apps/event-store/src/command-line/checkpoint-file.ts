@@ -7,7 +7,7 @@ import { readFile } from 'node:fs/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { z } from 'zod'
 import type { EventFilter } from '@synod/client'
-import { writeWhole } from '@synod/log/durable-files'
+import { writeWhole } from '@synod/durable-files'
 import { InputError } from './command-errors.ts'
 import type { Output } from './output.ts'
 

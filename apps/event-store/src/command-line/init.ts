@@ -1,6 +1,5 @@
-import { readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
-import { dirname } from 'node:path'
-import { syncFolder } from '@synod/log/durable-files'
+import { readFileSync, statSync } from 'node:fs'
+import { writeWhole } from '@synod/durable-files'
 import { initStore } from '../node/found-store.ts'
 import type { NodeConfig } from '../config/node-config.ts'
 import { drawId } from '../config/drawn-id.ts'
@@ -55,17 +54,12 @@ async function foundFrom(file: string, configFile: string, write: Found): Promis
  * member, neither the store nor the file changes.
  */
 async function foundNewCluster(configFile: string, write: Found): Promise<NodeConfig> {
-  const aside = `${configFile}.new`
-  try {
-    writeFileSync(aside, withNewIds(readFileSync(configFile, 'utf8')), { mode: statSync(configFile).mode, flush: true })
-    const config = await foundFrom(aside, configFile, write)
-    renameSync(aside, configFile)
-    await syncFolder(dirname(configFile))
-    return config
-  } catch (error) {
-    rmSync(aside, { force: true })
-    throw error
-  }
+  let config: NodeConfig | undefined
+  await writeWhole(configFile, withNewIds(readFileSync(configFile, 'utf8')), {
+    mode: statSync(configFile).mode,
+    beforeRename: async (temporary) => (config = await foundFrom(temporary, configFile, write)),
+  })
+  return config!
 }
 
 function withNewIds(text: string): string {

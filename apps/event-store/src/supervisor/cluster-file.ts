@@ -3,9 +3,9 @@
  * genesis record, and no node runs before it is `founded`. After that, no store in this folder is ever founded again. A
  * wiped store therefore stays wiped, and a node that has forgotten its promises never votes.
  */
-import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { syncFolder } from '@synod/local-servers'
+import { writeWhole } from '@synod/durable-files'
 import { z } from 'zod'
 import { counted } from '../counted.ts'
 import { drawId } from '../config/drawn-id.ts'
@@ -72,13 +72,9 @@ export function openClusterFile(data: string, wanted: WantedCluster): ClusterFil
   return { version: 1, state: 'founding', cluster: drawId(), protocol, protocolOptions, allowed: [], nodes }
 }
 
-/** Writes the file durably: writes and syncs a temporary file, renames it, and then syncs the folder. */
-export function writeClusterFile(data: string, file: ClusterFile): void {
-  const path = join(data, 'cluster.json')
-  const aside = `${path}.new`
-  writeFileSync(aside, `${JSON.stringify(file, undefined, 2)}\n`, { mode: 0o644, flush: true })
-  renameSync(aside, path)
-  syncFolder(data)
+/** Writes the file, and resolves when it is durable. */
+export function writeClusterFile(data: string, file: ClusterFile): Promise<void> {
+  return writeWhole(join(data, 'cluster.json'), `${JSON.stringify(file, undefined, 2)}\n`, { mode: 0o644 })
 }
 
 function parse(path: string): ClusterFile {

@@ -5,7 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseNatsUrl, type NatsServers } from '@synod/nats-dial/nats-url'
 import { natsNameAt, startNats, type NatsServer } from '@synod/local-servers'
-import { makeFolder } from '@synod/log/durable-files'
+import { makeFolder } from '@synod/durable-files'
 import { RestartPause } from './restart-pause.ts'
 import { StartError } from './start-error.ts'
 

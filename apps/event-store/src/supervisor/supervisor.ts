@@ -8,7 +8,7 @@ import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { lockFolder, ServerError, type PortReservation, type PostgresServer } from '@synod/local-servers'
-import { makeFolder } from '@synod/log/durable-files'
+import { makeFolder } from '@synod/durable-files'
 import { askWith, describeCluster } from '../command-line/describe-cluster.ts'
 import { checkPackages, initStore } from '../node/found-store.ts'
 import { ownConsensus, type NodeConfig } from '../config/node-config.ts'
@@ -120,7 +120,7 @@ export class Supervisor {
     this.#places = places
     await this.#createLocks(file, places)
     await this.#runSequencer(file)
-    writeClusterFile(data, file)
+    await writeClusterFile(data, file)
     for (const id of ids) await makeFolder(join(data, id), 0o755)
     this.#nodes = ids.map((id, index) => this.#node(file, places, id, index))
     if (this.#stopping.signal.aborted) return
@@ -176,18 +176,23 @@ export class Supervisor {
     if (this.#environment.NATS_URL) return options
     const { data } = this.#options
     const file: ClusterFile = { ...openClusterFile(data, { nodes: undefined, consensus: {} }), jetstream: true }
-    writeClusterFile(data, file)
+    await this.#inTurn(() => writeClusterFile(data, file))
     await this.#runSequencer(file)
     return options
   }
 
-  /** Starts the JetStream server if it is needed and not running. Calls run one after another. @throws ServerError */
+  /** Starts the JetStream server if it is needed and not running. @throws ServerError */
   #runSequencer(file: ClusterFile): Promise<void> {
     const { data, port, restarts, report } = this.#options
-    const running = this.#sequencing.then(async () => {
+    return this.#inTurn(async () => {
       if (this.#stopping.signal.aborted) return
       this.#sequencer ??= await startSequencer({ file, port, data, restarts, report, environment: this.#environment })
     })
+  }
+
+  /** Runs the steps of setting up JetStream one after another, because several nodes may ask for it at the same time. */
+  #inTurn(step: () => Promise<void>): Promise<void> {
+    const running = this.#sequencing.then(step)
     this.#sequencing = running.catch(() => undefined) // the caller gets the error
     return running
   }
@@ -205,7 +210,7 @@ export class Supervisor {
       }),
     )
     const founded: ClusterFile = { ...file, state: 'founded' }
-    writeClusterFile(this.#options.data, founded)
+    await writeClusterFile(this.#options.data, founded)
     return founded
   }
 

@@ -4,7 +4,7 @@ import { closeSync, openSync, readSync } from 'node:fs'
 import { open, readdir, readFile, rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Bytes } from '@synod/codec'
-import { makeFolder, syncFolder } from '@synod/log/durable-files'
+import { makeFolder, syncFolder } from '@synod/durable-files'
 
 /**
  * A sequence of bytes that is either in memory or on disk. If it is on disk, `subarray` reads only the requested range.

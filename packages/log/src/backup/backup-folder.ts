@@ -8,7 +8,7 @@
 import { mkdir, readdir, readFile, rm, stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { bytesToHex, type Bytes } from '@synod/codec'
-import { makeFolder, syncFolder, writeWhole } from '../durable-files.ts'
+import { makeFolder, syncFolder, writeWhole } from '@synod/durable-files'
 import { decodeManifest, digestOf, nameOf, type Manifest, type PageDigest } from '../snapshot/manifest.ts'
 import { SnapshotError } from '../snapshot/snapshot-error.ts'
 

@@ -5,7 +5,7 @@
 import { open, readdir, rename, rm, type FileHandle } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import type { Bytes } from '@synod/codec'
-import { makeFolder, syncFolder } from '../durable-files.ts'
+import { makeFolder, syncFolder } from '@synod/durable-files'
 import type { Slot } from '../slot.ts'
 import type { MachineRestoration, MachineSnapshots } from './machine-snapshots.ts'
 

@@ -1,0 +1,86 @@
+/** Makes changes to files survive a power failure. */
+import { mkdir, open, realpath, rename, rm, stat, type FileHandle } from 'node:fs/promises'
+import { dirname } from 'node:path'
+
+/**
+ * The codes of errors that mean that a folder cannot be synced. A service may often not read the folders above its own,
+ * and some network file systems do not support the call.
+ */
+const cannotSync = ['EACCES', 'EPERM', 'EINVAL', 'ENOTSUP']
+
+/** Makes the creation, renaming and removal of files in the folder durable, unless the system does not allow that. */
+export async function syncFolder(folder: string): Promise<void> {
+  if (process.platform === 'win32') return // Windows cannot sync a folder
+  try {
+    await using handle = await open(folder, 'r')
+    await handle.sync()
+  } catch (error) {
+    if (!cannotSync.includes((error as NodeJS.ErrnoException).code ?? '')) throw error
+  }
+}
+
+/**
+ * Creates a folder if it does not exist, and resolves when the folder and the names in it are durable. It syncs the
+ * folders above it even if nothing was created, because a process may have been killed just after it created them.
+ */
+export async function makeFolder(folder: string, mode?: number): Promise<void> {
+  await mkdir(folder, { recursive: true, mode })
+  await syncFolder(folder)
+  for (let level = await realpath(folder); level !== dirname(level); level = dirname(level))
+    await syncFolder(dirname(level)).catch((error: NodeJS.ErrnoException) => {
+      // A folder above may be on a read-only file system. For the folder itself, this code means that the disk failed.
+      if (error.code !== 'EROFS') throw error
+    })
+}
+
+export interface WriteOptions {
+  /** The file that is written first, and then renamed. It must be in the same folder. Defaults to `<path>.new`. */
+  readonly temporary?: string
+  /** The permissions of the file. The umask applies. Defaults to 0o666. */
+  readonly mode?: number
+  /** The owner of the file. Defaults to the user of this process. */
+  readonly owner?: { readonly uid: number; readonly gid: number } | undefined
+  /**
+   * Set this option if another user has to read the file. If a file is replaced, the new file then keeps its owner, its
+   * group, and the group's permissions. So root can replace a secret without locking out the service that reads it.
+   */
+  readonly keepsReaders?: boolean
+  /** Called when the temporary file is complete. If this function throws, the file at `path` does not change. */
+  readonly beforeRename?: (temporary: string) => unknown
+}
+
+/**
+ * Creates or replaces a file, and resolves when the file is durable. The content is written to a temporary file, which
+ * is then renamed. So a crash never leaves an incomplete file at `path`, and a reader never sees one.
+ */
+export async function writeWhole(path: string, content: Uint8Array | string, options: WriteOptions = {}): Promise<void> {
+  const { temporary = `${path}.new`, mode = 0o666, owner, keepsReaders = false, beforeRename } = options
+  // A leftover file would keep its permissions, which could be too broad.
+  await rm(temporary, { force: true })
+  await using file = await open(temporary, 'wx', mode)
+  try {
+    await file.writeFile(content)
+    if (owner !== undefined) await file.chown(owner.uid, owner.gid)
+    if (keepsReaders) await copyReaders(path, file)
+    await file.sync()
+    await file.close()
+    await beforeRename?.(temporary)
+    await rename(temporary, path)
+  } catch (error) {
+    await rm(temporary, { force: true })
+    throw error
+  }
+  await syncFolder(dirname(path))
+}
+
+async function copyReaders(from: string, to: FileHandle): Promise<void> {
+  const former = await stat(from).catch((error: NodeJS.ErrnoException) => {
+    if (error.code !== 'ENOENT') throw error
+  })
+  if (former === undefined) return
+  const { uid, gid, mode } = await to.stat()
+  const groupMode = former.mode & 0o070
+  // Changing the group may be forbidden, so it is only tried if the group has any permissions.
+  if (former.uid !== uid || (groupMode !== 0 && former.gid !== gid)) await to.chown(former.uid, former.gid)
+  await to.chmod((mode & 0o707) | groupMode)
+}
