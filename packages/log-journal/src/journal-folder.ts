@@ -148,9 +148,11 @@ export class JournalFolder {
 async function fill(path: string, bytes: number, demand: () => Demand): Promise<void> {
   const file = await open(path, 'w', 0o600)
   try {
-    for (let done = 0; done < bytes; done += zerosAtOnce.length) {
+    for (let done = 0; done < bytes;) {
       const begun = performance.now()
-      await file.write(zerosAtOnce, 0, Math.min(zerosAtOnce.length, bytes - done), done)
+      // A nearly full disk may take only a part of the chunk. A file that is too short would later count as damaged.
+      const { bytesWritten } = await file.write(zerosAtOnce, 0, Math.min(zerosAtOnce.length, bytes - done), done)
+      done += bytesWritten
       if (demand() === 'now') continue
       await file.datasync()
       await sleep(Math.min((performance.now() - begun) * 9, fillPauseMsMax))

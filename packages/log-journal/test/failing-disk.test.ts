@@ -1,4 +1,4 @@
-import { mkdtemp, readdir, rm, writeFile, stat } from 'node:fs/promises'
+import { mkdtemp, open as openFile, readdir, rm, writeFile, stat, type FileHandle } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { journaledLogStore, openSegment, type SegmentFile } from '@synod/log-journal'
@@ -54,6 +54,23 @@ it.each([
   const writes = await Promise.allSettled([store.write([slot(3)]), store.write([slot(4)])])
   for (const write of writes) expect(write).toMatchObject({ status: 'rejected', reason: { name: 'StoreError', code: expected } })
   await expect(store.write([slot(5)])).rejects.toThrow(message)
+})
+
+it('a disk that fills up during the last write of a new file does not make the journal look damaged', async () => {
+  const first = await open(undefined)
+  await first.write([slot(1)])
+  await first.close()
+  // A nearly full disk takes only a part of a write, and reports no error.
+  await using handle = await openFile(join(folder, 'owner'))
+  const handles = Object.getPrototypeOf(handle) as FileHandle
+  const short = vi.spyOn(handles, 'write').mockImplementationOnce(async function (this: FileHandle, buffer) {
+    await this.truncate(4096)
+    return { bytesWritten: 4096, buffer }
+  })
+  await (await open(undefined)).close().finally(() => short.mockRestore())
+  const again = journaledLogStore(database.store(), { folder })
+  stores.push(again)
+  expect((await again.open('n1')).setBack).toBeUndefined()
 })
 
 it('a stalled disk delays acknowledgements, but no reads', async () => {
