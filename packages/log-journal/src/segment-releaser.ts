@@ -40,6 +40,10 @@ export class SegmentReleaser {
     return this.#bytes
   }
 
+  /**
+   * Called when a segment is full. It is kept at least until the record after `last` has been copied. Otherwise, a
+   * crash while that record is being written would leave a journal without records, which looks like an older copy.
+   */
   onFilled(path: string, last: number): void {
     this.#filled.push({ path, last })
   }
@@ -49,7 +53,7 @@ export class SegmentReleaser {
     if (performance.now() - this.#checkedAt < checkPauseMs) return
     this.#checkedAt = performance.now()
     const { writtenTo, neededFrom } = (await this.#store.ownJournal?.()) ?? { writtenTo: 0, neededFrom: 0 }
-    for (const segment of this.#filled) if (segment.last <= sequence) segment.writtenTo ??= writtenTo
+    for (const segment of this.#filled) if (segment.last < sequence) segment.writtenTo ??= writtenTo
     this.#bytes = this.#folder.bytes
     for (let oldest = this.#filled[0]; oldest?.writtenTo !== undefined; oldest = this.#filled[0]) {
       if (oldest.writtenTo > neededFrom && this.#bytes <= this.#bytesMax) return

@@ -2,9 +2,9 @@
 import { cp, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { journaledLogStore } from '@synod/log-journal'
+import { journaledLogStore, openSegment, type SegmentFile } from '@synod/log-journal'
 import type { Genesis, LogStore, Recovered, StoreOperation } from '@synod/log'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { StoreWithHistory } from './store-with-history.ts'
 
 const incarnation = '0123456789abcdef0123456789abcdef'
@@ -124,6 +124,29 @@ describe('the journal is damaged', () => {
     const { recovered } = await open()
     expect(recovered.setBack).toBeUndefined()
     expect(indexes(recovered)).toEqual(upTo(19))
+  })
+
+  it('a torn first record of a file is ignored too, even if the database has all earlier files', async () => {
+    const { promise: powerCut, reject } = Promise.withResolvers<void>()
+    let isTorn = false
+    const openFile = (path: string): SegmentFile => {
+      const file = openSegment(path)
+      return { ...file, write: (bytes, at) => (isTorn && at === 64 ? powerCut : file.write(bytes, at)) }
+    }
+    database.checkpoint = Infinity
+    const store = journaledLogStore(database.store(), { folder, segmentBytes: 400, openFile })
+    stores.push(store)
+    await store.open('n1')
+    // The first write goes to the database, and the second one fills the first file.
+    for (const index of [1, 2]) await store.write([slot(index)])
+    isTorn = true
+    const torn = store.write([slot(3)])
+    await vi.waitFor(() => expect(store.counters()['journal_bytes']).toBeGreaterThan(0))
+    reject(new Error('the power is cut'))
+    await expect(torn).rejects.toThrow('the power is cut')
+    const { recovered } = await open()
+    expect(recovered.setBack).toBeUndefined()
+    expect(indexes(recovered)).toEqual(upTo(2))
   })
 
   it('in its middle: acknowledged records are missing, and the store says so', async () => {
