@@ -297,7 +297,8 @@ class JournaledLogStore implements LogStore {
     }
     this.#unsaved.onCopied(sequence)
     this.#copies++
-    await releaser.onCopied(sequence)
+    // The copy has succeeded, so a failure to release segments must not fail it. A later copy tries again.
+    await releaser.onCopied(sequence).catch(() => {})
   }
 
   #unsavedSlice({ epoch, index, offset, length }: Slice): Bytes | undefined {

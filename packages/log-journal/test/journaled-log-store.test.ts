@@ -1,10 +1,11 @@
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { StoreError } from '@synod/log'
 import { logStoreConformance } from '@synod/log/conformance'
 import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
 import { journaledLogStore } from '@synod/log-journal'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 
 logStoreConformance({
   name: 'a journal before a store in memory',
@@ -30,4 +31,25 @@ test('a store that is closed while it opens keeps no lock', async () => {
   const store = journaledLogStore(memoryLogStore(new MemoryDisk()), { folder, lock })
   await Promise.all([expect(store.open('n1')).rejects.toMatchObject({ code: 'closed' }), store.close()])
   expect(locks).toBe(0)
+})
+
+test('copying continues after the database has failed to report its checkpoint', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'synod-journal-'))
+  const inner = memoryLogStore(new MemoryDisk())
+  const store = journaledLogStore(inner, { folder, segmentBytes: 64 * 1024 })
+  onTestFinished(() => store.close().then(() => rm(folder, { recursive: true, force: true })))
+  const checkpoint = Promise.withResolvers<never>()
+  inner.ownJournal = () => checkpoint.promise
+  const write = (value: number): Promise<void> => store.write([{ op: 'meta', epoch: 1, key: 'key', value: Uint8Array.of(value) }])
+  const copied = (value: number): Promise<void> => vi.waitFor(async () => expect((await inner.meta(1)).get('key')?.[0]).toBe(value))
+  await store.open('n1')
+  await write(1)
+  await write(2)
+  await copied(2)
+  // The next copy becomes due while the question about the checkpoint is still open.
+  await write(3)
+  await new Promise((resolve) => setTimeout(resolve, 150))
+  checkpoint.reject(new StoreError('unavailable', 'the connection was lost'))
+  await write(4)
+  await copied(4)
 })
