@@ -178,6 +178,7 @@ class SqliteLogStore implements LogStore {
 
   /** Runs a transaction exclusively, so that it does not overlap with a transaction started by `write`. */
   #alone(work: (opened: Opened) => void): Promise<void> {
+    this.#usable()
     return this.#commits.alone(async () => this.#transaction(work))
   }
 

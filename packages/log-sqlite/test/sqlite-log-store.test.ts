@@ -61,3 +61,15 @@ it('a damaged value is never returned, because it may be a promise', async () =>
   database.close()
   await expect(sqliteLogStore({ file }).open('n1')).rejects.toMatchObject({ code: 'damaged' })
 })
+
+it('a reclaim is refused as closed if the store is closed in the meantime', async () => {
+  const store = sqliteLogStore({ file: newFile(), pieceBytes: 1 })
+  await store.open('n1')
+  for (const index of [1, 2]) await store.write([{ op: 'slot', epoch: 1, index, header: Uint8Array.of(1), entry: Uint8Array.of(1) }])
+  await store.write([{ op: 'decidedThrough', epoch: 1, index: 2 }])
+  async function* keep(): AsyncIterable<[]> {
+    await store.close()
+    yield []
+  }
+  await expect(store.reclaim(1, { from: 1, to: 1 }, keep())).rejects.toMatchObject({ name: 'StoreError', code: 'closed' })
+})
