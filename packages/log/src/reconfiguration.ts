@@ -6,7 +6,7 @@
  *
  * Before a node becomes a voter, it catches up as a learner (`join`), so that it does not hold up the next epoch.
  */
-import { bytesEqual, record, u53, type Bytes, type NodeId, decode, encode, hex } from '@synod/codec'
+import { bytesEqual, record, u53, unlessMalformed, type Bytes, type NodeId, decode, encode, hex } from '@synod/codec'
 import { pause } from '@synod/scheduler'
 import { withProtocol, type Change, type WantedProtocol } from './change.ts'
 import { configurationShape, votersMax, type Configuration, type Genesis, type Voter } from './configuration.ts'
@@ -123,6 +123,9 @@ export class Reconfiguration {
 
   /** Ensures that an epoch with this configuration can be opened. `to` is present if the protocol changes. */
   async #provide(next: Configuration, to: WantedProtocol | undefined): Promise<void> {
+    // Every node halts at a seal that it cannot decode, and halts there again after each restart.
+    if (unlessMalformed(() => decode(configurationShape, encode(configurationShape, next))) === undefined)
+      throw new LogError('refused', 'a name, an address or the options of the new configuration are too long')
     if (to === undefined) await provide(await this.#load(next), next)
     else await this.#prepare(next, to)
   }

@@ -186,6 +186,15 @@ describe('the log', () => {
     expect(await log.propose(command('b'))).toEqual({ fate: 'never', why: 'notServing' })
   })
 
+  it('refuses a configuration that no node could read from the seal', async () => {
+    const sequencer = new Sequencer()
+    const { log, failures } = await start(sequencer, emptyDisks())
+    const changing = log.reconfigure({ kind: 'add', node: 'n1', address: 'n1', url: `http://n1/${'x'.repeat(65_536)}` })
+    await expect(changing).rejects.toMatchObject({ code: 'refused' })
+    expect(failures).toEqual([])
+    expect(sequencer.entries).toEqual([])
+  })
+
   it('takes no part with an empty store, and says why', async () => {
     const { log } = await start(new Sequencer(), emptyDisks(), { founded: false })
     expect(log.status().state).toBe('wiped')
