@@ -244,8 +244,9 @@ export class VirtualLog<O> implements OrderedLog<O> {
   }
 
   propose(command: Envelope, { signal }: { readonly signal?: AbortSignal } = {}): Promise<Outcome<O>> {
-    if (command.principal !== '' && Buffer.byteLength(command.principal) > principalBytesMax)
-      throw new RangeError(`a principal must be at most ${principalBytesMax} bytes long`)
+    const { principal } = command
+    if (principal !== '' && (!principal.isWellFormed() || Buffer.byteLength(principal) > principalBytesMax))
+      throw new RangeError(`a principal must be well-formed Unicode, and at most ${principalBytesMax} bytes long`)
     if (this.#refusal() !== undefined) return Promise.resolve({ fate: 'never', why: 'notServing' })
     if (this.#machine.accepting?.() === false) return Promise.resolve({ fate: 'never', why: 'busy' })
     const { formats = firstFormats } = this.configuration()

@@ -186,6 +186,13 @@ describe('the log', () => {
     expect(await log.propose(command('b'))).toEqual({ fate: 'never', why: 'notServing' })
   })
 
+  it('refuses a principal that cannot be encoded, and answers the other commands of the same turn', async () => {
+    const { log } = await start(new Sequencer(), emptyDisks())
+    const other = log.propose(command('a'))
+    expect(() => log.propose({ ...command('b'), principal: 'cut 😀'.slice(0, -1) })).toThrow(RangeError)
+    expect(await other).toMatchObject({ fate: 'answered', output: 1 })
+  })
+
   it('refuses a configuration that no node could read from the seal', async () => {
     const sequencer = new Sequencer()
     const { log, failures } = await start(sequencer, emptyDisks())
