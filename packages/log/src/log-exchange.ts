@@ -131,7 +131,8 @@ export class LogExchange {
       if (body === undefined) return
       answer.u8(1).raw(body)
     } catch (error) {
-      answer.u8(0).string(error instanceof Error ? error.message.slice(0, whyBytesMax / 4) : String(error))
+      const why = error instanceof Error ? error.message : String(error)
+      answer.u8(0).string(why.slice(0, whyBytesMax / 4).toWellFormed())
     }
     if (!this.#closed) this.#network.send(to, answerChannel, answer.finish())
   }

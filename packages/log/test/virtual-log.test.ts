@@ -1,7 +1,9 @@
-import { encodeEntry, type EntryId, type Envelope, type OrderedLog } from '@synod/log'
+import { encodeEntry, openVirtualLog, type EntryId, type Envelope, type MachinePeers, type OrderedLog } from '@synod/log'
 import { memoryLogStore } from '@synod/log/memory'
+import { memoryNetwork } from '@synod/transport/memory'
 import { afterEach, describe, expect, it } from 'vitest'
-import { emptyDisks, openNode, type NodeDisks, type TestNode } from './support/open-node.ts'
+import { ListMachine } from './support/list-machine.ts'
+import { emptyDisks, genesis, openNode, type NodeDisks, type TestNode } from './support/open-node.ts'
 import { Sequencer } from './support/sequencer.ts'
 
 const encoder = new TextEncoder()
@@ -200,6 +202,22 @@ describe('the log', () => {
     await expect(changing).rejects.toMatchObject({ code: 'refused' })
     expect(failures).toEqual([])
     expect(sequencer.entries).toEqual([])
+  })
+
+  it('sends the reason for a refusal to a peer, even if shortening it splits a character', async () => {
+    const network = memoryNetwork()
+    const peers = ['n1', 'n2']
+    const machines: MachinePeers[] = []
+    for (const self of peers) {
+      const store = memoryLogStore()
+      await store.writeGenesis({ ...genesis, node: self })
+      const machine = Object.assign(new ListMachine(emptyDisks().list), { connect: (own: MachinePeers) => void machines.push(own) })
+      const transport = network.transport(self, peers)
+      const loadLoglet = async () => new Sequencer().factory()
+      open.push(await openVirtualLog({ self, peers, store, machine, transport, loadLoglet, onFailure: () => {} }))
+    }
+    machines[0]!.answer(() => Promise.reject(new Error(`x${'😀'.repeat(1000)}`)))
+    await expect(machines[1]!.ask('n1', new Uint8Array(0), 3000)).rejects.toMatchObject({ code: 'refused' })
   })
 
   it('takes no part with an empty store, and says why', async () => {
