@@ -513,6 +513,22 @@ describe('a consumer', () => {
     await store.close()
   })
 
+  test('gets its partitions if its join is applied before the node learns the outcome', async () => {
+    const { store, log, machine } = await open()
+    const first = new Reader(store)
+    await first.assigned(4)
+    const propose = log.propose.bind(log)
+    vi.spyOn(log, 'propose').mockImplementationOnce(async (command) => {
+      await propose(command)
+      return { fate: 'unknown', why: 'timeout' }
+    })
+    const second = new Reader(store)
+    const assigned = await second.next()
+    expect(machine.index.groups.get('g')?.members.size).toBe(2)
+    expect(assigned).toEqual({ kind: 'assigned', generation: 2, partitions: [2, 3] })
+    await store.close()
+  })
+
   test('that was wrongly thought dead joins again on its own, unless the others have heard from it since', async () => {
     const { store, log, machine } = await open()
     await append(store, 'a')

@@ -228,13 +228,17 @@ export class GroupDispatcher implements EventSource {
   }
 
   #lookAt(consumer: LocalConsumer, view: GroupView): void {
-    if (consumer.state === 'leaving' || !consumer.hasJoined) return
+    if (consumer.state === 'leaving') return
+    // A join may be applied although its outcome is unknown. The consumer must count as a member at once, because the
+    // generation that its join begins has no feeds for it otherwise.
     if (view.members.has(this.#idOf(consumer))) {
       consumer.state = 'member'
+      consumer.hasJoined = true
       consumer.joinBy = Infinity
       this.#view = view
       return
     }
+    if (!consumer.hasJoined) return
     // The member was removed because this node was presumed dead. The consumer has to join again as a new member.
     consumer.state = 'joining'
     consumer.number = 0
