@@ -436,6 +436,16 @@ describe('a consumer', () => {
     expect(() => once.messages()).toThrow(expect.objectContaining({ code: 'invalid_argument' }))
   })
 
+  test('ends if the group is deleted directly after it has joined', async () => {
+    const { store, log } = await open()
+    const slots = log.slots.length
+    const next = new Reader(store).next().catch((error: unknown) => error)
+    await store.groups.delete('g')
+    // The join and the deletion share a slot.
+    expect(log.slots).toHaveLength(slots + 1)
+    expect(await next).toMatchObject({ code: 'group_not_found' })
+  })
+
   test('that cannot say that it leaves keeps no read waiting while the store closes', async () => {
     const { store, log, machine } = await open()
     const reader = new Reader(store)

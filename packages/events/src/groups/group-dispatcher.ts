@@ -217,7 +217,11 @@ export class GroupDispatcher implements EventSource {
     if (this.#consumers.size === 0) return
     const view = this.#options.view()
     if (this.#view !== undefined && view !== this.#view) return this.#onDeleted()
-    if (view === undefined) return
+    if (view === undefined) {
+      // The group may have been deleted directly after the first join, before the dispatcher ever saw it.
+      if ([...this.#consumers].some(({ hasJoined }) => hasJoined)) this.#onDeleted()
+      return
+    }
     for (const consumer of this.#consumers) this.#lookAt(consumer, view)
     if (this.#view === undefined) return
     if (view.generation !== this.#local?.generation) this.#begin(view)
