@@ -4,6 +4,7 @@ import { StoreError } from '@synod/log'
 import type { EventStore, GroupConsumer, GroupDefinition, GroupEvent, GroupMessage } from '@synod/events'
 import { memoryReadSideStorage } from '@synod/events/memory'
 import { encodeGroupCommand } from '../src/groups/group-command.ts'
+import { groupFormat } from '../src/groups/group-format.ts'
 import { appendEvents, event, type NodeOptions, openNode, type TestNode } from './node.ts'
 
 async function open(definition: GroupDefinition = {}, options: NodeOptions = {}): Promise<TestNode> {
@@ -411,6 +412,21 @@ describe('a consumer', () => {
     expect(named(last)).toBe('c@0 #1')
     reader.acknowledge(last)
     await reader.until('settled', 3)
+    await reader.end()
+  })
+
+  test('continues if a generation begins directly after it has parked the event that a full partition waited for', async () => {
+    const { store } = await open({ partitions: 1 })
+    await append(store, 'slow')
+    await appendEvents(store, { stream: 'quick', events: Array.from({ length: groupFormat.settledAboveMax }, () => event('x')) })
+    const reader = new Reader(store)
+    const slow = await reader.event()
+    for (let settled = 1; settled < groupFormat.settledAboveMax; settled++) reader.acknowledge(await reader.event())
+    await reader.until('settled', groupFormat.settledAboveMax)
+    // The replay begins a generation before the node can report the partition's progress.
+    reader.consumer.reject(reader.generation, slow.position, 'park')
+    expect(await store.groups.replay('g', {})).toEqual({ replayed: 1 })
+    expect((await reader.events(2)).map(named)).toEqual(['slow@0 #1', `quick@${groupFormat.settledAboveMax - 1} #1`])
     await reader.end()
   })
 

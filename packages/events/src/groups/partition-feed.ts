@@ -88,6 +88,9 @@ export class PartitionFeed {
     this.number = number
     this.#group = group
     this.next = this.view.settled + 1
+    // The last report may have parked the oldest event. If that filled `above`, the feed has no room to read, and only
+    // a report that moves past this event makes room.
+    while (this.view.above.has(this.next)) this.next++
     this.#reopened = [...this.view.reopened.keys()]
     this.#replayed = new Set(this.#reopened)
     this.#readParkedKeys()
