@@ -129,6 +129,32 @@ describe('the memory of all subscriptions is limited', () => {
     await other.return?.()
   })
 
+  test.each([
+    ['the page that is being delivered', 0],
+    ['the page that was read ahead', 1],
+  ])('%s leaves memory when it is let go', async (_, page) => {
+    const { node } = await stored({ subscriptionBytesMax: 900_000 }, 40_000)
+    const pages: WeakRef<ArrayBufferLike>[][] = []
+    const slices = node.log.slices.bind(node.log)
+    node.log.slices = async (requests) => {
+      const parts = await slices(requests)
+      pages.push(parts.map(({ buffer }) => new WeakRef(buffer)))
+      return parts
+    }
+    const stalled = Array.from({ length: 5 }, () => node.store.subscribe({})[Symbol.asyncIterator]())
+    for (const messages of stalled) {
+      await messages.next()
+      await turns()
+    }
+    expect((node.store as OpenedEventStore).counters()['pagesLetGo']).toBeGreaterThanOrEqual(2)
+    setFlagsFromString('--expose-gc')
+    const collect = runInNewContext('gc') as () => void
+    collect()
+    // Only the event that the first reader is working on stays.
+    expect(pages[page]!.filter((record) => record.deref() !== undefined)).toHaveLength(page === 0 ? 1 : 0)
+    for (const messages of stalled) await messages.return?.()
+  })
+
   test('if the readers’ events alone exceed the limit, the next reader waits until one continues or ends, or it is aborted', async () => {
     const { node } = await stored({ subscriptionBytesMax: 1 })
     const stalled = node.store.subscribe({})[Symbol.asyncIterator]()

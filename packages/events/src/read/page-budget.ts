@@ -122,6 +122,7 @@ export class HeldPage {
   #inHand: readonly RecordedEvent[] = []
   #bytes = 0
   #isReleased = false
+  #isEvicted = false
 
   constructor(onChange: (bytes: number) => void) {
     this.#onChange = onChange
@@ -129,6 +130,11 @@ export class HeldPage {
 
   get isReleased(): boolean {
     return this.#isReleased
+  }
+
+  /** True if the page was dropped before its reader had taken all of its events. */
+  get isEvicted(): boolean {
+    return this.#isEvicted
   }
 
   /** True if there are events that have not been taken yet. */
@@ -182,6 +188,7 @@ export class HeldPage {
   evict(): number {
     const kept = bytesOf(this.#inHand)
     const gone = this.#bytes - kept
+    this.#isEvicted = true
     this.#events = []
     this.#bytes = kept
     return gone

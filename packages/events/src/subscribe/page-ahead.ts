@@ -14,11 +14,14 @@ interface Reading {
    * Resolves with undefined if reading ahead failed. In that case, the page is read again when it is needed. If that
    * read fails too, the subscription gets the error.
    */
-  readonly page: Promise<Scanned | undefined>
+  readonly page: Promise<Delivery | undefined>
 }
 
-export interface PageReadAhead extends Scanned {
+/** A page that has been read. Only `held` may refer to its events, or dropping them would free no memory. */
+export interface Delivery {
   readonly held: HeldPage
+  /** Where to continue when the whole page has been delivered. */
+  readonly next: number
 }
 
 export class PageAhead {
@@ -40,17 +43,16 @@ export class PageAhead {
    * Returns the page that begins at `next`, if it was read ahead. The page's events may have been dropped from memory
    * since they were read.
    */
-  take(next: number): Promise<PageReadAhead | undefined> | undefined {
+  take(next: number): Promise<Delivery | undefined> | undefined {
     if (this.#reading?.from !== next) {
       this.drop()
       return undefined
     }
     const { held, page } = this.#reading
     this.#reading = undefined
-    return page.then((scanned) => {
-      if (scanned !== undefined) return { ...scanned, held }
-      held.release()
-      return undefined
+    return page.then((delivery) => {
+      if (delivery === undefined) held.release()
+      return delivery
     })
   }
 
@@ -60,11 +62,11 @@ export class PageAhead {
   }
 }
 
-async function keep(held: HeldPage, read: () => Scanned | Promise<Scanned>): Promise<Scanned | undefined> {
+async function keep(held: HeldPage, read: () => Scanned | Promise<Scanned>): Promise<Delivery | undefined> {
   try {
-    const page = await read()
-    if (!held.isReleased) held.keep(page.events)
-    return page
+    const { events, next } = await read()
+    if (!held.isReleased) held.keep(events)
+    return { held, next }
   } catch {
     return undefined
   }

@@ -25,9 +25,9 @@ import type { EventLimits } from '../limits/event-limits.ts'
 import type { EventReader, Scanned } from '../read/event-reader.ts'
 import type { EventFilter, RecordedEvent, SubscriptionMessage } from '../event-store.ts'
 import { tombstoned } from '../event-store-error.ts'
-import type { HeldPage, PageBudget, PageSource } from '../read/page-budget.ts'
+import type { PageBudget, PageSource } from '../read/page-budget.ts'
 import type { StreamState } from '../machine/stream-state.ts'
-import { PageAhead } from './page-ahead.ts'
+import { PageAhead, type Delivery } from './page-ahead.ts'
 
 export interface SubscriptionRange {
   /** If undefined, the subscription is for all streams. */
@@ -57,14 +57,6 @@ interface End {
   readonly last: number
   /** The last position across all streams. It is read just before `last` is read. */
   readonly head: number
-}
-
-/** A page that is being delivered. */
-interface Delivery {
-  readonly held: HeldPage
-  readonly events: readonly RecordedEvent[]
-  /** Where to continue when the whole page has been delivered. */
-  readonly next: number
 }
 
 const nothing: readonly RecordedEvent[] = []
@@ -284,9 +276,9 @@ export class Subscription implements Checkpointed {
     }
     const held = await budget.take(this.#source(state, this.#next), this.#signal)
     if (held === undefined) return nothing
-    this.#delivery = { held, events: nothing, next: this.#next }
+    this.#delivery = { held, next: this.#next }
     const { events, next } = await this.#page(state, this.#next)
-    this.#delivery = { held, events, next }
+    this.#delivery = { held, next }
     const first = held.fill(events, bytesMax)
     this.#readAhead(state, next)
     return this.#taken(first)
@@ -306,14 +298,13 @@ export class Subscription implements Checkpointed {
   }
 
   /** Releases the current page, and advances the cursor past it if all its events were delivered. */
-  #finish({ held, events, next }: Delivery): readonly RecordedEvent[] {
+  #finish({ held, next }: Delivery): readonly RecordedEvent[] {
     held.release()
     this.#delivery = undefined
     this.#phase = 'report'
-    const last = events.at(-1)
     // Move the cursor past the page only if all its events were delivered. If the page was dropped from memory before
     // that, the remaining events are read again.
-    if (last === undefined || this.#placeOf(last) < this.#next) this.#next = Math.max(this.#next, next)
+    if (!held.isEvicted) this.#next = Math.max(this.#next, next)
     if (this.#range.stream === undefined) this.#considered = Math.max(this.#considered, this.#next - 1)
     return nothing
   }
