@@ -2,7 +2,7 @@
  * Reads the metadata of streams while they change, are flushed and drop out of the cache, with a slow read side. Every
  * answer includes all changes that were applied when the read began.
  */
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { seededDice } from '@synod/codec'
 import type { ReadSide } from '@synod/events'
 import { memoryReadSide } from '@synod/events/memory'
@@ -84,3 +84,18 @@ test('an answer about a stream is never older than the question', async () => {
   // Checks that streams were loaded from the read side many times.
   expect(loaded).toBeGreaterThan(rounds / 8)
 }, 60_000)
+
+test('a read of an uncached stream returns the later events if its first page is hidden during the read', async () => {
+  const readSide = memoryReadSide()
+  const { store, machine } = await openNode({ readSide, machine: { streamCacheMax: 1, tailBytesMax: 1 } })
+  for (const stream of names) {
+    await appendEvents(store, { stream, events: [event('E'), event('E'), event('E')] })
+    await machine.flush()
+  }
+  const streamEvents = readSide.streamEvents.bind(readSide)
+  vi.spyOn(readSide, 'streamEvents').mockImplementationOnce(async (...asked) => {
+    await store.retention.setMetadata('a', { truncateBefore: 2 })
+    return streamEvents(...asked)
+  })
+  expect(await store.readStream('a', { limit: 2, consistency: 'local' })).toMatchObject([{ revision: 2 }])
+})
