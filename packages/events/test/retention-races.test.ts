@@ -99,3 +99,18 @@ test('a read of an uncached stream returns the later events if its first page is
   })
   expect(await store.readStream('a', { limit: 2, consistency: 'local' })).toMatchObject([{ revision: 2 }])
 })
+
+test('a stream is not described as empty if an append hides its last event during the read', async () => {
+  const readSide = memoryReadSide()
+  const { store, machine } = await openNode({ readSide, machine: { tailBytesMax: 1 } })
+  await store.retention.setMetadata('a', { maxCount: 1 })
+  await appendEvents(store, { stream: 'a', events: [event('E')] })
+  await machine.flush()
+  const streamEvents = readSide.streamEvents.bind(readSide)
+  vi.spyOn(readSide, 'streamEvents').mockImplementationOnce(async (...asked) => {
+    await appendEvents(store, { stream: 'a', events: [event('E')] })
+    return streamEvents(...asked)
+  })
+  const info = await store.streamInfo('a', { consistency: 'local' })
+  expect(info).toMatchObject({ firstRevision: 1, lastRevision: 1, length: 1, lastEvent: { revision: 1 } })
+})

@@ -88,16 +88,7 @@ export class StoreReads {
     checkStreamName(stream, this.#parts.limits)
     this.#checkRead({ ...options, limit: 1 })
     await this.#reach(options)
-    return this.#reading(async () => {
-      const state = await this.#stream(stream)
-      const lastRevision = state.revision
-      const [lastEvent] = await this.#streamPage(state, true, { ...options, from: lastRevision, limit: 1 })
-      const firstRevision = await this.#parts.reader.firstVisible(state)
-      // Events may have been appended or hidden while `lastEvent` and `firstRevision` were being read. To keep the
-      // answer consistent, describe the stream as of `lastEvent`.
-      const length = lastEvent === undefined ? 0 : lastRevision - Math.min(firstRevision, lastRevision) + 1
-      return { stream, firstRevision: lastRevision - length + 1, lastRevision, length, ...(lastEvent !== undefined && { lastEvent }) }
-    })
+    return this.#reading(() => this.#info(stream, options))
   }
 
   async listStreams(options: ListStreamsOptions): Promise<StreamPage> {
@@ -117,6 +108,19 @@ export class StoreReads {
     const place = cursor === undefined ? undefined : parseChangePlace(cursor)
     await this.#reach({ ...options, atLeast: Math.max(atLeast, place?.head ?? 0) })
     return this.#reading(() => this.#list.byLastChange(place, page))
+  }
+
+  async #info(stream: string, options: StreamInfoOptions): Promise<StreamInfo> {
+    const state = await this.#stream(stream)
+    const lastRevision = state.revision
+    const [lastEvent] = await this.#streamPage(state, true, { ...options, from: lastRevision, limit: 1 })
+    // An append may have hidden the last event in the meantime (`maxCount`). The stream then has a new last event.
+    if (lastEvent === undefined && (await this.#stream(stream)).revision > lastRevision) return this.#info(stream, options)
+    const firstRevision = await this.#parts.reader.firstVisible(state)
+    // Events may have been appended or hidden while `lastEvent` and `firstRevision` were being read. To keep the
+    // answer consistent, describe the stream as of `lastEvent`.
+    const length = lastEvent === undefined ? 0 : lastRevision - Math.min(firstRevision, lastRevision) + 1
+    return { stream, firstRevision: lastRevision - length + 1, lastRevision, length, ...(lastEvent !== undefined && { lastEvent }) }
   }
 
   async #stream(stream: string): Promise<StreamState> {
