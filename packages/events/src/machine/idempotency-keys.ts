@@ -9,6 +9,8 @@ import type { KeyRow } from '../read-side/read-side.ts'
 export class IdempotencyKeys {
   readonly #max: number
   readonly #rows = new Map<string, KeyRow>()
+  /** Yields the next key to forget. A new iterator would have to skip all deleted rows each time, which is slow. */
+  readonly #oldest = this.#rows.keys()
   #sequence = 0
 
   constructor(max: number) {
@@ -45,9 +47,7 @@ export class IdempotencyKeys {
   load(row: KeyRow): void {
     this.#rows.set(name(row.principal, row.key), row)
     this.#sequence = row.sequence
-    if (this.#rows.size <= this.#max) return
-    const [oldest] = this.#rows.keys()
-    if (oldest !== undefined) this.#rows.delete(oldest)
+    if (this.#rows.size > this.#max) this.#rows.delete(this.#oldest.next().value!)
   }
 }
 
