@@ -5,6 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { ClientClosedError } from '@synod/client'
 import { backOff } from './back-off.ts'
 
+/** The signal aborts when the work is stopped. It also aborts when the work ends, which ends its subscriptions. */
 export type Work = (signal: AbortSignal, succeeded: () => void) => Promise<void>
 
 const restartMsMin = 100
@@ -46,8 +47,10 @@ export class BackgroundWork {
   async #run(signal: AbortSignal): Promise<void> {
     let inARow = 0
     while (!signal.aborted) {
+      const attempt = new AbortController()
+      signal.addEventListener('abort', () => attempt.abort(), { signal: attempt.signal })
       try {
-        await this.#work(signal, () => (inARow = 0))
+        await this.#work(attempt.signal, () => (inARow = 0)).finally(() => attempt.abort())
       } catch (error) {
         if (signal.aborted) return
         this.failures++

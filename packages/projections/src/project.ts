@@ -132,12 +132,10 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
       return sleep((leaseMs / 4) * (0.5 + Math.random()), undefined, { signal })
     }
     this.#isActive = true
-    const subscription = new AbortController()
     try {
-      await this.#follow(lease, AbortSignal.any([signal, subscription.signal]), succeeded)
+      await this.#follow(lease, signal, succeeded)
     } finally {
       this.#isActive = false
-      subscription.abort()
       // If the database cannot be reached, the lease expires on its own.
       await lease.release().catch(() => undefined)
     }

@@ -139,3 +139,18 @@ test('a client with schemas can schedule follow-ups', async () => {
   const overdue = { categories: [name], items: [{ types: ['PaymentOverdue'] }] } as const
   await expect.poll(async () => (await checked.query(overdue)).events).toMatchObject([{ data: { amount: 3 } }])
 })
+
+test('a follow-up that keeps failing leaves no subscriptions open', async () => {
+  await using own = connect<OrderEvent>({ nodes: [node.url] })
+  const subscriptions: number[] = []
+  const options = orders(({ data }, { followUp }) => followUp('', { type: 'PaymentOverdue', data }, { after: 0 }), {
+    client: own,
+    onError: () => void subscriptions.push(own.status().subscriptions),
+  })
+  await using reactor = react(options)
+  reactor.start()
+  await client.append(`${options.name}-1`, placed(1))
+  await expect.poll(() => subscriptions.length).toBeGreaterThanOrEqual(3)
+  // Only the membership in the group is still open when the failure is reported.
+  expect(subscriptions.slice(0, 3)).toEqual([1, 1, 1])
+})
