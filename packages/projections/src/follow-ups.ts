@@ -103,6 +103,7 @@ export class FollowUps {
   }
 
   async #append({ scheduled, stream, event }: FollowUp): Promise<void> {
+    if (await this.#isForgotten(scheduled)) return
     const { id } = scheduled
     const tags = [tagOf(id)]
     const note = {
@@ -125,6 +126,13 @@ export class FollowUps {
       if (!(error instanceof StreamTombstonedError)) throw error
       await append([note])
     }
+  }
+
+  /** The subject may have been forgotten since this instance read the event, so the event is read again. */
+  async #isForgotten({ subject, revision }: FollowUp['scheduled']): Promise<boolean> {
+    if (subject === undefined) return false
+    for await (const event of this.#client.readStream(this.#stream, { from: revision, limit: 1 })) return event.forgotten === true
+    return false
   }
 
   async #hide(open: OpenFollowUps): Promise<void> {

@@ -1,5 +1,5 @@
 import { DatabaseSync } from 'node:sqlite'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { connect, type Client } from '@synod/client'
 import { project, react, sqliteStore } from '@synod/projections'
 import { startMemoryNode, type MemoryNode } from '@synod/testing'
@@ -103,4 +103,37 @@ test('a follow-up with personal data is forgotten with its subject', async () =>
   const followUps = []
   for await (const { type, forgotten } of any.readStream('follow-ups-reminders')) followUps.push([type, forgotten])
   expect(followUps).toEqual([['FollowUpScheduled', true]])
+})
+
+test('a running reactor does not append a follow-up whose subject was forgotten', async () => {
+  const at = new Date(Date.now() + 600_000)
+  await using reminders = react({
+    client,
+    name: 'greetings',
+    filter: { categories: ['visit'] },
+    async handle({ stream }, { followUp }) {
+      for (const name of stream === 'visit-1' ? ['fay', 'gus'] : []) {
+        await followUp('greeted', { type: 'CustomerRegistered', data: { name, email: `${name}@example.com` }, subject: name }, { at })
+      }
+      await followUp(`after-${stream}`, { type: 'CustomerForgotten', data: {} }, { after: 0 })
+    },
+  })
+  /** Returns when the reactor has read all follow-ups that were scheduled so far, and appended those that are due. */
+  const visit = async (stream: string): Promise<void> => {
+    await client.append(stream, { type: 'CustomerForgotten', data: {} })
+    await vi.waitUntil(async () => (await client.streamMetadata(`after-${stream}`)).state === 'open', { timeout: 4000 })
+  }
+  vi.useFakeTimers({ toFake: ['Date'] })
+  try {
+    reminders.start()
+    await visit('visit-1')
+    await client.forgetSubject('fay')
+    vi.setSystemTime(at)
+    await visit('visit-2')
+  } finally {
+    vi.useRealTimers()
+  }
+  expect((await client.query({ prefixes: ['greeted'] })).events.map(({ data }) => data)).toEqual([
+    { name: 'gus', email: 'gus@example.com' },
+  ])
 })
