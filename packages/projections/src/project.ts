@@ -48,8 +48,8 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
   readonly #work: BackgroundWork
   readonly #lag: LagMetric
   #isActive = false
-  /** Resolves the next time this instance saves a position. */
-  #saved = Promise.withResolvers<void>()
+  /** The functions that are called when this instance saves a position. They wake the calls of `waitFor`. */
+  readonly #onSaved = new Set<() => void>()
 
   constructor(options: ProjectionOptions<In, Out, Db> & { readonly version: number; readonly leaseMs: number }) {
     this.#options = options
@@ -75,16 +75,21 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
   async waitFor(position: bigint, { signal = AbortSignal.timeout(waitMsDefault) }: { readonly signal?: AbortSignal } = {}): Promise<void> {
     let seen = -1n
     for (let pause = pollMsMin; ; pause = Math.min(pause * 2, pollMsMax)) {
-      const saved = this.#saved.promise
-      const reached = (await this.#live())?.position ?? 0n
-      if (reached >= position) return
-      // While no new event passes the filter, the projection saves its position only occasionally. Do not wait for the
-      // next save: return now if none of the events from `reached + 1` to `position` passes the filter.
-      if (reached > seen && !(await this.#hasMatch(reached + 1n, position, signal))) return
-      seen = reached
-      await Promise.race([saved, sleep(pause, undefined, { signal })]).catch((error: unknown) => {
-        throw signal.aborted ? signal.reason : error
-      })
+      const saved = Promise.withResolvers<void>()
+      this.#onSaved.add(saved.resolve)
+      try {
+        const reached = (await this.#live())?.position ?? 0n
+        if (reached >= position) return
+        // While no new event passes the filter, the projection saves its position only occasionally. Do not wait for
+        // the next save: return now if none of the events from `reached + 1` to `position` passes the filter.
+        if (reached > seen && !(await this.#hasMatch(reached + 1n, position, signal))) return
+        seen = reached
+        await Promise.race([saved.promise, sleep(pause, undefined, { signal })]).catch((error: unknown) => {
+          throw signal.aborted ? signal.reason : error
+        })
+      } finally {
+        this.#onSaved.delete(saved.resolve)
+      }
     }
   }
 
@@ -170,8 +175,7 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
     await lease.save(messages.at(-1)!, hasCaughtUp, async (db) => {
       for (const message of messages) if (message.kind === 'event' && !message.event.forgotten) await this.#handle(message.event, db)
     })
-    this.#saved.resolve()
-    this.#saved = Promise.withResolvers()
+    for (const wake of this.#onSaved) wake()
   }
 
   async #handle(event: RecordedEvent<Out>, db: Db): Promise<void> {

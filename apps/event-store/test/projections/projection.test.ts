@@ -1,4 +1,5 @@
 /** Runs projections in Postgres against a real node in this process. */
+import { queryObjects } from 'node:v8'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { connect, type Client } from '@synod/client'
 import { testDatabase, type TestDatabase } from '@synod/local-servers'
@@ -78,6 +79,20 @@ test('waiting ends when the time is over', async () => {
   const options = booked()
   const position = await book(options.stream, 1)
   await expect(project(options).waitFor(position, { signal: AbortSignal.timeout(50) })).rejects.toMatchObject({ name: 'TimeoutError' })
+})
+
+test('waiting leaves nothing in memory, even in an instance that never saves', async () => {
+  const options = booked()
+  const position = await book(options.stream, 1)
+  let polls = 0
+  // Each call of `waitFor` has to wait once.
+  const versions = async () => [{ version: 1, isLive: true, position: polls++ % 2 === 0 ? 0n : position }]
+  const reader = project({ ...options, store: { acquire: async () => undefined, versions } })
+  await reader.waitFor(position)
+  const before = queryObjects(Promise, { format: 'count' })
+  for (let round = 0; round < 200; round++) await reader.waitFor(position)
+  expect(queryObjects(Promise, { format: 'count' }) - before).toBeLessThan(100)
+  await reader.stop()
 })
 
 test('one instance is active, and another one takes over when it stops', async () => {
