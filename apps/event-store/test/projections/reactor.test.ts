@@ -154,3 +154,20 @@ test('a follow-up that keeps failing leaves no subscriptions open', async () => 
   // Only the membership in the group is still open when the failure is reported.
   expect(subscriptions.slice(0, 3)).toEqual([1, 1, 1])
 })
+
+test('a follow-up with bytes is refused, because a Buffer would be appended as a JSON object', async () => {
+  const errors: unknown[] = []
+  const bytes = Buffer.from('hi') as never
+  const events = [
+    { type: 'PaymentOverdue', data: bytes },
+    { type: 'PaymentOverdue', data: { amount: 1 }, metadata: bytes },
+  ] as const
+  const options = orders(async ({ stream }, { followUp }) => {
+    errors.push(...(await Promise.all(events.map((event) => followUp(stream, event, { after: 0 }).catch((error: unknown) => error)))))
+  })
+  await using reactor = react(options)
+  reactor.start()
+  await client.append(`${options.name}-1`, placed(1))
+  await expect.poll(() => errors.length).toBe(2)
+  expect(errors).toMatchObject([{ code: 'invalid_argument' }, { code: 'invalid_argument' }])
+})
