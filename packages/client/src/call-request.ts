@@ -26,7 +26,6 @@ export type AskCall = (call: Call, signal: AbortSignal | undefined) => Promise<s
 export class CallRequest extends PendingRequest<string> {
   readonly #call: Call
   readonly #argument: string
-  #isInDoubt = false
 
   /** @throws InvalidArgumentError */
   constructor(call: Call, options: RequestOptions) {
@@ -41,7 +40,7 @@ export class CallRequest extends PendingRequest<string> {
 
   timeoutError(why: string): ClientError {
     const { method, isRepeatable } = this.#call
-    if (!isRepeatable && (this.#isInDoubt || this.connection !== undefined)) return this.#unknown(`no node answered ${method} ${why}`)
+    if (!isRepeatable && this.connection !== undefined) return this.#unknown(`no node answered ${method} ${why}`)
     if (this.wasBusy) return new BusyError(`the nodes were too busy to answer ${method} ${why}: try again a little later`)
     return new UnavailableError(`no node answered ${method} ${why}: try again`)
   }
@@ -67,7 +66,6 @@ export class CallRequest extends PendingRequest<string> {
   }
 
   protected onDoubt(): void {
-    this.#isInDoubt = true
     if (!this.#call.isRepeatable) this.fail(this.#unknown(`the connection was lost before the node answered ${this.#call.method}`))
   }
 

@@ -268,7 +268,7 @@ export class NodeConnection {
     this.#isClosed = true
     const socket = this.#socket
     if (socket !== undefined) {
-      socket.onmessage = socket.onclose = socket.onopen = null
+      socket.onmessage = socket.onclose = null
       // Closing a socket that is still connecting raises an error event, which can be ignored.
       socket.onerror = () => undefined
       socket.close()

@@ -5,7 +5,6 @@
 import type { NodeMessage } from '@synod/client-protocol'
 import { expectedWords } from '@synod/event-record'
 import {
-  BusyError,
   ConditionFailedError,
   ConditionTooBroadError,
   EventHiddenError,
@@ -56,11 +55,10 @@ export function isRetryable(code: string): boolean {
   return !final.includes(code)
 }
 
-/** Converts a refusal to an error. The refusal's code must be `busy`, or one that is not retryable. */
+/** Converts a refusal to an error. The refusal's code must be one that is not retryable. */
 export function toClientError(refused: RefusedMessage, { stream, group }: RequestSubject): ClientError {
   const { code, message } = refused
   if (Object.hasOwn(errors, code)) return new errors[code as keyof typeof errors](message)
-  if (code === 'busy') return new BusyError(message)
   if (code === 'stream_not_found' && stream !== undefined) return new StreamNotFoundError(stream)
   if (code === 'group_not_found' && group !== undefined) return new GroupNotFoundError(group)
   const conflict = code === 'wrong_expected_revision' || code === 'condition_failed' ? toConflict(detailsOf(refused)) : undefined
