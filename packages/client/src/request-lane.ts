@@ -136,7 +136,10 @@ export class RequestLane {
       if (request.isAnswered) this.#rests = 0
       else connection.send({ kind: 'cancel', request: request.number })
     }
-    if (this.#open.size > 0) return this.pump()
+    // After an abort or a timeout, the waiting requests may be about to fail for the same reason. They must not be sent
+    // now, so the room is left for the next answer or tick to fill.
+    if (request.isAnswered) this.pump()
+    if (this.#open.size > 0) return
     clearTimeout(this.#restTimer)
     this.#restTimer = undefined
     this.#rests = 0

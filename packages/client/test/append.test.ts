@@ -205,6 +205,18 @@ describe('append', () => {
     expect(nodes[0].store.events).toHaveLength(1)
   })
 
+  it('sends none of the waiting appends when their shared signal aborts', async ({ world }) => {
+    const nodes = await world.nodes(1)
+    const client = world.client(nodes, { appendsInFlightMax: 1 })
+    await client.append('first', { type: 'T', data: 0 })
+    const shared = new AbortController()
+    const ends = [1, 2, 3].map((data) => rejection(client.append('a', { type: 'T', data }, { signal: shared.signal })))
+    const other = client.append('other', { type: 'T', data: 4 })
+    shared.abort()
+    await Promise.all([...ends, other])
+    expect(nodes[0].messages('append').map(({ writes }) => writes[0]?.stream)).toEqual(['first', 'a', 'other'])
+  })
+
   it('finishes the appends in flight when the client closes, and accepts no more', async ({ world }) => {
     const nodes = await world.nodes(1)
     const client = world.client(nodes)
