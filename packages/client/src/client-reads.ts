@@ -43,7 +43,7 @@ export class ClientReads {
    * skips that event because its type is not declared. Returns undefined if no event is visible.
    */
   async readStream(stream: string, take: (event: RecordedEvent) => void, signal: AbortSignal | undefined): Promise<bigint | undefined> {
-    const reading = this.#begin(toRange(stream, signal ? { signal } : {}))
+    const reading = this.#begin(toRange(toStream(stream), signal ? { signal } : {}))
     await takeAll(reading, take)
     return reading.lastRevision === undefined ? undefined : BigInt(reading.lastRevision)
   }
@@ -68,7 +68,6 @@ async function takeAll(reading: EventReading, take: (event: RecordedEvent) => vo
 }
 
 function toRange(stream: string | undefined, options: ReadAllOptions): ReadRange {
-  if (stream !== undefined) toStream(stream)
   const filter = toFilter(options.filter)
   if (stream !== undefined && filter !== undefined) throw new InvalidArgumentError('a read of one stream takes no filter: use readAll')
   return {

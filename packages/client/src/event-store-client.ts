@@ -153,7 +153,7 @@ export class EventStoreClient extends StreamCalls implements Client {
   }
 
   readStream(stream: string, options: ReadOptions = {}): AsyncIterable<RecordedEvent> {
-    return this.#reads.events(stream, options)
+    return this.#reads.events(toStream(stream), options)
   }
 
   readAll(options: ReadAllOptions = {}): AsyncIterable<RecordedEvent> {

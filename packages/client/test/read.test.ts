@@ -175,5 +175,6 @@ describe('reading', { concurrent: true }, () => {
     const client = world.client(await world.nodes(1))
     expect(() => client.readAll(options as ReadOptions)).toThrow(InvalidArgumentError)
     expect(() => client.readStream('', {})).toThrow(InvalidArgumentError)
+    expect(() => client.readStream(undefined as never)).toThrow(InvalidArgumentError)
   })
 })
