@@ -77,8 +77,8 @@ export class EventCodec {
     // running. The spread fills the holes of a sparse array, which `map` would skip.
     const records = [...events].map((event, index) => toRecord(event, index, metadata))
     if (this.#schemas === undefined) return records
-    const checks = events.map(({ type, data }, index) => this.#check(`event ${index}`, type as string, data, undefined))
-    return checks.some((check) => check instanceof Promise) ? Promise.all(checks).then(() => records) : records
+    const checks = checkAll(events, ({ type, data }, index) => this.#check(`event ${index}`, type as string, data, undefined))
+    return checks instanceof Promise ? checks.then(() => records) : records
   }
 
   /**
@@ -122,12 +122,11 @@ export class EventCodec {
     const wanted = this.#skipsUndeclared ? events.filter(({ type }) => Object.hasOwn(schemas, type)) : events
     // A forgotten event has no data to check.
     if (stored.forgotten) return wanted
-    const checked: readonly unknown[] = wanted.map((event) => {
+    return checkAll(wanted, (event) => {
       const finish = (data: unknown): RecordedEvent => ({ ...event, data })
       const data = this.#check(what, event.type, event.data, { stream, revision, position })
       return data instanceof Promise ? data.then(finish) : finish(data)
-    })
-    return (checked.some((event) => event instanceof Promise) ? Promise.all(checked) : checked) as Decoded
+    }) as Decoded
   }
 
   /** Validates the data against the schema for its event type, and returns the schema's output. */
@@ -145,6 +144,17 @@ export class EventCodec {
     const result = schema['~standard'].validate(data)
     return result instanceof Promise ? result.then(finish) : finish(result)
   }
+}
+
+/** Returns the result of the check for each event. Returns a promise only if one of the checks does. */
+function checkAll<E>(events: readonly E[], check: (event: E, index: number) => unknown): unknown[] | Promise<unknown[]> {
+  const results = events.map((event, index) => {
+    const result = check(event, index)
+    // If a later check throws, nobody awaits this one. Its rejection would then end the process.
+    if (result instanceof Promise) result.catch(() => undefined)
+    return result
+  })
+  return results.some((result) => result instanceof Promise) ? Promise.all(results) : results
 }
 
 function toRecord(event: GivenEvent, index: number, added: AddedMetadata | undefined): Bytes {

@@ -216,6 +216,21 @@ describe('events declared as schemas', () => {
     expect((await messages.next()).value).toMatchObject({ event: { data: { n: 1 } } })
     await messages.return?.()
   })
+
+  it('cause no unhandled rejection if an asynchronous and a synchronous check both fail', async ({ world }) => {
+    const nodes = await world.nodes(1)
+    const events = { Slow: z.number().refine(async () => Promise.resolve(false)), Fast: z.number().positive() }
+    const upcast = { Old: { Slow: () => 0, Fast: () => 0 } }
+    await using client = connect({ nodes: [nodes[0].url], events, upcast })
+    const both = [
+      { type: 'Slow', data: 0 },
+      { type: 'Fast', data: 0 },
+    ] as const
+    // The test runner fails if a rejection is not handled.
+    expect(await rejection(client.append('s', both))).toBeInstanceOf(SchemaError)
+    await world.client(nodes).append('s', { type: 'Old', data: 0 })
+    expect(await rejection(all(client.readStream('s')))).toBeInstanceOf(SchemaError)
+  })
 })
 
 describe('events of older releases', () => {
