@@ -13,8 +13,9 @@ import {
   toStream,
   toVisible,
 } from './arguments.ts'
-import type { AppendOptions, AppendRequest, QueryOptions, QueryResult } from './client.ts'
+import type { AppendOptions, AppendRequest } from './client.ts'
 import { ClientClosedError, ConditionFailedError, InvalidArgumentError, TooLargeError } from './client-error.ts'
+import type { ClientReads } from './client-reads.ts'
 import type { ClientCounters } from './client-status.ts'
 import type { AppendedEvents } from './decision.ts'
 import type { EventCodec } from './event-codec.ts'
@@ -24,12 +25,12 @@ import { hasTelemetry } from './observe-operation.ts'
 import { PendingAppend, type AppendMessage } from './pending-append.ts'
 import type { PendingRequest } from './pending-request.ts'
 import { traceAppend } from './trace-append.ts'
-import type { Appended, EventQuery } from './vocabulary.ts'
+import type { Appended } from './vocabulary.ts'
 import { addedMetadata, type AddedMetadata } from './with-metadata.ts'
 
 export interface AppendContext {
   readonly counters: ClientCounters
-  query(query: EventQuery, options: QueryOptions): Promise<Pick<QueryResult, 'events' | 'position'>>
+  readonly reads: Pick<ClientReads, 'query'>
   isClosed(): boolean
   submit(request: PendingRequest<unknown>): void
 }
@@ -117,7 +118,7 @@ export class ClientAppends {
       } catch (error) {
         if (!(error instanceof ConditionFailedError)) throw error
       }
-      const { events, position } = await this.#context.query(query, { from: BigInt(after ?? 0) + 1n, ...(signal && { signal }) })
+      const { events, position } = await this.#context.reads.query(query, { from: BigInt(after ?? 0) + 1n, ...(signal && { signal }) })
       if (events[0] !== undefined) throw new ConditionFailedError(events[0].position)
       after = Number(position)
     }

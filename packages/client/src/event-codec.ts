@@ -52,6 +52,8 @@ type Decoded = readonly RecordedEvent[] | Promise<readonly RecordedEvent[]>
 
 export class EventCodec {
   readonly upcasting: EventUpcasting
+  /** A codec that upcasts in the same way, but has no schemas. It neither refuses nor skips undeclared types. */
+  readonly unchecked: EventCodec
   readonly #schemas: EventSchemas | undefined
   readonly #skipsUndeclared: boolean
   readonly #parseJson: (text: string) => unknown
@@ -63,6 +65,7 @@ export class EventCodec {
     upcasters?: Upcasters,
   ) {
     this.upcasting = new EventUpcasting(upcasters, schemas)
+    this.unchecked = schemas === undefined ? this : new EventCodec(undefined, undeclared, parseJson, upcasters)
     this.#schemas = schemas
     this.#skipsUndeclared = undeclared === 'skip'
     this.#parseJson = parseJson

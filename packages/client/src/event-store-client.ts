@@ -32,7 +32,7 @@ import { GroupMembership } from './group-membership.ts'
 import type { ActiveRequest, LongRequestContext } from './long-request.ts'
 import type { ClientLimits } from './options.ts'
 import type { NodeConnection } from './node-connection.ts'
-import { PageRequest } from './page-request.ts'
+import { PageRequest, type PageQuery } from './page-request.ts'
 import type { PendingRequest } from './pending-request.ts'
 import { RequestLane } from './request-lane.ts'
 import { StreamCalls } from './stream-calls.ts'
@@ -104,15 +104,15 @@ export class EventStoreClient extends StreamCalls implements Client {
       enter: (request) => this.#enter(request),
       leave: (request) => this.#active.delete(request),
     }
+    const askPage = (query: PageQuery, signal: AbortSignal | undefined): PageRequest =>
+      this.#submit(new PageRequest(query, { signal }, this.#counters), query.consistency === 'local', signal)
+    this.#reads = new ClientReads(codec, askPage)
     this.#appends = new ClientAppends(codec, {
       counters: this.#counters,
-      query: this.query.bind(this),
+      // A condition applies to all events, whether or not this client has a schema for them.
+      reads: new ClientReads(codec.unchecked, askPage),
       isClosed: () => this.#closing !== undefined,
       submit: (request) => this.#submitAppend(request),
-    })
-    this.#reads = new ClientReads(codec, (query, signal) => {
-      const request = new PageRequest(query, { signal }, this.#counters)
-      return this.#submit(request, query.consistency === 'local', signal)
     })
     this.groups = new GroupClient(codec, this.ask.bind(this), (group, filter, { consumer, signal }) => {
       const membership = {

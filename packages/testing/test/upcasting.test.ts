@@ -126,3 +126,13 @@ test('a reactor has a key for each part of an event, and only gets those that it
     .toEqual(['all CourseOpened', 'all TeacherAssigned', 'some TeacherAssigned'])
   expect(new Set(seen.map(([, , key]) => key)).size).toBe(3)
 })
+
+test('a condition also fails for an event whose type the client does not declare', async () => {
+  const { position } = await old.append('booking-1', { type: 'RoomBooked', data: null, tags: ['room-7'] })
+  const writes = [{ stream: 'booking-2', events: { type: 'FollowUpAppended', data: null } }] as const
+  const condition = { failIfEventsMatch: { items: [{ tags: ['room-7'] }] } }
+  for (const undeclared of ['skip', 'refuse'] as const) {
+    await using strict = connect({ nodes: node.urls, events: followUpEvents, undeclared, upcast: { PageViewed: {} } })
+    await expect(strict.append({ writes, condition })).rejects.toMatchObject({ code: 'condition_failed', position })
+  }
+})
