@@ -165,7 +165,9 @@ async function attempt<T extends object>(
 
 function withIds(writes: readonly StreamWrite[], ids: DecisionIds, query: EventQuery): readonly StreamWrite[] {
   const identified = writes.map((write) => ({ ...write, events: ids.give(toList(write.events)) }))
-  const isFound = identified.some(({ events }) => events.some(({ type, tags = [] }) => contentMatches(query, { type, tags })))
+  const isFound = identified.some(({ events }) =>
+    events.some(({ type, tags = [], subject }) => contentMatches(query, { type, tags: subject === undefined ? tags : [subject, ...tags] })),
+  )
   if (isFound) return identified
   throw new InvalidArgumentError(
     'no event of the decision matches its query, so another call with the same id would decide again: give an event a tag that the query names',

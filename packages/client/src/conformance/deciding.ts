@@ -72,6 +72,14 @@ export function decidingConformance(test: ClientTest): void {
       await expect(client.decide(query, elsewhere, { id: randomUUID() })).rejects.toThrow(/no event of the decision matches/)
     })
 
+    test('with an id may match its query by the subject of an event', async ({ client, own }) => {
+      const write = { stream: own, events: { ...counted, subject: own } }
+      const once = { ...count, decide: (events: number) => (events > 0 ? refuse() : write) }
+      const [id, query] = [randomUUID(), { items: [{ tags: [own] }] }]
+      const { appended } = await client.decide(query, once, { id })
+      expect(await client.decide(query, once, { id })).toMatchObject({ appended })
+    })
+
     test('with an id has one result, even if it is made twice at the same time', async ({ client, own }) => {
       const [id, query] = [randomUUID(), { items: [{ tags: [own] }] }]
       const decide = (data: string, number: number) => (): NewEvent[] =>
