@@ -28,7 +28,13 @@ export function memoryClient<E extends EventType & Stored<E> = EventType>(
 ): Promise<Client<E>>
 export async function memoryClient(options: MemoryClientOptions = {}): Promise<Client> {
   const node = await startMemoryNode()
-  const client = connect({ ...options, nodes: node.urls })
+  let client: Client
+  try {
+    client = connect({ ...options, nodes: node.urls })
+  } catch (error) {
+    await node.stop()
+    throw error
+  }
   const disconnect = client.close.bind(client)
   const close = async (): Promise<void> => {
     await disconnect()

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { connect, type RecordedEvent } from '@synod/client'
 import { clientConformance } from '@synod/client/conformance'
@@ -37,4 +38,13 @@ test('the clock can be set, because only the dates of events depend on it', asyn
   } finally {
     vi.useRealTimers()
   }
+})
+
+test('an invalid option leaves no node running', async () => {
+  const servers = (): number => process.getActiveResourcesInfo().filter((resource) => resource === 'TCPServerWrap').length
+  // A server that an earlier test has closed is still listed until the next turn of the event loop.
+  await sleep(1)
+  const before = servers()
+  await expect(memoryClient({ appendTimeout: 0 })).rejects.toMatchObject({ code: 'invalid_argument' })
+  await expect.poll(servers).toBeLessThanOrEqual(before)
 })
