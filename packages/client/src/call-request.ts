@@ -4,7 +4,7 @@
  * client has done since.
  */
 import type { ClientMessage } from '@synod/client-protocol'
-import { BusyError, InvalidArgumentError, ProtocolViolationError, UnavailableError, type ClientError } from './client-error.ts'
+import { BusyError, ProtocolViolationError, UnavailableError, type ClientError } from './client-error.ts'
 import { toJson } from './json.ts'
 import type { AnswerMessage } from './node-connection.ts'
 import { PendingRequest, type Refusal, type RequestOptions } from './pending-request.ts'
@@ -31,7 +31,7 @@ export class CallRequest extends PendingRequest<string> {
   constructor(call: Call, options: RequestOptions) {
     super(options)
     this.#call = call
-    this.#argument = toText(call)
+    this.#argument = toJson(call.argument, `the argument of ${call.method}`)
   }
 
   message(request: number): ClientMessage {
@@ -81,16 +81,6 @@ export class CallRequest extends PendingRequest<string> {
   #unknown(what: string): UnavailableError {
     return new UnavailableError(`${what}, so the outcome is unknown: check whether it was done, and try again if not`, {
       outcomeUnknown: true,
-    })
-  }
-}
-
-function toText({ method, argument }: Call): string {
-  try {
-    return toJson(argument)
-  } catch (cause) {
-    throw new InvalidArgumentError(`the argument of ${method} cannot be represented as JSON (${(cause as Error).message.split('\n')[0]})`, {
-      cause,
     })
   }
 }

@@ -203,14 +203,7 @@ function contentTypeOf(value: unknown, contentType: unknown, index: number, fiel
 }
 
 function toPayload(value: unknown, index: number, field: string): Bytes | string {
-  if (value instanceof Uint8Array) return value
-  try {
-    return toJson(value)
-  } catch (cause) {
-    throw new InvalidArgumentError(`event ${index}: ${field} cannot be represented as JSON (${(cause as Error).message.split('\n')[0]})`, {
-      cause,
-    })
-  }
+  return value instanceof Uint8Array ? value : toJson(value, `event ${index}: ${field}`)
 }
 
 function decoded(stored: StoredRecord, parseJson: (text: string) => unknown): RecordedEvent {

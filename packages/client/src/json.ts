@@ -1,14 +1,20 @@
+import { InvalidArgumentError } from './client-error.ts'
+
 /**
  * Returns a value as JSON text. As with JSON.stringify, `toJSON` is called, and a key whose value is undefined is
- * left out.
- * @throws TypeError for everything else that JSON would leave out or change: functions, symbols, bigints, NaN,
- * infinities, cycles, invalid dates, and objects such as a Map, whose content is not in their properties.
+ * left out. `what` names the value in error messages.
+ * @throws InvalidArgumentError for everything else that JSON would leave out or change: functions, symbols, bigints,
+ * NaN, infinities, cycles, invalid dates, and objects such as a Map, whose content is not in their properties.
  */
-export function toJson(value: unknown): string {
-  const text = JSON.stringify(value) as string | undefined
-  if (text === undefined) throw new TypeError(`${typeof value} is not a JSON value`)
-  requireNothingLost(value)
-  return text
+export function toJson(value: unknown, what: string): string {
+  try {
+    const text = JSON.stringify(value) as string | undefined
+    if (text === undefined) throw notJson(typeof value, undefined)
+    requireNothingLost(value)
+    return text
+  } catch (cause) {
+    throw new InvalidArgumentError(`${what} cannot be represented as JSON (${(cause as Error).message.split('\n')[0]})`, { cause })
+  }
 }
 
 /**
