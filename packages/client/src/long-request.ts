@@ -162,18 +162,18 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
     connection.send(this.message(this.#number, bytesMax - this.bufferedBytes()))
   }
 
+  /** The client calls `place` after each tick. */
   tick(): void {
     const connection = this.#connection
     if (connection === undefined) {
-      const isLate = !this.#wasTaken && this.context.ticker.now >= this.#dueTick
-      return isLate ? this.fail(this.#timeoutError()) : this.place()
+      if (!this.#wasTaken && this.context.ticker.now >= this.#dueTick) this.fail(this.#timeoutError())
+      return
     }
     if (this.context.ticker.now - this.#placedAt >= refusalTicks) this.#wasTaken = true
     if (connection.notServingTicks <= notServingTicksMax) return
     const better = this.context.connections.serving()
     if (better === undefined || better === connection) return
     this.#leave()
-    this.place()
   }
 
   onAnswer(answer: AnswerMessage): void {

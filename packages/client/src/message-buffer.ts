@@ -43,8 +43,10 @@ export class MessageBuffer {
     const item = this.#items[this.#at]
     if (item === undefined) return undefined
     this.#at++
-    if (this.#at === this.#items.length) this.#cut()
-    else if (this.#at >= takenItemsMax && this.#at * 2 >= this.#items.length) this.#cut()
+    if (this.#at === this.#items.length || (this.#at >= takenItemsMax && this.#at * 2 >= this.#items.length)) {
+      this.#items = this.#items.slice(this.#at)
+      this.#at = 0
+    }
     if (!('kind' in item)) this.#bytes -= item.record.length
     return item
   }
@@ -52,10 +54,5 @@ export class MessageBuffer {
   clear(): void {
     this.#items = []
     this.#at = this.#bytes = 0
-  }
-
-  #cut(): void {
-    this.#items = this.#at === this.#items.length ? [] : this.#items.slice(this.#at)
-    this.#at = 0
   }
 }

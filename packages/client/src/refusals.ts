@@ -75,7 +75,7 @@ interface ConflictDetails {
  */
 function toConflict(details: ConflictDetails): ClientError | undefined {
   const violations = Array.isArray(details.violations) ? details.violations.map(toViolation) : []
-  if (violations.length === 0 || !violations.every((violation) => violation !== undefined)) return undefined
+  if (!violations.every((violation) => violation !== undefined)) return undefined
   const revision = violations.find((violation) => violation.kind === 'revision')
   if (revision !== undefined) return new WrongExpectedRevisionError(revision.stream, revision.expected, revision.actual, violations)
   const condition = violations.find((violation) => violation.kind === 'condition')
