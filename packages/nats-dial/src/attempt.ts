@@ -34,6 +34,7 @@ export class Attempt {
   /** Rejects with the error from nats.js. Each server may take up to `dialMsMax`, plus the time for DNS lookups. */
   readonly connection: Promise<NatsConnection>
   readonly #sockets = new Set<Socket>()
+  #opened: NatsConnection | undefined
   #over = false
   #abandoned = false
 
@@ -47,6 +48,9 @@ export class Attempt {
   abandon(): void {
     this.#abandoned = true
     for (const socket of this.#sockets) end(socket)
+    // With TLS, nats.js writes to a second socket that wraps ours. It has to be closed now. Otherwise, its cancelled
+    // writes raise an error after nats.js has removed its listeners, and that error ends the process.
+    void this.#opened?.close()
   }
 
   /**
@@ -65,7 +69,7 @@ export class Attempt {
   async #connect(servers: readonly string[], name: string, options: DialOptions): Promise<NatsConnection> {
     const { user, password, token, dialMsMax, pingMs } = options
     try {
-      return await connect({
+      this.#opened = await connect({
         servers: [...servers],
         name,
         reconnect: false,
@@ -80,6 +84,7 @@ export class Attempt {
         ...(password !== undefined && { pass: password }),
         ...(token !== undefined && { token }),
       })
+      return this.#opened
     } catch (error) {
       this.abandon()
       throw error

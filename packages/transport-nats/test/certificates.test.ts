@@ -1,12 +1,15 @@
 // Tests what a stranger can do when nodes have certificates. The stranger is a user of the NATS server who is allowed
 // to publish and subscribe to every subject.
-import { connect as connectTls } from 'node:tls'
+import { once } from 'node:events'
+import { createServer, type AddressInfo } from 'node:net'
+import { connect as connectTls, getCACertificates, setDefaultCACertificates, TLSSocket } from 'node:tls'
 import { connect, type NatsConnection } from '@nats-io/transport-node'
 import { TestCertificates } from '@synod/certificates/testing'
 import { startNats, type NatsServer } from '@synod/local-servers'
+import { Attempt } from '@synod/nats-dial'
 import type { Credentials, Transport } from '@synod/transport'
 import { tlsClientOptions } from '@synod/transport/tls'
-import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest'
+import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { MessageStream } from '../src/message-stream.ts'
 import { decodeMessage, encodeBye, encodeFrames, encodeHandshake, encodeHello, type Message } from '../src/message.ts'
 import { sessionOf } from '../src/session.ts'
@@ -144,4 +147,36 @@ test('nodes get their certificates one by one, and can reach each other all the 
   const proven = (): unknown[] => [...running.values()].flatMap((node) => [...node.peerCounters!().values()].map((peer) => peer['proven']))
   await vi.waitFor(() => expect(proven()).toEqual([1, 1, 1, 1, 1, 1]), 10_000)
   for (const node of names) await restart(node, certificates.of(node))
+})
+
+test('a TLS connection to a server that has stopped reading is abandoned without an uncaught error', async () => {
+  const { ca, cert, key } = certificates.of('n1').current()
+  const trusted = getCACertificates()
+  setDefaultCACertificates([ca])
+  onTestFinished(() => setDefaultCACertificates(trusted))
+  const sockets: TLSSocket[] = []
+  // This server accepts a client, and then stops reading.
+  const hanging = createServer((plain) => {
+    plain.write('INFO {"version":"2.10.0","proto":1,"tls_required":true,"max_payload":1048576}\r\n', () => {
+      const socket = new TLSSocket(plain, { isServer: true, cert, key }).on('error', () => {})
+      socket.once('data', () => socket.pause().write('PONG\r\n'))
+      sockets.push(socket)
+    })
+  })
+  onTestFinished(() => {
+    for (const socket of sockets) socket.destroy()
+    hanging.close()
+  })
+  await once(hanging.listen(0, '127.0.0.1'), 'listening')
+  const attempt = new Attempt([`localhost:${(hanging.address() as AddressInfo).port}`], 'test', { pingMs: 60_000, dialMsMax: 10_000 })
+  const connection = await attempt.connection
+  for (let count = 0; count < 32; count++) connection.publish('somebody', new Uint8Array(1024 * 1024))
+  await new Promise((resolve) => setImmediate(resolve))
+  const uncaught = vi.fn<(error: Error) => void>()
+  process.on('uncaughtExceptionMonitor', uncaught)
+  attempt.abandon()
+  await connection.closed()
+  await new Promise((resolve) => setTimeout(resolve, 50))
+  process.off('uncaughtExceptionMonitor', uncaught)
+  expect(uncaught).not.toHaveBeenCalled()
 })
