@@ -142,7 +142,7 @@ class TcpTransport extends LinkedTransport<Address, OutgoingLink, PeerCounters> 
    * which leaves enough time to answer the greeting.
    */
   #callBack(greeted: Hello): Promise<Verdict> {
-    const signal = AbortSignal.any([this.#closing.signal, AbortSignal.timeout(this.#options.greetingMsMax / 2)])
+    const signal = AbortSignal.any([this.#closing.signal, AbortSignal.timeout(Math.floor(this.#options.greetingMsMax / 2))])
     const addresses = this.links.get(greeted.from)?.addresses ?? []
     return callBack({ self: this.self, cluster: this.#cluster, credentials: this.#credentials, greeted, addresses, signal })
   }

@@ -74,3 +74,10 @@ test('a copy at another address is refused and told why, and the original stays 
   clearInterval(speak)
   expect(heard).not.toContain('copy')
 })
+
+test('a greeting is confirmed even if half of greetingMsMax is not a whole number', async () => {
+  nodes = await Nodes.create('n1', 'n2')
+  const n2 = await nodes.open('n2', { options: { greetingMsMax: 2001 } })
+  n2.onFrame((from, frame) => n2.send(from, frame))
+  await echoed(await nodes.open('n1'), 'n2')
+})
