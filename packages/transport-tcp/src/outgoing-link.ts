@@ -197,8 +197,10 @@ export class OutgoingLink implements Link<Address> {
       this.#onData(chunk)
       if (this.#up) clearTimeout(late)
     })
-    // Only TLS errors need handling here. Every error is followed by 'close', which counts the failure.
-    socket.on('error', (error) => credentials && this.#onTlsError(error, credentials))
+    // Every error is followed by 'close', which counts the failure. An error before the connection is open only means
+    // that the peer cannot be reached, so it says nothing about TLS.
+    socket.on('error', () => {})
+    if (credentials !== undefined) socket.once('connect', () => socket.on('error', (error) => this.#onTlsError(error, credentials)))
     socket.once('close', () => {
       clearTimeout(late)
       if (!this.#up && !this.#closed) counters.dialsFailed++
@@ -234,12 +236,9 @@ export class OutgoingLink implements Link<Address> {
     this.#retry = setTimeout(() => this.#dial(), pause * (0.5 + Math.random() / 2))
   }
 
-  /**
-   * Reports why a TLS handshake failed. Errors outside the handshake are ignored, because they only mean that the peer
-   * cannot be reached.
-   */
+  /** Reports why a TLS handshake failed. */
   #onTlsError(error: NodeJS.ErrnoException, { isRequired }: Credentials): void {
-    if (this.#up || error.syscall === 'connect' || error.syscall === 'getaddrinfo') return
+    if (this.#up) return
     const { peer } = this.#with
     const why = explainTlsError(error, peer)
     if (why !== undefined) this.#refuse(why)

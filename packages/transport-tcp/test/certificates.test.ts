@@ -1,5 +1,6 @@
 // Tests whose frames are accepted when nodes have certificates. In these tests, a stranger uses the address of a member
 // that is down.
+import dns from 'node:dns'
 import { once } from 'node:events'
 import { connect } from 'node:net'
 import { connect as connectTls } from 'node:tls'
@@ -28,6 +29,7 @@ beforeEach(async () => {
 })
 afterEach(async () => {
   vi.unstubAllEnvs()
+  vi.restoreAllMocks()
   await nodes.close()
 })
 
@@ -105,6 +107,18 @@ test('a node whose address leads to another one reports the name in the certific
   const n1 = await nodes.open('n1', { addresses, credentials: own('n1') })
   const found = /^its certificate names synod:.*n2 instead of synod:.*n3. Correct the address of n3/
   await vi.waitFor(() => expect(n1.refusals?.().get('n3')).toMatch(found), 5000)
+})
+
+test('the certificate of a peer that is down is not blamed, even if its host name has several addresses', async () => {
+  const n1 = await open('n1', own('n1'))
+  const found = ['127.0.0.1', '127.0.0.2'].map((address) => ({ address, family: 4 }))
+  const lookup = (_host: string, _options: object, done: (error: null, addresses: typeof found) => void) => setImmediate(done, null, found)
+  vi.spyOn(dns, 'lookup').mockImplementation(lookup as never)
+  n1.disconnect('n3')
+  n1.connect('n2', [`n2.invalid:${nodes.portOf('n2')}`])
+  await counted(n1, { dialsFailed: n1.counters()['dialsFailed']! + 2 })
+  expect(warned).toEqual([])
+  expect(n1.refusals?.()).toEqual(new Map())
 })
 
 test('nodes get their certificates one by one, and can reach each other before, during and after the change', async () => {
