@@ -76,10 +76,12 @@ export class Incoming {
     for (const links of this.#links.values()) for (const link of links) link.tick()
   }
 
-  /** Closes the connections of a node that is no longer a peer. */
+  /** Closes the connections of a node that is no longer a peer, including those whose greeting is being confirmed. */
   disconnect(peer: NodeId): void {
-    for (const link of this.#links.get(peer) ?? []) link.destroy()
-    this.#links.delete(peer)
+    for (const admitted of [this.#greeted, this.#links]) {
+      for (const connection of admitted.get(peer) ?? []) connection.destroy()
+      admitted.delete(peer)
+    }
   }
 
   close(): Promise<void> {

@@ -222,3 +222,16 @@ describe('a stranger that greets as a peer and sends invalid data', () => {
     await echoed(n1, 'n2')
   })
 })
+
+test('a peer that is removed while its greeting is being confirmed gets no link', async () => {
+  n3.removeAllListeners('connection').on('connection', (socket) => {
+    socket.on('error', () => {})
+    socket.once('data', (bytes) => {
+      if (String(bytes).startsWith('SYNq')) n2.disconnect('n3')
+      socket.end(welcome('n3'))
+    })
+  })
+  const socket = await stranger(hello('n3', 'n2'))
+  await closed(socket)
+  expect(socket.bytesRead).toBe(0)
+})
