@@ -44,7 +44,7 @@ export const transport: TransportFactory = {
 }
 
 /** The node asks the server to confirm receipt whenever this many bytes are unconfirmed, and also every `pingMs`. */
-const confirmBytes = 256 * 1024
+const confirmBytesMax = 256 * 1024
 /**
  * The maximum number of refusals to send per `pingMs`. A message is refused if it is misaddressed or does not come from
  * a peer.
@@ -59,6 +59,8 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
   protected readonly counts = countersFromZero()
   readonly #subject: string
   readonly #options: NatsOptions
+  /** A small queue is confirmed sooner than at `confirmBytesMax`, so that it keeps room for the largest frame. */
+  readonly #confirmBytes: number
   /** Identifies this instance of the node. */
   readonly #life = randomBytes(6).readUIntBE(0, 6)
   readonly #seldom: SeldomWarning
@@ -73,6 +75,7 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
     super(given, { options, zero: peerCountersFromZero })
     this.#subject = own.subject
     this.#options = options
+    this.#confirmBytes = Math.min(confirmBytesMax, (options.queueBytesMax - options.frameBytesMax) / 2)
     this.#seldom = new SeldomWarning(given.warn)
     this.server = new ServerConnection({
       self: this.self,
@@ -123,7 +126,7 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
   protected defer(flush: () => void): void {
     setImmediate(() => {
       flush()
-      this.#confirm(confirmBytes)
+      this.#confirm(this.#confirmBytes)
     })
   }
 
@@ -152,7 +155,7 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
     this.server.confirm(() => {
       this.#isConfirming = false
       for (const mark of marks) mark()
-      this.#confirm(confirmBytes)
+      this.#confirm(this.#confirmBytes)
     })
   }
 

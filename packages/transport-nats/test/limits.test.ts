@@ -90,3 +90,19 @@ describe("the server's limit on messages", { timeout: 60_000 }, () => {
     await echoed(n1, 'n2')
   })
 })
+
+test('a small queue is emptied as fast as the server confirms it, and not only with every ping', async () => {
+  await serve()
+  nodes = new Nodes(addressesAt(server.port, 'n1', 'n2'))
+  const n2 = await nodes.openEcho('n2')
+  const n1 = await nodes.open('n1', { options: { frameBytesMax: 16 * 1024, queueBytesMax: 128 * 1024, pingMs: 60_000 } })
+  await echoed(n1, 'n2')
+  n1.onFrame(() => {})
+  let heard = 0
+  n2.onFrame((_, frame) => void (heard += Number(frame.length === n1.frameBytesMax)))
+  for (let sent = 1; sent <= 20; sent++) {
+    n1.send('n2', new Uint8Array(n1.frameBytesMax))
+    expect(n1.counters()).toMatchObject({ droppedQueueFull: 0 })
+    await vi.waitFor(() => expect(heard).toBe(sent), { timeout: 10_000, interval: 5 })
+  }
+})
