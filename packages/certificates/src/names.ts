@@ -7,7 +7,8 @@ export function authorityName(cluster: string): string {
 }
 
 export function clientName(cluster: string, client: string): string {
-  return `${authorityName(cluster)}/client/${encodeURIComponent(client)}`
+  // Node.js puts a name with an apostrophe in quotes, where `clientIn` would not find it.
+  return `${authorityName(cluster)}/client/${encodeURIComponent(client).replaceAll("'", '%27')}`
 }
 
 /**

@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto'
 import { chmodSync, mkdtempSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { CertificateError, CertificateFiles, CertificateFolder } from '@synod/certificates'
+import { CertificateError, CertificateFiles, CertificateFolder, clientIn } from '@synod/certificates'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 
 const cluster = '5e'.repeat(16)
@@ -105,4 +105,9 @@ test('a certificate is valid for the hosts of its node', async () => {
   expect(certificate.checkHost('db.example')).toBe('db.example')
   for (const address of ['10.0.0.1', 'fe80::7:0:1']) expect(certificate.checkIP(address)).toBe(address)
   expect(certificate.checkIP('10.0.0.2')).toBeUndefined()
+})
+
+test.each(['orders', "Ann's shop", 'a, "b" \\ é/%41 (c)*!~'])('the certificate of the client %j names that client', async (client) => {
+  const { subjectAltName } = new X509Certificate(readFileSync(await certificates.issueToClient(client, 1)))
+  expect(clientIn(subjectAltName, cluster)).toBe(client)
 })
