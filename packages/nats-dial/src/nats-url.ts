@@ -33,6 +33,14 @@ function parseOne(text: string): URL {
 
 function credentialsOf({ username, password }: URL): NatsServers['credentials'] {
   if (username === '' && password === '') return {}
-  if (password === '') return { token: decodeURIComponent(username) }
-  return { user: decodeURIComponent(username), password: decodeURIComponent(password) }
+  if (password === '') return { token: decode(username) }
+  return { user: decode(username), password: decode(password) }
+}
+
+function decode(text: string): string {
+  try {
+    return decodeURIComponent(text)
+  } catch {
+    throw new RangeError('NATS_URL: its user, password or token is not correctly percent-encoded: write % as %25')
+  }
 }
