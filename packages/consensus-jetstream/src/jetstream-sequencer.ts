@@ -151,7 +151,8 @@ class JetstreamSequencer implements Sequencer {
     const { replicas, answerMsMax } = this.#options
     const inbox = createInbox()
     const published: Link['published'] = new Map()
-    connection.subscribe(`${inbox}.*`, { callback: (_, message) => this.#onAnswer(published, message) })
+    // An error comes without a message. It means that this user may not subscribe to answers, which `newest` reports.
+    connection.subscribe(`${inbox}.*`, { callback: (error, message) => (error === null ? this.#onAnswer(published, message) : undefined) })
     this.#link = { connection, stream: new JetstreamStream(connection, this.#name, replicas, answerMsMax), published, inbox }
     return true
   }

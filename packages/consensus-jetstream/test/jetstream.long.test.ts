@@ -1,6 +1,7 @@
 import { jetstreamManager, type JetStreamManager } from '@nats-io/jetstream'
 import { connect } from '@nats-io/transport-node'
 import { loglet } from '@synod/consensus-jetstream'
+import { startNats } from '@synod/local-servers'
 import type { LogletFactory } from '@synod/log'
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest'
 import { streamName } from '../src/jetstream-stream.ts'
@@ -202,6 +203,14 @@ describe('one NATS server', () => {
     await one.startOne(0)
     await nodes.decide('n2', 'b')
     await nodes.agree(['a', 'b'])
+  })
+
+  test('that does not let the user subscribe to answers is reported with the missing permission', async () => {
+    await using strict = await startNats({ jetstream: true, credentials: { user: 'u', password: 'p', subjects: ['$JS.>'] } })
+    vi.stubEnv('NATS_URL', `nats://u:p@${strict.host}:${strict.port}`)
+    const factory = loglet({ replicas: 1 })
+    nodes = new LogletNodes(factory)
+    await expect(factory.prepare!(nodes.configuration)).rejects.toThrow(/Permissions Violation for Subscription to "_INBOX/)
   })
 
   test('closing does not wait for a stopped server', async () => {
