@@ -1,8 +1,10 @@
 import { once } from 'node:events'
-import { connect } from 'node:net'
+import { connect, type Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { EventStoreError, type SubscriptionMessage } from '@synod/events'
+import type { Access } from '../../src/node/access/access.ts'
+import { anyone } from '../../src/node/access/caller.ts'
 import { appendedAt, ask, ScriptedStore, serve, storedWith, type Served } from './served.ts'
 
 let served: Served
@@ -139,6 +141,23 @@ describe('a subscription', () => {
     expect({ status: third.status, code: third.body.code }).toEqual({ status: 503, code: 'busy' })
     controller.abort()
     await expect.poll(async () => (await fetch(`${served.url}/events/subscription`, { signal: AbortSignal.timeout(500) })).status).toBe(200)
+  })
+
+  test('takes no place if its client disconnects while the credential is being checked', async () => {
+    const asked = Promise.withResolvers<Socket>()
+    const checked = Promise.withResolvers<void>()
+    const identify: Access['identify'] = ({ socket }) => {
+      asked.resolve(socket)
+      return checked.promise.then(() => anyone)
+    }
+    await using own = await serve({ subscriptionsMax: 1 }, { access: { identify, close: () => undefined } })
+    const socket = connect(own.port, '127.0.0.1')
+    socket.write('GET /events/subscription HTTP/1.1\r\nhost: localhost\r\n\r\n')
+    const accepted = await asked.promise
+    socket.destroy()
+    await once(accepted, 'close')
+    checked.resolve()
+    expect((await fetch(`${own.url}/events/subscription`)).status).toBe(200)
   })
 
   test('closing the server ends subscriptions but lets requests finish', async () => {

@@ -47,6 +47,8 @@ const common = {
 /** `GET /streams/{stream}/subscription` and `GET /events/subscription`. */
 export function subscriptionRoutes(app: App, node: NodeView, limits: HttpLimits, subscriptions: OpenSubscriptions): void {
   const follow = async (request: FastifyRequest, reply: FastifyReply, given: SubscribeOptions): Promise<void> => {
+    // The client may have gone while its credential was checked. The 'close' event below would then never come.
+    if (reply.raw.destroyed) return
     const { from, ...followed } = given
     const options = { ...followed, ...(resumption(request, node.log) ?? (from !== undefined && { from })) }
     const store = node.store(request.caller)
