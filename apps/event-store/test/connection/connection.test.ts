@@ -229,6 +229,18 @@ describe('a frame that is arriving', () => {
     expect(own.connections()).toMatchObject({ connections: 1, slowFrameEnded: 1 })
   })
 
+  test.each(['ping', 'pong'] as const)('is not confused with the WebSocket %ss of a client that is idle for hours', async (kind) => {
+    await using own = await serve({ bodyBytesInFlightMax: 1024 })
+    await using idle = await FrameClient.connect(own.port)
+    for (let sent = 0; sent < 2000; sent++) {
+      idle.webSocket[kind](new Uint8Array(125))
+      if (kind === 'ping') await Promise.race([once(idle.webSocket, 'pong'), idle.closed])
+    }
+    idle.send({ kind: 'ping' })
+    await idle.next('pong')
+    expect(own.connections()).toMatchObject({ connections: 1, overloadedEnded: 0 })
+  })
+
   test('may come in many fragments', async () => {
     for (let at = 0; at < large.length; at += 1000)
       client.webSocket.send(large.subarray(at, at + 1000), { fin: at + 1000 >= large.length, binary: true })

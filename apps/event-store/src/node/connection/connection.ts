@@ -79,6 +79,8 @@ export class Connection {
     this.#subscriptions = new Subscriptions(parts)
     this.#intake = new FrameIntake(shared.bytes, shared.clock)
     webSocket.on('message', (data, isBinary) => this.#onFrame(plainBytes(data as Buffer), isBinary))
+    webSocket.on('ping', (data) => this.#intake.onPingOrPong(data.length))
+    webSocket.on('pong', (data) => this.#intake.onPingOrPong(data.length))
     webSocket.on('error', (error: Error & { code?: string }) => this.#onError(error))
     webSocket.on('close', () => this.#onClose())
     const onRightsChanged = (): void =>

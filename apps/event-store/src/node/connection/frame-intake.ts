@@ -37,6 +37,14 @@ export class FrameIntake {
   }
 
   /**
+   * Called with the length of each WebSocket ping or pong, without its header. Its bytes belong to no frame, although
+   * it may arrive between the fragments of one.
+   */
+  onPingOrPong(length: number): void {
+    this.#pending -= length + 6
+  }
+
+  /**
    * Called for each chunk from the socket, after `onFrame` has been called for any frames that end in that chunk.
    * Returns false if the bytes of the incomplete frame would exceed the limit.
    */
