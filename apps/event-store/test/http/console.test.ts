@@ -38,6 +38,7 @@ test('nothing else can be read through it, and pages of other sites cannot load 
   expect((await fetch(`${served.url}/assets/`)).status).toBeLessThan(500)
   const absent = await fetch(`${served.url}/assets/absent.js`)
   expect([absent.status, await absent.json()]).toMatchObject([404, { code: 'not_found' }])
+  expect((await fetch(`${served.url}/assets/${'long'.repeat(100)}.js`)).status).toBe(404)
   const foreign = await fetch(served.url, { headers: { origin: 'https://elsewhere.example' } })
   expect(foreign.status).toBe(403)
 })

@@ -19,6 +19,8 @@ interface WebFile {
  * files with new ones, so without a limit the old files would pile up.
  */
 const filesMax = 32
+/** File systems answer a longer name with an error, instead of saying that there is no such file. */
+const nameLengthMax = 255
 
 const types: Readonly<Record<string, string>> = {
   '.css': 'text/css; charset=utf-8',
@@ -32,7 +34,7 @@ export class WebFiles {
 
   /** Answers with the file `name` of a folder. @throws HttpError 404 */
   send(reply: FastifyReply, folder: string, name: string, caching: string): FastifyReply {
-    const file = /^[\w-]+(\.[\w-]+)+$/.test(name) ? this.#find(join(folder, name)) : undefined
+    const file = name.length <= nameLengthMax && /^[\w-]+(\.[\w-]+)+$/.test(name) ? this.#find(join(folder, name)) : undefined
     if (file === undefined) throw new HttpError(404, 'not_found', `there is no file ${name.slice(0, 200)}`)
     reply.headers({ 'cache-control': caching, etag: file.etag })
     if (reply.request.headers['if-none-match']?.includes(file.etag) === true) return reply.code(304).send()
