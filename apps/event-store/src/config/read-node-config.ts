@@ -92,7 +92,7 @@ function parseFile(path: string): Tree {
 
 function fromVariable(variable: string, key: readonly string[], value: string): unknown {
   if (key.at(-1) === 'port') return /^\d{1,5}$/.test(value) ? Number(value) : value
-  if (key.at(-1) === 'insecure') return value === 'true' || value
+  if (key.at(-1) === 'insecure') return /^(true|false)$/.test(value) ? value === 'true' : value
   if (key.at(-1) !== 'options') return value
   try {
     return JSON.parse(value)

@@ -52,6 +52,12 @@ describe('a node’s configuration', () => {
     expect(read(good, { environment, httpPort: 4000 }).http.port).toBe(4000)
   })
 
+  test('SYNOD_INSECURE is true or false', () => {
+    expect(read(good, { environment: { SYNOD_INSECURE: 'true' } }).insecure).toBe(true)
+    expect(read({ ...good, insecure: true }, { environment: { SYNOD_INSECURE: 'false' } }).insecure).toBe(false)
+    expect(refusal(good, { environment: { SYNOD_INSECURE: 'no' } })).toMatch(/: insecure: /)
+  })
+
   test('nodes can share one file, and get their names from the environment', () => {
     const peers = Object.fromEntries(['synod-0', 'synod-1'].map((id) => [id, { address: `${id}:7001`, url: `http://${id}:2113` }]))
     const { id: _, cluster: __, ...shared } = { ...good, peers }
