@@ -23,6 +23,8 @@ const hex32 = z
   .regex(/^[0-9a-f]{32}$/, 'must be 32 hexadecimal digits in lower case')
 export const nodeId = z.string().regex(/^[a-z0-9-]{1,64}$/, 'must be 1 to 64 characters of a-z, 0-9 and -')
 const port = z.int().min(1).max(65_535)
+/** The delay of a timer. A timer with a longer delay would fire immediately. */
+const timerMilliseconds = z.int().min(10).max(2_147_483_647)
 const hostName = z.string().regex(/^[a-z0-9_.-]{1,253}$/, 'must be a host name in lower case, without a port')
 const origin = z.string().refine((text) => URL.parse(text)?.origin === text, 'must be an origin, such as https://app.example')
 
@@ -44,7 +46,7 @@ const limits = z.strictObject({
    * If no data arrives for this long while a request body is being read, the request gets 408 and its connection is
    * closed.
    */
-  bodyStallMillisecondsMax: z.int().min(10).default(10_000),
+  bodyStallMillisecondsMax: timerMilliseconds.default(10_000),
   /** A request that has not been fully received after this time gets 408, and its connection is closed. */
   requestMillisecondsMax: z.int().min(1_000).default(30_000),
   /** The deepest nesting of JSON in a body. A request with deeper JSON gets 400. */
@@ -52,7 +54,7 @@ const limits = z.strictObject({
   /** The maximum number of open subscriptions. Further subscriptions get 503 `busy`. */
   subscriptionsMax: z.int().min(1).default(10_000),
   /** A subscriber that reads no data for this long is disconnected. */
-  subscriberStallMillisecondsMax: z.int().min(10).default(30_000),
+  subscriberStallMillisecondsMax: timerMilliseconds.default(30_000),
   /** An append or a read that is not answered after this time gets 503 `unavailable`. */
   answerMillisecondsMax: z.int().min(100).max(3_900).default(3_500),
   /**

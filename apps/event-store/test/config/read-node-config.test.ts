@@ -83,6 +83,8 @@ describe('a node’s configuration', () => {
     [{ ...good, id: 'n9' }, /: peers: this node, n9, is not one of them \(n1\)/],
     [{ ...good, store: undefined }, /: store: /],
     [{ ...good, limits: { answerMillisecondsMax: 60_000 } }, /: limits\.answerMillisecondsMax: /],
+    [{ ...good, limits: { bodyStallMillisecondsMax: 2 ** 31 } }, /: limits\.bodyStallMillisecondsMax: /],
+    [{ ...good, limits: { subscriberStallMillisecondsMax: 2 ** 31 } }, /: limits\.subscriberStallMillisecondsMax: /],
   ])('refuses %j', (content, message) => {
     expect(refusal(content)).toMatch(message)
   })
