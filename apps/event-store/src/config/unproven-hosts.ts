@@ -7,7 +7,8 @@ import type { NodeConfig } from './node-config.ts'
 export function unprovenHosts({ id, peers, tls, transport }: Pick<NodeConfig, 'id' | 'peers' | 'tls' | 'transport'>): readonly string[] {
   const address = peers[id]?.address
   if (address === undefined || tls.mode === 'require') return []
-  if (transport.package === '@synod/transport-tcp') return [address.replace(/:\d+$/, '')]
+  if (transport.package === '@synod/transport-tcp')
+    return [address.replace(/:\d+$/, ''), transport.options['listenHost']].filter((host) => typeof host === 'string')
   if (transport.package !== '@synod/transport-nats') return []
   const [, servers = ''] = /^nats:\/\/([^/]*)/.exec(address) ?? []
   return servers.split(',').map((server) => server.replace(/:\d+$/, ''))

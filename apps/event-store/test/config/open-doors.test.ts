@@ -31,6 +31,11 @@ describe('the doors that others can open', () => {
       configWith({ tls: { mode: 'permit' } }, 'db:7001'),
       ['the port between nodes'],
     ],
+    [
+      'the port between nodes, if it listens on more than its address says',
+      configWith({ transport: { package: '@synod/transport-tcp', options: { listenHost: '0.0.0.0' } } }),
+      ['the port between nodes'],
+    ],
     ['a NATS server of others', configWith({}, nats, '@synod/transport-nats'), ['the port between nodes']],
   ] as const)('%s', (_, config, expected) => {
     expect(openDoors(config).map(({ what }) => what)).toEqual(expected)
