@@ -5,10 +5,13 @@ import { join } from 'node:path'
 import { unauthenticatedCode } from '@synod/client-protocol'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { AccessFile } from '../../src/node/access/access-file.ts'
+import { Caller } from '../../src/node/access/caller.ts'
+import { permittedStore } from '../../src/node/access/permitted-store.ts'
+import { everything } from '../../src/node/access/rights.ts'
 import { call } from '../connection/records.ts'
 import { FrameClient } from '../connection/frame-client.ts'
 import { openSoloNode, type SoloNode } from '../connection/solo-node.ts'
-import { ask, post, type Answer } from '../http/served.ts'
+import { ask, post, ScriptedStore, storedWith, type Answer } from '../http/served.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-access-'))
 const file = join(folder, 'access.json')
@@ -97,4 +100,16 @@ test('somebody who loses a token loses the connection with it, without a restart
   )
   expect(await ask(`${node.url}/events`, { headers: bearer('of-orders') })).toMatchObject({ status: 401 })
   await other.close()
+})
+
+test.each(['consume', 'parked'])('the events that a group hands out by %s count towards bytesPerSecond', async (how) => {
+  const store = new ScriptedStore()
+  const event = { ...storedWith(Buffer.alloc(1_000_000, '1')), partition: 0, attempt: 1 }
+  store.groups.onParked = async () => [{ event, partition: 0, attempts: 1, reason: 'failed' }]
+  store.groups.onConsume = async function* () {
+    yield { kind: 'events', generation: 1, events: [event] }
+  }
+  const { groups } = permittedStore(store, new Caller({ name: 'mailer', rights: everything, bytesPerSecond: 1000 }))
+  await (how === 'parked' ? groups.parked('g', { limit: 1 }) : Array.fromAsync(groups.consume('g', {}).messages()))
+  await expect(groups.get('g')).rejects.toMatchObject({ code: 'busy' })
 })

@@ -23,8 +23,10 @@ export function permittedGroups(groups: ConsumerGroups, caller: Caller, rights: 
       caller.requireAll('read', `use consumer group ${JSON.stringify(group)}, which delivers streams that it may not read`)
     return status
   }
-  const requireEvents = (events: readonly RecordedEvent[]): void => {
+  /** Checks that the caller may read the events, and counts them against its rate limit. */
+  const admitEvents = (events: readonly RecordedEvent[]): void => {
     for (const { stream } of events) caller.requireName('read', stream)
+    caller.charge(events)
   }
   return {
     async put(group, definition) {
@@ -46,7 +48,7 @@ export function permittedGroups(groups: ConsumerGroups, caller: Caller, rights: 
     async parked(group, options) {
       await readable(group)
       const parked = await groups.parked(group, options)
-      requireEvents(parked.map(({ event }) => event))
+      admitEvents(parked.map(({ event }) => event))
       return parked
     },
     async replay(group, options) {
@@ -57,7 +59,7 @@ export function permittedGroups(groups: ConsumerGroups, caller: Caller, rights: 
       const signals = signal === undefined ? [caller.ended] : [caller.ended, signal]
       const consumer = groups.consume(group, { ...options, signal: AbortSignal.any(signals) })
       return {
-        messages: () => permittedMessages(consumer, () => readable(group), requireEvents),
+        messages: () => permittedMessages(consumer, () => readable(group), admitEvents),
         begin: (generation, positions) => consumer.begin(generation, positions),
         acknowledge: (generation, positions) => consumer.acknowledge(generation, positions),
         reject: (generation, position, rejection, reason) => consumer.reject(generation, position, rejection, reason),
@@ -73,11 +75,11 @@ export function permittedGroups(groups: ConsumerGroups, caller: Caller, rights: 
 async function* permittedMessages(
   consumer: GroupConsumer,
   requireReadable: () => Promise<unknown>,
-  requireEvents: (events: readonly RecordedEvent[]) => void,
+  admitEvents: (events: readonly RecordedEvent[]) => void,
 ): AsyncGenerator<GroupMessage> {
   await requireReadable()
   for await (const message of consumer.messages()) {
-    if (message.kind === 'events') requireEvents(message.events)
+    if (message.kind === 'events') admitEvents(message.events)
     yield message
   }
 }
