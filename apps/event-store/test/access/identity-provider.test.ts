@@ -3,13 +3,14 @@
  * Kubernetes.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { createServer } from 'node:http'
-import type { AddressInfo } from 'node:net'
+import { createServer, type ServerResponse } from 'node:http'
+import { Socket, type AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { unauthenticatedCode } from '@synod/client-protocol'
 import { exportJWK, generateKeyPair, SignJWT, type CryptoKey, type JWK, type JWTPayload } from 'jose'
-import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
+import { AccessFile } from '../../src/node/access/access-file.ts'
 import { FrameClient } from '../connection/frame-client.ts'
 import { openSoloNode, type SoloNode } from '../connection/solo-node.ts'
 import { ask, post, type Answer } from '../http/served.ts'
@@ -111,4 +112,26 @@ test('people have the rights of their group, by keys that the node fetches', asy
   ).toContain('developers/alice may not append')
   provider.close()
   provider.closeAllConnections()
+})
+
+test('a token is refused if its provider is removed while the keys are being fetched', async () => {
+  const fetching = Promise.withResolvers<ServerResponse>()
+  const provider = createServer((_request, response) => fetching.resolve(response.setHeader('connection', 'close')))
+  await new Promise<void>((resolve) => provider.listen(0, '127.0.0.1', resolve))
+  const path = join(folder, 'slow.json')
+  const keys = `http://127.0.0.1:${(provider.address() as AddressInfo).port}/certs`
+  writeFileSync(path, JSON.stringify({ jwt: { ...jwt, keys }, names }))
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
+  const access = new AccessFile({ path, cluster: '', passes: { holderOf: () => Promise.resolve(undefined) }, warn: () => undefined })
+  onTestFinished(() => {
+    access.close()
+    provider.close()
+    vi.useRealTimers()
+  })
+  const identified = access.identify({ headers: { authorization: `Bearer ${await token()}` }, socket: new Socket() })
+  const response = await fetching.promise
+  writeFileSync(path, JSON.stringify({ names }))
+  vi.advanceTimersByTime(1000)
+  response.end(JSON.stringify({ keys: [publicJwk] }))
+  await expect(identified).rejects.toMatchObject({ status: 401 })
 })

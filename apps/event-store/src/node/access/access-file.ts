@@ -119,9 +119,12 @@ export class AccessFile implements Access {
     const isSigned = /^[\w-]+\.[\w-]+\.[\w-]*$/.test(token)
     const node = isSigned ? await this.#with.passes.holderOf(token) : undefined
     if (node !== undefined) return new Caller({ name: `node ${node}`, rights: ofNodes })
-    if (!isSigned || this.#provider === undefined)
+    const provider = this.#provider
+    if (!isSigned || provider === undefined)
       throw unauthenticated('this node does not know the token: it may have been replaced, or be for another cluster')
-    const { names, person, expiresAt } = await this.#provider.verify(token)
+    const { names, person, expiresAt } = await provider.verify(token)
+    // The file may have changed in the meantime, and the verdict of an earlier provider must not be kept.
+    if (provider !== this.#provider) return this.#verify(token, hash)
     const [name, known] = [...this.#names].find(([one]) => names.includes(one)) ?? []
     if (known === undefined)
       throw unauthenticated(
