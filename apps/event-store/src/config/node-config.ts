@@ -53,7 +53,7 @@ const limits = z.strictObject({
   jsonDepthMax: z.int().min(4).max(10_000).default(256),
   /** The maximum number of open subscriptions. Further subscriptions get 503 `busy`. */
   subscriptionsMax: z.int().min(1).default(10_000),
-  /** A subscriber that reads no data for this long is disconnected. */
+  /** A subscriber, or any other client, that reads none of its data for this long is disconnected. */
   subscriberStallMillisecondsMax: timerMilliseconds.default(30_000),
   /** An append or a read that is not answered after this time gets 503 `unavailable`. */
   answerMillisecondsMax: z.int().min(100).max(3_900).default(3_500),

@@ -5,7 +5,7 @@ import { connect, type Socket } from 'node:net'
 import { afterEach, expect, test } from 'vitest'
 import { unauthenticated } from '../../src/node/http/http-error.ts'
 import { FrameClient } from '../connection/frame-client.ts'
-import { ask, serve, type Served } from './served.ts'
+import { ask, serve, storedWith, type Served } from './served.ts'
 
 let served: Served
 let sockets: Socket[] = []
@@ -45,6 +45,16 @@ test.skipIf(process.platform !== 'linux')('a client that does not read its answe
     }
   })
   expect(files.filter((file) => file.endsWith(path))).toEqual([])
+})
+
+test('a client that does not read a large answer is disconnected', async () => {
+  served = await serve({ connectionsMax: 1, subscriberStallMillisecondsMax: 100 })
+  const large = storedWith(Buffer.from(JSON.stringify('x'.repeat(1_000_000))))
+  served.store.onRead = async () => Array.from({ length: 8 }, () => large)
+  const socket = await open()
+  socket.write(requestOf('/events').repeat(4))
+  await expect.poll(() => served.store.reads).toHaveLength(4)
+  await expect.poll(() => ask(`${served.url}/health/ready`).catch(() => undefined), { timeout: 5000 }).toMatchObject({ status: 200 })
 })
 
 test('a client may send a few requests before it reads the answers, but not a thousand', async () => {

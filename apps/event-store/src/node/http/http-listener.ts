@@ -189,6 +189,11 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     request.caller = isOpen ? anyone : await access.identify(request.raw)
     if (right !== undefined) request.caller.require(right)
   })
+  app.addHook('onSend', (_request, reply, _payload, done) => {
+    // An answer stays in memory until the client has read it. Node.js closes the connection if it makes no progress.
+    reply.raw.setTimeout(limits.subscriberStallMillisecondsMax)
+    done()
+  })
   app.addHook('onResponse', (request, reply, done) => {
     const { url = 'none', schema } = request.routeOptions
     metrics.answered(request.method, url, reply.raw.statusCode)
