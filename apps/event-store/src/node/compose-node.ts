@@ -103,6 +103,7 @@ async function composeOn(store: LogStore, config: NodeConfig, configFile: string
       transport,
       readSide: await createReadSide(config, configFile),
       keys: createKeyStore(config, configFile),
+      eventLimits: { subscriptionsMax: config.limits.subscriptionsMax },
       loadLoglet: async (protocol, options) => {
         requireAllowed(protocol, config, configFile)
         return loadLoglet(protocol, options, configFile)

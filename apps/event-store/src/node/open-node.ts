@@ -5,6 +5,7 @@ import {
   openEventStore,
   startReclaiming,
   startTicking,
+  type EventLimits,
   type EventStore,
   type KeyStore,
   type ReadSide,
@@ -50,19 +51,21 @@ export interface OpenNodeOptions extends Omit<VirtualLogOptions<Verdict>, 'machi
   readonly readSide: ReadSide
   /** Stores the encryption keys for personal data. Absent if this node has nowhere to store them. */
   readonly keys?: KeyStore | undefined
+  /** The limits of the event store that differ from its defaults. */
+  readonly eventLimits?: Partial<EventLimits>
 }
 
 /**
  * Opens a node. Rejects with a StoreError, LogError, TransportError or ReadSideError. If it rejects, the caller has to
  * close the store and the transport.
  */
-export async function openNode({ readSide, keys, ...options }: OpenNodeOptions): Promise<OpenNode> {
+export async function openNode({ readSide, keys, eventLimits = {}, ...options }: OpenNodeOptions): Promise<OpenNode> {
   const { self, store, transport, warn, onFailure } = options
   const nonce = randomBytes(6).readUIntBE(0, 6)
   const machine = createEventMachine({ readSide, keys, onFailure })
   const log = await openVirtualLog({ ...options, machine, scheduler: systemScheduler, nonce })
   const { state } = log.status()
-  const events = state === 'wiped' || state === 'foreign' ? undefined : openEventStore({ log, machine, node: self })
+  const events = state === 'wiped' || state === 'foreign' ? undefined : openEventStore({ log, machine, limits: eventLimits, node: self })
   const reclaiming = events && startReclaiming({ log, machine, ...(warn !== undefined && { warn }) })
   const ticking =
     events && startTicking({ log, machine, self, nonce, voters: () => log.configuration()?.voters.map(({ node }) => node) ?? [] })

@@ -8,6 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { decodeRecord } from '@synod/event-record'
 import type { NodeMessage, StoredRecord } from '@synod/client-protocol'
+import { anyone } from '../../src/node/access/caller.ts'
 import { ask, post } from '../http/served.ts'
 import { FrameClient } from './frame-client.ts'
 import { append, idOf, json, read, record, subscribe } from './records.ts'
@@ -204,4 +205,12 @@ test('a node that begins to stop tells its clients at once', async () => {
   expect(await informed.next('topology')).toMatchObject({ isServing: false })
   informed.send(append(1))
   expect(await informed.next('refused')).toMatchObject({ code: 'unavailable', message: 'n1 is stopping: ask another node' })
+})
+
+test('subscriptionsMax can be raised above its default', async () => {
+  await using own = await openSoloNode({ limits: { subscriptionsMax: 10_001 } })
+  const store = own.life.store(anyone)
+  const firsts = Array.from({ length: 10_001 }, () => store.subscribe({})[Symbol.asyncIterator]().next())
+  const outcomes = await Promise.allSettled(firsts)
+  expect(outcomes.filter(({ status }) => status === 'rejected')).toEqual([])
 })
