@@ -2,6 +2,9 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { EventStoreError, type QueryOptions, type QueryPage } from '@synod/events'
+import { Caller } from '../../src/node/access/caller.ts'
+import { permittedStore } from '../../src/node/access/permitted-store.ts'
+import { everything } from '../../src/node/access/rights.ts'
 import { ask, ScriptedStore, serve, stored, type Served } from './served.ts'
 
 let served: Served
@@ -145,6 +148,14 @@ describe('a filtered page', () => {
     }
     const { status, body } = await ask(`${served.url}/events?types=A`)
     expect({ status, considered: body.considered }).toEqual({ status: 503, considered: 20 })
+  })
+
+  test('says where to continue if a later step exceeds the rate limit of the caller', async () => {
+    const store = new ScriptedStore()
+    store.onQuery = stepping(10_000, [])
+    const rationed = permittedStore(store, new Caller({ name: 'orders', rights: everything, requestsPerSecond: 0.001 }))
+    served.store.onQuery = (options) => rationed.query(options)
+    expect(await ask(`${served.url}/events?types=A`)).toMatchObject({ status: 503, body: { code: 'busy', considered: 10 } })
   })
 
   test('is refused with the error of the store', async () => {

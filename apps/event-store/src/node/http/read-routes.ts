@@ -80,7 +80,7 @@ export function readRoutes(app: App, node: NodeView, limits: HttpLimits): void {
  * events in steps of limited length, so a step may find nothing. In that case, this function continues with the next
  * step. If it has found nothing by the deadline, the answer is a 503 that says how far the search got and where to
  * continue, never an empty page that looks like the end.
- * @throws HttpError 503 `unavailable` with `considered`, and whatever the store throws
+ * @throws HttpError 503 `unavailable` or `busy` with `considered`, and whatever the store throws
  */
 async function filteredPage(store: EventStore, options: QueryOptions, signal: AbortSignal): Promise<QueryPage> {
   const isBackward = options.direction === 'backward'
@@ -90,8 +90,11 @@ async function filteredPage(store: EventStore, options: QueryOptions, signal: Ab
     try {
       page = await store.query(asked)
     } catch (error) {
-      if (considered === undefined || !signal.aborted) throw error
-      throw continueFrom(considered, isBackward)
+      if (considered === undefined) throw error
+      if (signal.aborted) throw continueFrom(considered, isBackward)
+      // Each step counts against the caller's rate limit, so a search that began again would stop at the same place.
+      if (error instanceof HttpError && error.code === 'busy') throw new HttpError(503, 'busy', error.message, { considered })
+      throw error
     }
     if (page.events.length > 0 || page.isEnd) return page
     ;({ considered } = page)
