@@ -1,10 +1,11 @@
 import { once } from 'node:events'
 import { connect, type Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { connectionPath, frameBytesMax, subprotocol } from '@synod/client-protocol'
 import { hostileBytes } from '@synod/codec/fuzz'
 import type { Appended, SubscriptionMessage } from '@synod/events'
+import { Deadlines } from '../../src/node/connection/deadlines.ts'
 import { appendedAt, ScriptedStore, serve, storedWith, type Served } from '../http/served.ts'
 import { encode, FrameClient } from './frame-client.ts'
 import { append, read, record, subscribe, untilAborted } from './records.ts'
@@ -302,4 +303,14 @@ test('closed connections leave nothing behind', async () => {
     await one.close()
   }
   await vi.waitFor(() => expect(served.connections()).toMatchObject({ connections: 1, requests: 0, subscriptions: 0, sendBytes: 0 }))
+})
+
+test('all deadlines share one timer, even if one begins when another ends', () => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const deadlines = new Deadlines(100)
+  const again = (): void => void deadlines.begin(again)
+  again()
+  vi.advanceTimersByTime(1000)
+  expect(vi.getTimerCount()).toBe(1)
 })

@@ -30,7 +30,6 @@ export class Deadlines {
   }
 
   #onTimer(): void {
-    this.#timer = undefined
     const now = performance.now()
     for (const [deadline, { at, onEnd }] of this.#open) {
       if (at > now) {
@@ -40,5 +39,7 @@ export class Deadlines {
       this.#open.delete(deadline)
       onEnd()
     }
+    // The timer is cleared only now, so that a timeout that `onEnd` begins does not start a second one.
+    this.#timer = undefined
   }
 }
