@@ -1,5 +1,5 @@
 import { requestedChanges, type RequestedChange } from '@synod/events'
-import { StoreError, type AppliedEntry, type OrderedLog, type Slot } from '@synod/log'
+import { StoreError, type OrderedLog, type Slot } from '@synod/log'
 
 export interface AuditQuery {
   /** The search begins just before this slot, and goes backward. Defaults to the end of the log. */
@@ -31,13 +31,13 @@ export async function readAudit(log: Pick<OrderedLog<unknown>, 'entries' | 'stat
   let from = Math.min(before ?? Infinity, log.status().applied + 1)
   for (let slots = slotsAtOnce; from > 1 && changes.length < changesMax && performance.now() < deadline;) {
     const first = Math.max(1, from - slots)
-    const entries = await readEntries(log, first, from - 1)
-    if (entries === undefined) {
+    const requested = await readChanges(log, first, from - 1)
+    if (requested === undefined) {
       if (slots === 1) return { changes, from, isReclaimed: true }
       slots = Math.ceil(slots / 2)
       continue
     }
-    const found = requestedChanges(entries).filter(({ action, names }) =>
+    const found = requested.filter(({ action, names }) =>
       stream === undefined ? action !== 'append' : names.includes(stream) && !action.endsWith('Group'),
     )
     changes.push(...found.toReversed())
@@ -47,9 +47,9 @@ export async function readAudit(log: Pick<OrderedLog<unknown>, 'entries' | 'stat
 }
 
 /** Returns undefined if one of the entries was reclaimed. */
-async function readEntries(log: Pick<OrderedLog<unknown>, 'entries'>, first: Slot, last: Slot): Promise<AppliedEntry[] | undefined> {
+async function readChanges(log: Pick<OrderedLog<unknown>, 'entries'>, first: Slot, last: Slot): Promise<RequestedChange[] | undefined> {
   try {
-    return await Array.fromAsync(log.entries(first, last))
+    return await requestedChanges(log.entries(first, last))
   } catch (error) {
     if (error instanceof StoreError && error.code === 'reclaimed') return undefined
     throw error

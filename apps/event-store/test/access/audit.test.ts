@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { Audit } from '../../src/node/access/audit.ts'
+import { readAudit } from '../../src/node/read-audit.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
@@ -11,4 +12,22 @@ test('denials from many addresses cannot hide how many others there were', () =>
   expect(logged).toHaveLength(100)
   vi.advanceTimersByTime(10_000)
   expect(logged.slice(100)).toEqual([expect.stringMatching(/^denied 30 more requests/)])
+})
+
+test('the search of the log holds one entry at a time, because an entry may have 8 MiB', async () => {
+  let [held, heldMax] = [0, 0]
+  async function* entries(first: number, last: number): AsyncGenerator<object> {
+    for (let slot = first; slot <= last; slot++) {
+      heldMax = Math.max(heldMax, ++held)
+      yield {
+        slot,
+        get entry() {
+          held--
+          return { kind: 'seal' }
+        },
+      }
+    }
+  }
+  const { changes } = await readAudit({ entries, status: () => ({ applied: 200 }) } as never, {})
+  expect([changes.length, heldMax]).toEqual([200, 1])
 })

@@ -38,11 +38,11 @@ export interface RequestedChange {
   readonly names: readonly string[]
 }
 
-/** Returns the changes in these entries, which must be in ascending order. */
-export function requestedChanges(entries: readonly AppliedEntry[]): RequestedChange[] {
+/** Returns the changes in these entries, which must be in ascending order. It holds only one entry at a time. */
+export async function requestedChanges(entries: AsyncIterable<AppliedEntry>): Promise<RequestedChange[]> {
   const changes: RequestedChange[] = []
   let time: number | undefined
-  for (const { slot, entry } of entries) {
+  for await (const { slot, entry } of entries) {
     if (entry.kind === 'seal')
       changes.push({ slot, ...(time !== undefined && { time }), principal: '', action: 'changeCluster', names: [] })
     if (entry.kind !== 'commands') continue
