@@ -28,9 +28,14 @@ export function compare(one: string, other: string, options: CompareOptions): Pr
     const { output, note } = run
     const print = async (difference: object, text: string): Promise<void> =>
       output.line(options.json === true ? JSON.stringify(difference) : text)
+    const readBoth = (range: string): Promise<Page[]> =>
+      Promise.all([one, other].map((url) => keepTrying(options.timeout, run, () => readPage(url, range, run))))
+    // A short page is not the end, because a page is also limited in bytes. An empty page may never come while clients
+    // append. So the comparison ends at the last event that both nodes have now.
+    const ends = (await readBoth('direction=backward&limit=1')).map(({ events }) => events[0]?.position ?? 0)
     let reportedAt = performance.now()
-    for (let from = options.from; ; from += pageEvents) {
-      const [left, right] = await Promise.all([one, other].map((url) => keepTrying(options.timeout, run, () => readPage(url, from, run))))
+    for (let last = options.from - 1; ;) {
+      const [left, right] = await readBoth(`from=${last + 1}&limit=${pageEvents}`)
       const common = Math.min(left!.events.length, right!.events.length)
       const at = left!.texts.findIndex((text, index) => index < common && text !== right!.texts[index])
       if (at >= 0) {
@@ -41,9 +46,9 @@ export function compare(one: string, other: string, options: CompareOptions): Pr
         )
         return exitCodes.failure
       }
-      if (common < pageEvents) {
-        const last = left!.events[common - 1]?.position ?? from - 1
-        const further = left!.events.length > common ? one : right!.events.length > common ? other : undefined
+      last = left!.events[common - 1]?.position ?? last
+      if (common === 0 || last >= Math.min(...ends)) {
+        const further = [one, other].find((_, index) => ends[index]! > last)
         await print(
           { same: true, position: last },
           `both have the same events up to position ${last}${further === undefined ? '' : `; ${further} has more`}`,
@@ -52,13 +57,13 @@ export function compare(one: string, other: string, options: CompareOptions): Pr
       }
       if (performance.now() - reportedAt < progressMilliseconds) continue
       reportedAt = performance.now()
-      note(`no differences up to position ${left!.events.at(-1)!.position}`)
+      note(`no differences up to position ${last}`)
     }
   })
 }
 
-async function readPage(url: string, from: number, { ask, signal }: CommandRun): Promise<Page> {
-  const address = `${url}/events?from=${from}&limit=${pageEvents}&consistency=local`
+async function readPage(url: string, range: string, { ask, signal }: CommandRun): Promise<Page> {
+  const address = `${url}/events?${range}&consistency=local`
   const response = await ask(address, { signal }).catch((error: unknown) => {
     signal.throwIfAborted()
     if (error instanceof CommandError) throw error

@@ -223,4 +223,11 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
   })
 
   testStreamCommands({ folder, url: () => cluster.url('n1'), synod, started })
+
+  test('compare continues after a page that large events have ended early', async () => {
+    const line = `${JSON.stringify({ stream: 'heavy', type: 'T', data: 'x'.repeat(1_000_000) })}\n`
+    const { lastPosition } = jsonLines((await synod(['append', '--json'], line.repeat(10))).out).at(-1) ?? {}
+    const { out } = await synod(['compare', cluster.url('n1'), cluster.url('n1'), '--json'])
+    expect(JSON.parse(out)).toEqual({ same: true, position: lastPosition })
+  })
 })
