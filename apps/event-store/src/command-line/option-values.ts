@@ -8,7 +8,7 @@ import { expectedWords } from '@synod/event-record'
 
 export function integer(min: number, max: number): (value: string) => number {
   return (value) => {
-    const number = /^\d{1,9}$/.test(value) ? Number(value) : Number.NaN
+    const number = /^\d+$/.test(value) ? Number(value) : Number.NaN
     if (!(number >= min && number <= max)) throw new InvalidArgumentError(`It must be an integer from ${min} to ${max}.`)
     return number
   }

@@ -163,6 +163,12 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
     expect(await synod(once)).toMatchObject({ code: 1, err: expect.stringMatching(/is not a checkpoint file/) })
   })
 
+  test('compare can begin at a position with more than nine digits', async () => {
+    const { err } = await synod(['compare', cluster.url('n1'), cluster.url('n1'), '--from', '1000000000'])
+    // The node gets the position, and says that its log is shorter.
+    expect(err).toContain('unknown_position')
+  })
+
   test('status, once', async () => {
     const { code, out } = await synod(['status', '--json'])
     expect(code).toBe(0)
