@@ -53,6 +53,8 @@ class LinesRun {
   #bytesRead = 0
   /** Resolves when the results so far have been written out. */
   #reported: Promise<void> = Promise.resolve()
+  /** Ends the wait for the next line, because a pipe may never send one. */
+  #stopWaiting = (): void => {}
 
   constructor(options: AppendLinesOptions, run: CommandRun) {
     this.#options = options
@@ -75,7 +77,7 @@ class LinesRun {
     const report = (this.#report = new AppendReport({ source, isSourceGiven, skip, head: await this.#head() }))
     this.#progress = json ? undefined : new AppendProgress(input.bytes)
     const onEnd = (): void => {
-      this.#appender.stop()
+      this.#stop()
       setTimeout(() => this.#cut.abort(signal.reason), endMilliseconds).unref()
     }
     // Stop appending when the signal aborts. The exception is when the process that reads the --json output has gone
@@ -102,6 +104,12 @@ class LinesRun {
     return report.exitCode(interrupted)
   }
 
+  /** Reads and sends nothing more. */
+  #stop(): void {
+    this.#appender.stop()
+    this.#stopWaiting()
+  }
+
   /** Returns the last position in the store. */
   async #head(): Promise<bigint> {
     const { client, signal } = this.#run
@@ -112,12 +120,12 @@ class LinesRun {
   /** Appends lines until the input ends, a line is bad, or the command is interrupted. */
   async #takeAll(input: Input, source: string): Promise<void> {
     const lines = inputLines(input.chunks)
-    // When the command is interrupted, do not wait for the next line, because a pipe may never send one.
-    const stopped = new Promise<'stopped'>((resolve) =>
-      this.#run.signal.addEventListener('abort', () => exitCodeOf(this.#run.signal.reason) !== 0 && resolve('stopped'), { once: true }),
-    )
-    for (;;) {
-      const next = await Promise.race([lines.next().catch((error: Error) => this.#onInputBroken(error)), stopped])
+    while (!this.#appender.isStopped) {
+      // Each line gets its own promise. A race with one long-lived promise would leak memory for every line.
+      const next = await new Promise<IteratorResult<InputLine, void> | 'stopped'>((resolve) => {
+        this.#stopWaiting = () => resolve('stopped')
+        lines.next().then(resolve, (error: Error) => resolve(this.#onInputBroken(error)))
+      })
       if (next === 'stopped' || next.done || this.#appender.isStopped) return
       this.#bytesRead = next.value.bytesUpTo
       if (!(await this.#take(next.value, source))) return

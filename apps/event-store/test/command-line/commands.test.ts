@@ -169,6 +169,13 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
     expect(err).toContain('unknown_position')
   })
 
+  test('the memory of append does not grow with the number of lines', async () => {
+    const NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --max-old-space-size=64`
+    const appending = new SynodProcess(['append'], { SYNOD_NODES: cluster.urls.join(' '), NODE_OPTIONS })
+    appending.child.stdin.end('\n'.repeat(1_000_000))
+    expect(await appending.ended).toMatchObject({ code: 0, err: '' })
+  })
+
   test('status, once', async () => {
     const { code, out } = await synod(['status', '--json'])
     expect(code).toBe(0)
