@@ -169,7 +169,7 @@ class LinesRun {
     const numbers = lines.map(({ number }) => number)
     this.#reportFailure(numbers, error, isInDoubt)
     const isLineError = exitCodeOf(error) !== exitCodes.unavailable && !isInDoubt
-    if (!(this.#options.keepGoing === true && isLineError) || this.#report?.isFull !== false) this.#appender.stop()
+    if (!(this.#options.keepGoing === true && isLineError) || this.#report?.isFull !== false) this.#stop()
   }
 
   #reportFailure(numbers: readonly number[], error: unknown, isInDoubt: boolean): void {

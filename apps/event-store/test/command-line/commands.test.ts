@@ -176,6 +176,13 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
     expect(await appending.ended).toMatchObject({ code: 0, err: '' })
   })
 
+  test('a refused line ends append, even if its input stays open', { timeout: 20_000 }, async ({ onTestFinished }) => {
+    const appending = started(['append'])
+    onTestFinished(() => void appending.child.kill('SIGKILL'))
+    appending.child.stdin.write('{"stream":"open","type":"T","data":1,"expected":7}\n')
+    expect(await appending.ended).toMatchObject({ code: 3, err: expect.stringContaining('line 1: ') })
+  })
+
   test('status, once', async () => {
     const { code, out } = await synod(['status', '--json'])
     expect(code).toBe(0)
