@@ -52,13 +52,14 @@ export function expected(value: string): Expected {
   return place(value)
 }
 
-/** Parses one URL and removes a trailing slash. */
+/** Parses one URL. */
 export function nodeUrl(value: string): string {
   const [url = '', ...more] = nodeUrls(value)
   if (more.length > 0) throw new InvalidArgumentError('Only one URL is allowed.')
-  return url.replace(/\/+$/, '')
+  return url
 }
 
+/** Parses a list of URLs, and removes their trailing slashes, because the commands append paths to them. */
 export function nodeUrls(value: string): readonly string[] {
   const urls = value.split(/[\s,]+/).filter((url) => url !== '')
   if (urls.length === 0 || urls.length > 64) throw new InvalidArgumentError('It must be 1 to 64 URLs, separated by commas.')
@@ -70,7 +71,7 @@ export function nodeUrls(value: string): readonly string[] {
       throw new InvalidArgumentError(`${JSON.stringify(text)} is not an http or https URL such as http://127.0.0.1:2113.`)
     }
   }
-  return urls
+  return urls.map((url) => url.replace(/\/+$/, ''))
 }
 
 export function seconds(value: string): number {

@@ -183,6 +183,10 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
     expect(await appending.ended).toMatchObject({ code: 3, err: expect.stringContaining('line 1: ') })
   })
 
+  test('a URL in --nodes may end in a slash', async () => {
+    expect(await synod(['members', '--nodes', `${cluster.url('n1')}/`])).toMatchObject({ code: 0, err: '' })
+  })
+
   test('status, once', async () => {
     const { code, out } = await synod(['status', '--json'])
     expect(code).toBe(0)
