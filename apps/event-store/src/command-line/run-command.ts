@@ -75,6 +75,9 @@ export async function runCommand(options: ClusterOptions, work: (run: CommandRun
     try {
       exitCode =
         (await work({ client, token: credentials.token, ask: credentials.ask, output, signal: ending.signal, note })) ?? exitCodes.ok
+      // The last output is only written now, and the disk may be full.
+      await output.flush()
+      if (ending.signal.reason instanceof InputError) throw ending.signal.reason
     } finally {
       clearTimeout(patience)
       await client.close()

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -185,6 +185,12 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
 
   test('a URL in --nodes may end in a slash', async () => {
     expect(await synod(['members', '--nodes', `${cluster.url('n1')}/`])).toMatchObject({ code: 0, err: '' })
+  })
+
+  test.skipIf(!existsSync('/dev/full'))('a command fails if its last output cannot be written', () => {
+    const env = { ...process.env, SYNOD_NODES: cluster.urls.join(',') }
+    const { status, stderr } = spawnSync('bash', ['-c', '"$0" "$1" limits > /dev/full', process.execPath, main], { env, encoding: 'utf8' })
+    expect({ status, stderr }).toEqual({ status: 1, stderr: expect.stringContaining('the output cannot be written: ENOSPC') })
   })
 
   test('status, once', async () => {
