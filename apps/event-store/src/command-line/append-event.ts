@@ -24,7 +24,7 @@ export function appendEvent(stream: string, type: string, data: string | undefin
     const { contentType, metadata, tag, subject, id, expected } = options
     const event = {
       type,
-      ...(contentType === undefined ? { data: await jsonData(data) } : { data: await byteData(data), contentType }),
+      ...(contentType === undefined ? { data: await jsonData(signal, data) } : { data: await byteData(signal, data), contentType }),
       ...(metadata !== undefined && { metadata: toJson('--metadata', metadata) }),
       ...(tag !== undefined && { tags: tag }),
       ...(subject !== undefined && { subject }),
@@ -38,12 +38,12 @@ export function appendEvent(stream: string, type: string, data: string | undefin
 /** The highest event size limit, in bytes, that a cluster can be configured with (docs/limits.md). */
 const inputBytesMax = 8 * 1024 * 1024
 
-async function jsonData(data = 'null'): Promise<unknown> {
-  return toJson('data', data === '-' ? await readInputText('-', inputBytesMax) : data)
+async function jsonData(signal: AbortSignal, data = 'null'): Promise<unknown> {
+  return toJson('data', data === '-' ? await readInputText('-', signal, inputBytesMax) : data)
 }
 
-async function byteData(data = ''): Promise<Uint8Array> {
-  return data === '-' ? readInputBytes('-', inputBytesMax) : Buffer.from(data)
+async function byteData(signal: AbortSignal, data = ''): Promise<Uint8Array> {
+  return data === '-' ? readInputBytes('-', signal, inputBytesMax) : Buffer.from(data)
 }
 
 function toJson(what: string, given: string): unknown {

@@ -14,7 +14,7 @@ import { runCommand, type ClusterOptions } from './run-command.ts'
 
 export function appendWrites(file: string, options: ClusterOptions): Promise<number> {
   return runCommand(options, async ({ client, output, signal }) => {
-    const asked = parseRequest(await readInputText(file), file)
+    const asked = parseRequest(await readInputText(file, signal), file)
     const appended = await client.append(asked, { signal })
     if (options.json) return output.line(toJsonText(appended))
     const places = asked.writes.map(({ stream }, at) => `${stream}@${appended.revisions[at]}`)

@@ -1,4 +1,5 @@
 import { readFile, stat } from 'node:fs/promises'
+import { addAbortSignal } from 'node:stream'
 import { InputError } from './command-errors.ts'
 
 /**
@@ -7,8 +8,8 @@ import { InputError } from './command-errors.ts'
 const inputBytesMax = 64 * 1024 * 1024
 
 /** Reads a whole file, or standard input for `-`. @throws InputError */
-export async function readInputText(file: string, bytesMax = inputBytesMax): Promise<string> {
-  const bytes = await readInputBytes(file, bytesMax)
+export async function readInputText(file: string, signal: AbortSignal, bytesMax = inputBytesMax): Promise<string> {
+  const bytes = await readInputBytes(file, signal, bytesMax)
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes)
   } catch {
@@ -17,17 +18,22 @@ export async function readInputText(file: string, bytesMax = inputBytesMax): Pro
 }
 
 /** Reads a whole file, or standard input for `-`, as bytes that need not be text. @throws InputError */
-export function readInputBytes(file: string, bytesMax: number): Promise<Uint8Array> {
-  return file === '-' ? readStandardInput(bytesMax) : readWholeFile(file, bytesMax)
+export function readInputBytes(file: string, signal: AbortSignal, bytesMax: number): Promise<Uint8Array> {
+  return file === '-' ? readStandardInput(signal, bytesMax) : readWholeFile(file, bytesMax)
 }
 
-async function readStandardInput(bytesMax: number): Promise<Uint8Array> {
+async function readStandardInput(signal: AbortSignal, bytesMax: number): Promise<Uint8Array> {
   const chunks: Uint8Array[] = []
   let bytes = 0
-  for await (const chunk of process.stdin as AsyncIterable<Uint8Array>) {
-    bytes += chunk.length
-    if (bytes > bytesMax) throw tooLong('-', bytesMax)
-    chunks.push(chunk)
+  try {
+    for await (const chunk of addAbortSignal(signal, process.stdin) as AsyncIterable<Uint8Array>) {
+      bytes += chunk.length
+      if (bytes > bytesMax) throw tooLong('-', bytesMax)
+      chunks.push(chunk)
+    }
+  } catch (error) {
+    signal.throwIfAborted()
+    throw error
   }
   return Buffer.concat(chunks)
 }

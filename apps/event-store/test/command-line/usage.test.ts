@@ -6,7 +6,7 @@ import type { Command } from 'commander'
 import { describe, expect, test } from 'vitest'
 import { createProgram } from '../../src/command-line/program.ts'
 import { runSynodHere } from './run-synod-here.ts'
-import { runSynod } from './run-synod.ts'
+import { runSynod, SynodProcess } from './run-synod.ts'
 
 const nowhere = ['http://127.0.0.1:9']
 
@@ -110,6 +110,19 @@ test('an input that cannot be read', { timeout: 60_000 }, async () => {
     expect(code).toBe(1)
   }
 })
+
+test.for([['append', 's', 'T', '-'], ['append-writes']])(
+  'a signal ends %s while it reads standard input',
+  { timeout: 15_000 },
+  async (given, { onTestFinished }) => {
+    const { child, ended } = new SynodProcess(given, { SYNOD_NODES: nowhere.join() })
+    onTestFinished(() => void child.kill('SIGKILL'))
+    // This is more than a pipe holds, so the write only completes once the command is reading.
+    await new Promise((resolve) => child.stdin.write(' '.repeat(4 * 1024 * 1024), resolve))
+    child.kill('SIGINT')
+    expect(await ended).toEqual({ code: 130, out: '', err: '' })
+  },
+)
 
 test('a command that waits says why', async () => {
   const { err } = await runSynod(['read', '--timeout', '4'], nowhere)
