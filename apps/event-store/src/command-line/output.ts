@@ -32,12 +32,15 @@ export class Output {
     if (this.#isClosed) return
     this.#text += text
     if (this.#text.length >= chunkCharactersMax) return this.flush()
-    if (this.#isScheduled) return
-    this.#isScheduled = true
-    setImmediate(() => {
-      this.#isScheduled = false
-      void this.flush()
-    })
+    if (!this.#isScheduled) {
+      this.#isScheduled = true
+      setImmediate(() => {
+        this.#isScheduled = false
+        void this.flush()
+      })
+    }
+    // Text that comes in small portions never fills a chunk, but it has to wait for a slow reader too.
+    if (this.#stream.writableNeedDrain) return this.#written
   }
 
   line(text: string): Promise<void> {
