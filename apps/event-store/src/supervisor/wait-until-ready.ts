@@ -1,8 +1,8 @@
 /**
  * Decides when `start` prints `ready`. At least one node must be serving, which requires a quorum. Every other node
- * must be either serving or unable to serve. A node is unable to serve if its store is wiped or foreign, if it has no
- * vote, or if its process will not be started again. While `start` waits, it reports the state of each node that is not
- * ready yet.
+ * must be either serving or unable to serve. A node is unable to serve if its store is wiped, foreign or diverged, if
+ * it has no vote, or if its process will not be started again. While `start` waits, it reports the state of each node
+ * that is not ready yet.
  */
 import type { NodePasses } from '../node/access/node-passes.ts'
 import { describeNode } from '../node/ask-node.ts'
@@ -34,7 +34,7 @@ const answerMillisecondsMax = 1_000
  */
 const learningMilliseconds = 3_000
 /** States that a node does not leave on its own. */
-const unable: ReadonlySet<string> = new Set(['wiped', 'foreign'])
+const unable: ReadonlySet<string> = new Set(['wiped', 'foreign', 'diverged'])
 
 /**
  * Resolves as soon as one of these is true: every node that can serve is serving, no process is left, or the signal has

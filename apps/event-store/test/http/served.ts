@@ -123,7 +123,7 @@ export interface Served extends AsyncDisposable {
   /** The URL of the operating listener. */
   readonly operatingUrl: string
   readonly store: ScriptedStore
-  state: 'serving' | 'unavailable' | 'wiped' | 'foreign'
+  state: 'serving' | 'unavailable' | 'wiped' | 'foreign' | 'diverged'
   leader: string | null
   /** All changes of the cluster that were requested. */
   readonly changes: readonly Change[]

@@ -51,6 +51,7 @@ test.each([
   [['serving', 'serving', 'serving']],
   [['serving', 'serving', 'wiped']],
   [['foreign', 'serving', 'serving']],
+  [['serving', 'diverged', 'serving']],
   [['serving', 'serving', 'over']],
 ] as const)('%j is ready', async (states) => {
   await using start = await starting(...states)
