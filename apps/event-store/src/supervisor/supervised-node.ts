@@ -102,9 +102,7 @@ export class SupervisedNode {
     try {
       const postgres = await startPostgres({ dataDir: join(this.#options.folder, 'postgres'), report: this.#options.report })
       this.#postgres = postgres
-      // Give Postgres a lower CPU priority than the nodes, because an append is answered before it is written to
-      // Postgres.
-      setPriority(postgres.pid, constants.priority.PRIORITY_BELOW_NORMAL)
+      lowerPriority(postgres)
       void postgres.exited.then(() => this.#onPostgresExit())
       return postgres
     } catch (error) {
@@ -209,6 +207,16 @@ export class SupervisedNode {
  * options may hold a secret.
  */
 const sameForAll = new Set(['SYNOD_TRANSPORT_OPTIONS', 'SYNOD_TRACING_URL'])
+
+/** Gives Postgres a lower CPU priority than the nodes, because an append is answered before Postgres has it. */
+function lowerPriority({ pid }: PostgresServer): void {
+  try {
+    setPriority(pid, constants.priority.PRIORITY_BELOW_NORMAL)
+  } catch {
+    // The system refuses if the priority is already lower, or if this is root in a container, where Postgres belongs to
+    // another user. The cluster works all the same.
+  }
+}
 
 function isRunning(child: ChildProcess): boolean {
   return child.exitCode === null && child.signalCode === null

@@ -17,3 +17,14 @@ test('a node has a higher priority than its Postgres', { timeout: 120_000 }, asy
   const pidIn = (file: string): number => Number.parseInt(readFileSync(join(cluster.data, 'n1', file), 'utf8'))
   expect(getPriority(pidIn('node.lock'))).toBeLessThan(getPriority(pidIn('postgres/postmaster.pid')))
 })
+
+test('a cluster starts even if it may not change the priority of Postgres', { timeout: 120_000 }, async () => {
+  const refusing = `
+    import { syncBuiltinESMExports } from 'node:module'
+    import os from 'node:os'
+    os.setPriority = () => { throw new Error('uv_os_setpriority returned EPERM') }
+    syncBuiltinESMExports()`
+  const NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --import=data:text/javascript,${encodeURIComponent(refusing)}`
+  await using cluster = await startCluster({ nodes: 1, environment: { NODE_OPTIONS } })
+  expect(await cluster.isReady('n1')).toBe(true)
+})
