@@ -1,5 +1,6 @@
 /** A backup as a single byte stream: a tar archive of the files that a backup folder would contain. */
-import { mkdtemp, rm, stat } from 'node:fs/promises'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { rm, stat } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Writable } from 'node:stream'
@@ -11,6 +12,8 @@ import { InputError } from './command-errors.ts'
 
 /** The path argument that means standard input or standard output. */
 export const standardStream = '-'
+
+const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 
 /** Writes a backup into an archive. The output remains open. */
 export class BackupArchive implements BackupTarget {
@@ -59,7 +62,17 @@ export async function withBackups<T>(path: string, use: (folder: BackupFolder) =
   const isStream = path === standardStream
   // A path that does not exist is treated as a folder without backups.
   if (!isStream && (await stat(path).catch(() => undefined))?.isFile() !== true) return use(new BackupFolder(path))
-  const cwd = await mkdtemp(join(tmpdir(), 'synod-backup-'))
+  // The folder holds a copy of all events, so it must not outlive an interrupted command. The handler runs only once,
+  // so the signal that it sends again ends the process.
+  const onSignal = (name: NodeJS.Signals): void => {
+    try {
+      rmSync(cwd, { recursive: true, force: true, maxRetries: 5 })
+    } finally {
+      process.kill(process.pid, name)
+    }
+  }
+  for (const name of signals) process.once(name, onSignal)
+  const cwd = mkdtempSync(join(tmpdir(), 'synod-backup-'))
   try {
     const options = { cwd, strict: true, preserveOwner: false, noMtime: true }
     await extract(isStream ? { ...options, input: process.stdin } : { ...options, file: path })
@@ -68,5 +81,6 @@ export async function withBackups<T>(path: string, use: (folder: BackupFolder) =
     return await use(folder)
   } finally {
     await rm(cwd, { recursive: true, force: true })
+    for (const name of signals) process.off(name, onSignal)
   }
 }

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Command } from 'commander'
@@ -123,6 +123,18 @@ test.for([['append', 's', 'T', '-'], ['append-writes']])(
     expect(await ended).toEqual({ code: 130, out: '', err: '' })
   },
 )
+
+test('Ctrl-C removes the folder into which an archive is being unpacked', async ({ onTestFinished }) => {
+  const folder = mkdtempSync(join(tmpdir(), 'synod-unpacking-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const unpacked = (): string[] => readdirSync(folder).filter((name) => name.startsWith('synod-backup-'))
+  const { child, ended } = new SynodProcess(['verify', '-'], { TMPDIR: folder })
+  await expect.poll(unpacked).toHaveLength(1)
+  child.kill('SIGINT')
+  await ended
+  expect(child.signalCode).toBe('SIGINT')
+  expect(unpacked()).toEqual([])
+})
 
 test('a command that waits says why', async () => {
   const { err } = await runSynod(['read', '--timeout', '4'], nowhere)
