@@ -27,7 +27,7 @@ export interface StartCommandOptions {
 
 const transports: Readonly<Record<string, string>> = { tcp: '@synod/transport-tcp', nats: '@synod/transport-nats' }
 
-/** Runs until a signal arrives. Returns the exit code. */
+/** Runs until a signal arrives, or no node is left. Returns the exit code. */
 export async function start(options: StartCommandOptions): Promise<number> {
   // Ignore write errors, so that the cluster keeps running if the reader of these streams goes away
   // (`start | head -1`).
@@ -69,7 +69,7 @@ export async function start(options: StartCommandOptions): Promise<number> {
     await supervisor.start()
     if (!ended.signalled()) process.stdout.write(`ready ${supervisor.urls.join(' ')}\n`)
     if (supervisor.keys !== undefined) report(explain(supervisor.keys))
-    await ended.promise
+    await Promise.race([ended.promise, supervisor.ended()])
     report('stopping')
     await supervisor.stop()
     report('stopped')

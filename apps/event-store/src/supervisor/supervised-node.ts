@@ -75,6 +75,11 @@ export class SupervisedNode {
     this.#running ??= this.#keepRunning()
   }
 
+  /** Resolves when the process has ended and will not be started again. Call `run` first. */
+  async ended(): Promise<void> {
+    await this.#running
+  }
+
   /** Stops the node's process gracefully. It may be called repeatedly. Stop the database afterwards. */
   async stopProcess(): Promise<void> {
     this.#stopping.abort()

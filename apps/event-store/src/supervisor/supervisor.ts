@@ -94,6 +94,15 @@ export class Supervisor {
   }
 
   /**
+   * Resolves when `stop` has ended the nodes. Call `start` first.
+   * @throws StartError if all nodes have ended on their own, and will not be started again
+   */
+  async ended(): Promise<void> {
+    await Promise.all(this.#nodes.map((node) => node.ended()))
+    this.#requireNode()
+  }
+
+  /**
    * Stops all nodes, then all databases and NATS servers. It may be called repeatedly, and while the cluster is
    * starting. With `immediate`, the databases write nothing more, which is faster if the data is no longer needed.
    */
@@ -271,6 +280,10 @@ export class Supervisor {
     }))
     const { report } = this.#options
     await waitUntilReady({ nodes, passes: this.#certificates?.passes, signal: this.#stopping.signal, report })
+    this.#requireNode()
+  }
+
+  #requireNode(): void {
     if (this.#nodes.every(({ over }) => over !== undefined)) throw new StartError('no node is running: see the messages above')
   }
 

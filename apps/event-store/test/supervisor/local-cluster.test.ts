@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { getPriority } from 'node:os'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
+import { isAlive } from '@synod/local-servers'
 import { startCluster } from '../fixtures/local-cluster.ts'
 
 test('while `start` waits for a node that hangs, it says which one', { timeout: 120_000 }, async () => {
@@ -27,4 +28,14 @@ test('a cluster starts even if it may not change the priority of Postgres', { ti
   const NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --import=data:text/javascript,${encodeURIComponent(refusing)}`
   await using cluster = await startCluster({ nodes: 1, environment: { NODE_OPTIONS } })
   expect(await cluster.isReady('n1')).toBe(true)
+})
+
+test('`start` stops the databases and fails when its last node has ended for good', { timeout: 120_000 }, async ({ onTestFinished }) => {
+  await using cluster = await startCluster({ nodes: 1, arguments: ['--no-restart'] })
+  const postgres = Number.parseInt(readFileSync(join(cluster.data, 'n1', 'postgres', 'postmaster.pid'), 'utf8'))
+  onTestFinished(() => void (isAlive(postgres) && process.kill(postgres, 'SIGQUIT')))
+  await cluster.kill('n1')
+  await expect.poll(() => isAlive(cluster.pid)).toBe(false)
+  expect(isAlive(postgres)).toBe(false)
+  await expect.poll(() => cluster.printed).toContain('error: no node is running')
 })
