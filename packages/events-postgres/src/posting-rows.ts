@@ -34,7 +34,7 @@ const rowBytes = 62
 export function* postingRows(postings: readonly Postings[]): Iterable<CopyBuffer> {
   let some: Postings[] = []
   for (const share of shares(postings)) {
-    some.push(...share.sort((a, b) => (a.term < b.term ? -1 : 1)))
+    some = some.concat(share.sort((a, b) => (a.term < b.term ? -1 : 1)))
     if (some.length < copyTermsMax) continue
     yield rowsOf(some)
     some = []
@@ -44,7 +44,7 @@ export function* postingRows(postings: readonly Postings[]): Iterable<CopyBuffer
 
 /**
  * If there are many postings, splits them into buckets by the first byte of their term. Terms are hashes, so each
- * bucket is small and quick to sort.
+ * bucket is small and quick to sort, unless a client has searched for terms that begin alike.
  */
 function shares(postings: readonly Postings[]): Postings[][] {
   if (postings.length <= copyTermsMax) return [postings.slice()]

@@ -98,6 +98,19 @@ export function postingsConformance(use: SideUnderTest): void {
     expect(await use.side.postingsOf(questions)).toEqual(own.slice(-1024).map(({ positions }) => positions))
   })
 
+  test('a flush with very many terms that begin with the same byte', async () => {
+    // Terms are hashes without a salt, so a client can search for tags whose terms begin alike.
+    const own = Array.from({ length: 150_000 }, (_, at) => ({ term: `\0${String(at).padStart(15, '0')}`, positions: [1] }))
+    await use.side.flush({ ...use.samples.next([[1]]), postings: own })
+    expect(await positionsOf(use.side, own.at(-1)!.term, { ...everywhere, backward: false, limit: 2 })).toEqual([1])
+  })
+
+  test('a flush adds very many postings to a term that already has some', async () => {
+    await use.flush([[1]])
+    await use.flush([Array.from({ length: 150_000 }, () => 1)])
+    await check(use.side, all, { ...everywhere, backward: true, limit: 10 })
+  })
+
   test('postings survive a restart, and a fenced flush adds none', async () => {
     await use.flush([[1, 1, 1]])
     const successor = await use.reopen()

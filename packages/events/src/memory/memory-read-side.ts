@@ -111,7 +111,7 @@ class MemoryReadSide implements ReadSide {
     for (const { term, positions } of batch.postings) {
       const known = storage.postings.get(term)
       if (known === undefined) storage.postings.set(term, [...positions])
-      else known.push(...positions)
+      else for (const position of positions) known.push(position)
     }
     for (const cell of batch.cells) {
       if (cell.value === null) storage.cells.delete(cell.key)
