@@ -17,7 +17,10 @@ import { readSideErrorOf } from './postgres-failure.ts'
 import type { CheckedOptions } from './postgres-read-side-options.ts'
 import type { ReadPool } from './read-pool.ts'
 
-/** Takes a snapshot and calls `onPage` with each page. On failure, rejects with a ReadSideError. */
+/**
+ * Takes a snapshot and calls `onPage` with each page. If `onPage` rejects, its error is passed on. Any other failure is
+ * a ReadSideError.
+ */
 export async function takeSnapshot(
   options: CheckedOptions,
   reads: ReadPool,
@@ -29,6 +32,7 @@ export async function takeSnapshot(
   // Queries have no timeout, so that copying a table can take as long as it needs.
   const client = new pg.Client(connection)
   client.on('error', () => {}) // the query that is running, or the next one, fails too
+  let isInCallback = false
   try {
     await client.connect()
     await reads.pool.query(dropPages(schema))
@@ -45,7 +49,9 @@ export async function takeSnapshot(
     for (const [table, columns] of copiedTables.entries()) {
       for await (const page of copyPages(table, client.query(copyTo(`copy ${schema}.${columns} to stdout (format binary)`)))) {
         await reads.pool.query(`insert into ${schema}.snapshot_pages (place, bytes) values ($1, $2)`, [places++, page])
+        isInCallback = true
         await onPage(page)
+        isInCallback = false
       }
     }
     const { settings } = rows[0] as { readonly settings: string }
@@ -59,7 +65,7 @@ export async function takeSnapshot(
     }
   } catch (error) {
     await reads.pool.query(dropPages(schema)).catch(() => {}) // the pages are dropped when the read side is next opened
-    throw readSideErrorOf(error)
+    throw isInCallback ? error : readSideErrorOf(error)
   } finally {
     await client.end().catch(() => {}) // nothing is lost: this connection has only read
   }

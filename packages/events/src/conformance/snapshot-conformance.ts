@@ -116,7 +116,8 @@ export function snapshotConformance(make: () => Promise<ReadSideUnderTest>): voi
 
     test('a snapshot that fails in the middle does not affect the next one', async () => {
       await fill()
-      await expect(from.side.takeSnapshot(() => Promise.reject(new Error('given up')))).rejects.toThrow('given up')
+      const givenUp = new Error('given up')
+      await expect(from.side.takeSnapshot(() => Promise.reject(givenUp))).rejects.toBe(givenUp)
       await from.flush([[1]])
       const taken = await take()
       await restore(taken)
