@@ -140,6 +140,18 @@ describe('the machine', () => {
     await expect(openNode({ storage, machine: { idWindow: 11 } })).rejects.toMatchObject({ code: 'other_settings' })
   })
 
+  test('neither an idempotency key nor the tail keeps a large Buffer in memory', async () => {
+    const first = await openNode()
+    await appendEvents(first.store, { stream: 'a', events: [event('x')], idempotencyKey: 'k' })
+    // JetStream delivers entries as Buffers. The `slice` method of a Buffer returns a view, not a copy.
+    const frame = Buffer.alloc(1_000_000)
+    frame.set(first.log.slots[0]!)
+    const { machine, storage } = await openNode({ slots: [frame.subarray(0, first.log.slots[0]!.length)] })
+    await machine.flush()
+    const kept = [storage.keys[0]!.digest, machine.index.tail.event(1).record]
+    expect(kept.map(({ buffer }) => buffer === frame.buffer)).toEqual([false, false])
+  })
+
   test('small caches and frequent flushes change no verdict', async () => {
     const roomy = await openNode({ machine: { flushDelayMs: 1_000_000 } })
     const first = 1

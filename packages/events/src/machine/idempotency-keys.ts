@@ -37,8 +37,9 @@ export class IdempotencyKeys {
   }
 
   remember(principal: string, key: string, digest: Bytes, answer: Bytes): KeyRow {
-    // Copy `digest` and `answer`, because they are views that would keep a whole log entry in memory.
-    const row = { sequence: this.#sequence + 1, principal, key, digest: digest.slice(), answer: answer.slice() }
+    // Copy `digest` and `answer`, because they are views that would keep a whole log entry in memory. They may be
+    // Buffers, whose `slice` does not copy.
+    const row = { sequence: this.#sequence + 1, principal, key, digest: new Uint8Array(digest), answer: new Uint8Array(answer) }
     this.load(row)
     return row
   }
