@@ -27,9 +27,11 @@ export class WrongExpectedRevisionError extends EventStoreError {
     actual: number | 'noStream',
     violations: readonly AppendViolation[] = [{ kind: 'revision', stream, expected, actual }],
   ) {
+    const wanted = typeof expected === 'number' ? `to be at revision ${expected}` : expected === 'noStream' ? 'not to exist' : 'to exist'
+    const found = actual === 'noStream' ? 'does not exist' : `is at revision ${actual}`
     super(
       'wrong_expected_revision',
-      `stream ${JSON.stringify(stream)} was expected at ${expected} but is at ${actual}: read it again and decide again`,
+      `stream ${JSON.stringify(stream)} was expected ${wanted}, but it ${found}: read it again and decide again`,
     )
     this.name = 'WrongExpectedRevisionError'
     this.stream = stream

@@ -398,3 +398,14 @@ describe('invalid requests are refused before they are proposed', () => {
     expect(store.position()).toBe(0)
   })
 })
+
+test.each([
+  ['old', 'noStream', 'stream "old" was expected not to exist, but it is at revision 0'],
+  ['old', 3, 'stream "old" was expected to be at revision 3, but it is at revision 0'],
+  ['new', 'streamExists', 'stream "new" was expected to exist, but it does not exist'],
+  ['new', 0, 'stream "new" was expected to be at revision 0, but it does not exist'],
+] as const)('the error is plain English if the stream %s is expected at %s', async (stream, expected, said) => {
+  const { store } = await openNode()
+  await appendEvents(store, write('old'))
+  await expect(appendEvents(store, write(stream, { expected }))).rejects.toThrow(`${said}: read it again and decide again`)
+})
