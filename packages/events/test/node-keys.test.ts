@@ -149,7 +149,7 @@ test('forgotten subjects take no memory for their keys', async () => {
   const before = usedBytes()
   const expectLittle = () => vi.waitFor(() => expect(usedBytes() - before).toBeLessThan(1_000_000), 20_000)
   for (let customer = 0; customer < 2000; customer++) a.keys.forget(`customer-${customer}`, 0)
-  await a.keys.saved()
+  await a.keys.close() // waits until the keys are saved
   expect(Array.from(files.values(), ({ length }) => length).reduce((sum, length) => sum + length)).toBeGreaterThan(3_500_000)
   await expectLittle()
   expect([a.keys.key('customer-1999', 0), a.keys.key('customer-2000', 0)?.length]).toEqual([undefined, 32])

@@ -197,11 +197,6 @@ export class NodeKeys {
     if (parts.length > 0) this.#saving ??= this.#save()
   }
 
-  /** Resolves when all forgotten keys are gone from the disk. */
-  async saved(): Promise<void> {
-    await this.#saving
-  }
-
   /** The pages for a snapshot. */
   pages(): readonly Bytes[] {
     const pages: Bytes[] = []
