@@ -24,7 +24,7 @@ test.each([
     log: { space },
     machine: {
       index: node.machine.index,
-      ticks: { time: 0, progress: () => new Map(), reclaimable: () => voters },
+      ticks: { time: 0, reclaimable: () => voters },
       flushed: () => machine,
     },
     passMs: 0,

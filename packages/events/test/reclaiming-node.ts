@@ -62,7 +62,7 @@ export class ReclaimingNode {
       log: storedLog as OrderedLog<Verdict>,
       machine: {
         index: machine.index,
-        ticks: { time: 0, progress: () => new Map(), reclaimable: () => machine.flushed() },
+        ticks: { time: 0, reclaimable: () => machine.flushed() },
         flushed: () => machine.flushed(),
       },
       passMs: 0,

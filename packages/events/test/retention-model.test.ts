@@ -175,13 +175,17 @@ class Run {
    * from the log and a copy of the read side.
    */
   async checkFromLog(): Promise<void> {
-    const { machine, log } = this.#node
-    await machine.flush()
-    const told = [machine.ticks.time, machine.ticks.reclaimable(), [...machine.ticks.progress()], machine.counters()['retentionTicks']]
+    const { log } = this.#node
+    const ticksOf = async ({ machine, storage }: TestNode): Promise<unknown> => {
+      await machine.flush()
+      // The cell has everything that the voters have reported.
+      const reports = storage.cells.get('retention/clock')
+      return [machine.ticks.time, machine.ticks.reclaimable(), reports, machine.counters()['retentionTicks']]
+    }
+    const told = await ticksOf(this.#node)
     for (const storage of [memoryReadSideStorage(), structuredClone(this.#node.storage)]) {
       const other = await openNode({ ...this.#machine, storage, slots: [...log.slots] })
-      const { ticks } = other.machine
-      expect([ticks.time, ticks.reclaimable(), [...ticks.progress()], other.machine.counters()['retentionTicks']]).toEqual(told)
+      expect(await ticksOf(other)).toEqual(told)
       await this.#compare(other)
     }
   }

@@ -219,11 +219,8 @@ test('one clock that is years wrong moves nothing; what every voter has flushed 
   expect(await hidden(node, 's'), 'ten seconds after the first moment that had it').toEqual({ belowRevision: 0, throughPosition: 1 })
   await node.store.retention.setMetadata('s', { maxAgeSeconds: 1000 })
   expect(await hidden(node, 's'), 'a longer age brings nothing back').toEqual({ belowRevision: 0, throughPosition: 1 })
-  expect(node.machine.ticks.progress()).toEqual(
-    new Map([
-      ['n1', 8],
-      ['n2', 8],
-      ['n3', 9],
-    ]),
-  )
+  await tick('n1', 61_000, 20)
+  expect(node.machine.ticks.reclaimable(), 'n2 is the slowest').toBe(8)
+  await tick('n2', 912_000, 20)
+  expect(node.machine.ticks.reclaimable(), 'n3 is the slowest').toBe(9)
 })

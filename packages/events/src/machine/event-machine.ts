@@ -79,7 +79,7 @@ export interface EventIndex {
 export interface EventMachine extends Required<StateMachine<Verdict>> {
   /** Used by `openEventStore` in this package. */
   readonly index: EventIndex
-  /** The results of ticks: retention time, and how far each voter has flushed. */
+  /** The results of ticks: retention time, and how far all voters have flushed. */
   readonly ticks: RetentionProgress
   /** Says whether, and how often, this node has to propose ticks. Used by `startTicking` in this package. */
   readonly retention: RetentionNeeds

@@ -6,7 +6,7 @@
  *   cell retention/clock         = what the voters reported (voter-clocks.ts)
  *   cell retention/tick/<time>   = position u53       the time has 16 digits (age-horizon.ts)
  */
-import type { ByteReader, NodeId } from '@synod/codec'
+import type { ByteReader } from '@synod/codec'
 import type { Envelope, Slot } from '@synod/log'
 import type { CommandPart } from '../machine/command-part.ts'
 import type { Verdict } from '../machine/verdict.ts'
@@ -26,8 +26,6 @@ const ticked: Verdict = { kind: 'retention', outcome: 'ticked' }
 export interface RetentionProgress {
   /** Retention time: milliseconds since the voters began to tick. */
   readonly time: number
-  /** Returns the last flushed slot that each voter has reported. Voters that have never ticked are left out. */
-  progress(): ReadonlyMap<NodeId, Slot>
   /**
    * Returns the slot up to which every voter has applied and flushed everything, or 0 if some voter has never ticked.
    */
@@ -53,10 +51,6 @@ export class RetentionClock implements CommandPart<Tick>, RetentionProgress {
   /** Returns the position of the last event that is at least `ageMs` old in retention time, or 0 if there is none. */
   horizon(ageMs: number): number {
     return ageMs > this.time ? 0 : this.#horizon.at(this.time - ageMs)
-  }
-
-  progress(): ReadonlyMap<NodeId, Slot> {
-    return this.#clocks.flushed()
   }
 
   reclaimable(): Slot {

@@ -51,10 +51,6 @@ export class VoterClocks {
     return this.#now
   }
 
-  flushed(): ReadonlyMap<NodeId, Slot> {
-    return new Map(this.#reports.entries().map(([node, { flushed }]) => [node, flushed]))
-  }
-
   flushedByAll(): Slot {
     return this.#voters.length === 0 ? 0 : Math.min(...this.#voters.map((voter) => this.#reports.get(voter)?.flushed ?? 0))
   }
