@@ -7,8 +7,8 @@ import type { ClientMessage } from '@synod/client-protocol'
 import { BusyError, ProtocolViolationError, UnavailableError, type ClientError } from './client-error.ts'
 import { toJson } from './json.ts'
 import type { AnswerMessage } from './node-connection.ts'
-import { PendingRequest, type Refusal, type RequestOptions } from './pending-request.ts'
-import { isRetryable, toClientError, type RequestSubject } from './refusals.ts'
+import { PendingRequest } from './pending-request.ts'
+import type { RequestSubject } from './refusals.ts'
 
 export interface Call {
   readonly method: string
@@ -28,8 +28,8 @@ export class CallRequest extends PendingRequest<string> {
   readonly #argument: string
 
   /** @throws InvalidArgumentError */
-  constructor(call: Call, options: RequestOptions) {
-    super(options)
+  constructor(call: Call, signal: AbortSignal | undefined) {
+    super({ subject: call.subject, signal })
     this.#call = call
     this.#argument = toJson(call.argument, `the argument of ${call.method}`)
   }
@@ -45,37 +45,19 @@ export class CallRequest extends PendingRequest<string> {
     return new UnavailableError(`no node answered ${method} ${why}: try again`)
   }
 
-  protected judge(answer: AnswerMessage): Refusal | undefined {
-    if (answer.kind === 'result') {
-      this.#onResult(answer.result)
-      return undefined
-    }
-    const { method, subject, isRepeatable } = this.#call
-    if (answer.kind !== 'refused') {
-      if (isRepeatable) return { problem: `it answered ${method} with a message of kind ${answer.kind}`, isNodeAtFault: true }
-      this.fail(this.#unknown(`a node answered ${method} with a message of kind ${answer.kind}`))
-      return undefined
-    }
-    if (!isRetryable(answer.code)) {
-      this.fail(toClientError(answer, subject))
-      return undefined
-    }
-    if (this.wasBusy || isRepeatable) return { problem: `${answer.code}: ${answer.message}`, isNodeAtFault: !this.wasBusy }
-    this.fail(this.#unknown(`a node could not finish ${method} (${answer.code}: ${answer.message})`))
-    return undefined
-  }
-
-  protected onDoubt(): void {
-    if (!this.#call.isRepeatable) this.fail(this.#unknown(`the connection was lost before the node answered ${this.#call.method}`))
-  }
-
-  #onResult(result: string): void {
+  protected accept(answer: AnswerMessage): boolean {
+    if (answer.kind !== 'result') return false
     try {
-      JSON.parse(result)
+      JSON.parse(answer.result)
+      this.settle(answer.result)
     } catch (cause) {
       this.fail(new ProtocolViolationError(`a node answered ${this.#call.method} with something that is not JSON`, { cause }))
     }
-    this.settle(result)
+    return true
+  }
+
+  protected override onDoubt(problem: string): void {
+    if (!this.#call.isRepeatable) this.fail(this.#unknown(`a node did not confirm ${this.#call.method} (${problem})`))
   }
 
   #unknown(what: string): UnavailableError {

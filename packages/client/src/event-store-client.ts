@@ -105,7 +105,7 @@ export class EventStoreClient extends StreamCalls implements Client {
       leave: (request) => this.#active.delete(request),
     }
     const askPage = (query: PageQuery, signal: AbortSignal | undefined): PageRequest =>
-      this.#submit(new PageRequest(query, { signal }, this.#counters), query.consistency === 'local', signal)
+      this.#submit(new PageRequest(query, signal, this.#counters), query.consistency === 'local', signal)
     this.#reads = new ClientReads(codec, askPage)
     this.#appends = new ClientAppends(codec, {
       counters: this.#counters,
@@ -201,7 +201,7 @@ export class EventStoreClient extends StreamCalls implements Client {
   }
 
   protected ask(call: Call, signal: AbortSignal | undefined): Promise<string> {
-    const request = new CallRequest(call, { signal })
+    const request = new CallRequest(call, signal)
     return this.#submit(request, call.isLocal === true, signal).promise
   }
 

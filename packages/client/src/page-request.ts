@@ -3,8 +3,7 @@ import type { ClientMessage, StoredRecord } from '@synod/client-protocol'
 import type { ClientCounters } from './client-status.ts'
 import { BusyError, UnavailableError, type ClientError } from './client-error.ts'
 import type { AnswerMessage } from './node-connection.ts'
-import { PendingRequest, type Refusal, type RequestOptions } from './pending-request.ts'
-import { isRetryable, toClientError } from './refusals.ts'
+import { PendingRequest } from './pending-request.ts'
 import type { Consistency, Direction, EventFilter } from './vocabulary.ts'
 
 export interface PageQuery {
@@ -34,8 +33,8 @@ export class PageRequest extends PendingRequest<Page> {
   readonly #counters: ClientCounters
   #limit: number
 
-  constructor(query: PageQuery, options: RequestOptions, counters: ClientCounters) {
-    super(options)
+  constructor(query: PageQuery, signal: AbortSignal | undefined, counters: ClientCounters) {
+    super({ subject: query, signal })
     this.#query = query
     this.#counters = counters
     this.#limit = query.limit
@@ -59,24 +58,20 @@ export class PageRequest extends PendingRequest<Page> {
     return new UnavailableError(`no node answered a read ${why}: try again`)
   }
 
-  protected judge(answer: AnswerMessage): Refusal | undefined {
+  protected accept(answer: AnswerMessage): boolean {
     const page = this.#pageOf(answer)
-    if (page !== undefined) {
-      this.#counters.pagesRead++
-      this.#counters.eventsReceived += page.events.length
-      this.settle(page)
-      return undefined
-    }
-    if (answer.kind !== 'refused') return { problem: `it answered a read with a message of kind ${answer.kind}`, isNodeAtFault: true }
-    if (isRetryable(answer.code)) return { problem: `${answer.code}: ${answer.message}`, isNodeAtFault: !this.wasBusy }
-    this.fail(toClientError(answer, { stream: this.#query.stream }))
-    return undefined
+    if (page === undefined) return false
+    this.#counters.pagesRead++
+    this.#counters.eventsReceived += page.events.length
+    this.settle(page)
+    return true
   }
 
-  protected onDoubt(): void {
+  override onLost(): void {
     // On a slow link, a large page may take so long that the node seems to be silent, so the next request asks for a
     // smaller page.
     this.#limit = Math.max(1, Math.floor(this.#limit / 2))
+    super.onLost()
   }
 
   #pageOf(answer: AnswerMessage): Page | undefined {

@@ -15,8 +15,7 @@ import { formatUuid, recordIdOffset } from '@synod/event-record'
 import type { ClientCounters } from './client-status.ts'
 import { BusyError, UnavailableError, WrongExpectedRevisionError, type ClientError } from './client-error.ts'
 import type { AnswerMessage } from './node-connection.ts'
-import { PendingRequest, type Refusal, type RequestOptions } from './pending-request.ts'
-import { isRetryable, toClientError } from './refusals.ts'
+import { PendingRequest, type RequestOptions } from './pending-request.ts'
 import type { AppendViolation, Appended } from './vocabulary.ts'
 
 export type AppendMessage = Omit<Extract<ClientMessage, { readonly kind: 'append' }>, 'kind' | 'request'>
@@ -58,35 +57,16 @@ export class PendingAppend extends PendingRequest<Appended> {
     )
   }
 
-  protected judge(answer: AnswerMessage): Refusal | undefined {
-    if (answer.kind !== 'refused') {
-      const appended = this.#appended(answer)
-      if (appended !== undefined) {
-        this.#counters.appended++
-        this.settle(appended)
-        return undefined
-      }
-      this.#isInDoubt = true
-      return { problem: `it answered an append with a message of kind ${answer.kind}`, isNodeAtFault: true }
-    }
-    if (this.wasBusy) return { problem: answer.message, isNodeAtFault: false }
-    if (isRetryable(answer.code)) {
-      this.#isInDoubt = true
-      return { problem: `${answer.code}: ${answer.message}`, isNodeAtFault: true }
-    }
-    this.deny(toClientError(answer, {}))
-    return undefined
-  }
-
-  protected onDoubt(): void {
-    this.#isInDoubt = true
-  }
-
-  /** Returns undefined if the answer does not belong to this append. */
-  #appended(answer: AnswerMessage): Appended | undefined {
-    if (answer.kind !== 'appended' || answer.revisions.length !== this.#message.writes.length) return undefined
+  protected accept(answer: AnswerMessage): boolean {
+    if (answer.kind !== 'appended' || answer.revisions.length !== this.#message.writes.length) return false
     const revisions = answer.revisions.map(BigInt)
-    return { position: BigInt(answer.position), revision: revisions.at(-1)!, revisions }
+    this.#counters.appended++
+    this.settle({ position: BigInt(answer.position), revision: revisions.at(-1)!, revisions })
+    return true
+  }
+
+  protected override onDoubt(): void {
+    this.#isInDoubt = true
   }
 
   #unavailable(what: string, outcomeUnknown: boolean, cause?: Error): UnavailableError {

@@ -5,20 +5,15 @@
 import type { ClientMessage } from '@synod/client-protocol'
 import type { ClientError } from './client-error.ts'
 import type { AnswerMessage, ConnectionRequest, NodeConnection } from './node-connection.ts'
+import { isRetryable, toClientError, type RequestSubject } from './refusals.ts'
 import type { RequestLane } from './request-lane.ts'
 import type { RequestQueue } from './request-queue.ts'
 
 export interface RequestOptions {
   /** The size that counts towards the lane's limits. Defaults to 0. */
   readonly bytes?: number
+  readonly subject?: RequestSubject
   readonly signal: AbortSignal | undefined
-}
-
-/** Says why a node could not handle the request. The request has to be sent again after a pause. */
-export interface Refusal {
-  readonly problem: string
-  /** Whether other nodes should be preferred for a while. */
-  readonly isNodeAtFault: boolean
 }
 
 export abstract class PendingRequest<T> implements ConnectionRequest {
@@ -38,30 +33,32 @@ export abstract class PendingRequest<T> implements ConnectionRequest {
   previous: PendingRequest<unknown> | undefined
   next: PendingRequest<unknown> | undefined
 
+  readonly #subject: RequestSubject
   readonly #signal: AbortSignal | undefined
   /** Accepts a T. Declared with `never` so that every PendingRequest<T> is assignable to PendingRequest<unknown>. */
   #resolve!: (value: never) => void
   #reject!: (error: unknown) => void
   #isSettled = false
 
-  constructor({ bytes = 0, signal }: RequestOptions) {
+  constructor({ bytes = 0, subject = {}, signal }: RequestOptions) {
     this.bytes = bytes
     this.promise = new Promise<T>((resolve, reject) => {
       this.#resolve = resolve
       this.#reject = reject
     })
+    this.#subject = subject
     this.#signal = signal
     signal?.addEventListener('abort', this)
   }
 
   abstract message(number: number): ClientMessage
-  /** Settles or fails the request, or returns the reason why it has to be sent again. */
-  protected abstract judge(answer: AnswerMessage): Refusal | undefined
+  /** Settles or fails the request with this answer. Returns false if the answer does not belong to such a request. */
+  protected abstract accept(answer: AnswerMessage): boolean
   /**
-   * Called when the connection was lost before the answer came, so the request may or may not have been carried out. An
-   * implementation may fail the request here. If it does not, the request is sent again.
+   * Called when an attempt may or may not have been carried out, because its connection was lost or its node had a
+   * problem. An implementation may fail the request here. If it does not, the request is sent again.
    */
-  protected abstract onDoubt(): void
+  protected onDoubt(_problem: string): void {}
   /**
    * Creates the error that the caller gets when the request times out. `why` says how long the request was tried, and
    * what the last problem was.
@@ -70,9 +67,14 @@ export abstract class PendingRequest<T> implements ConnectionRequest {
 
   onAnswer(answer: AnswerMessage): void {
     this.isAnswered = true
-    this.wasBusy = answer.kind === 'refused' && answer.code === 'busy'
-    const refusal = this.judge(answer)
-    if (refusal !== undefined) this.lane?.onRefused(this, refusal)
+    const isRefused = answer.kind === 'refused'
+    this.wasBusy = isRefused && answer.code === 'busy'
+    if (isRefused && !isRetryable(answer.code)) return this.deny(toClientError(answer, this.#subject))
+    if (this.accept(answer)) return
+    const problem = isRefused ? `${answer.code}: ${answer.message}` : `it answered with a message of kind ${answer.kind}`
+    // A busy node has certainly not carried out the request, and is not at fault.
+    if (!this.wasBusy) this.onDoubt(problem)
+    if (!this.#isSettled) this.lane?.onRefused(this, this.wasBusy ? undefined : problem)
   }
 
   /** The abort signal's listener. */
@@ -81,7 +83,7 @@ export abstract class PendingRequest<T> implements ConnectionRequest {
   }
 
   onLost(): void {
-    this.onDoubt()
+    this.onDoubt('the connection was lost before the answer came')
     if (!this.#isSettled) this.lane?.onLost(this)
   }
 

@@ -9,7 +9,7 @@ import type { ClientCounters } from './client-status.ts'
 import type { ClusterConnections } from './cluster-connections.ts'
 import { isRenewalDue } from './is-renewal-due.ts'
 import type { NodeConnection } from './node-connection.ts'
-import type { PendingRequest, Refusal } from './pending-request.ts'
+import type { PendingRequest } from './pending-request.ts'
 import { RequestQueue } from './request-queue.ts'
 import type { Ticker } from './ticker.ts'
 
@@ -156,7 +156,8 @@ export class RequestLane {
     this.#options.counters.retries++
   }
 
-  onRefused(request: PendingRequest<unknown>, { problem, isNodeAtFault }: Refusal): void {
+  /** Sends the request again after a pause. If its node has a `problem`, other nodes are preferred for a while. */
+  onRefused(request: PendingRequest<unknown>, problem: string | undefined): void {
     const { connection } = request
     request.isAnswered = false
     this.#resting.push(request)
@@ -164,7 +165,7 @@ export class RequestLane {
     this.#options.counters.retries++
     if (connection === undefined) return
     this.#leave(request, connection)
-    if (isNodeAtFault) this.#options.connections.suspect(connection, problem)
+    if (problem !== undefined) this.#options.connections.suspect(connection, problem)
   }
 
   #hasRoom(bytes: number): boolean {
