@@ -12,8 +12,8 @@ import type { RequestSubject } from './refusals.ts'
 
 export interface Call {
   readonly method: string
-  readonly argument: Readonly<Record<string, unknown>>
-  readonly subject: RequestSubject
+  /** Keys whose value is undefined are not sent. */
+  readonly argument: Readonly<Record<string, unknown>> & RequestSubject
   /** Whether running the call twice has the same effect as running it once. */
   readonly isRepeatable: boolean
   /** Whether any node may answer, even one that does not serve linearizable reads. */
@@ -29,7 +29,7 @@ export class CallRequest extends PendingRequest<string> {
 
   /** @throws InvalidArgumentError */
   constructor(call: Call, signal: AbortSignal | undefined) {
-    super({ subject: call.subject, signal })
+    super({ subject: call.argument, signal })
     this.#call = call
     this.#argument = toJson(call.argument, `the argument of ${call.method}`)
   }

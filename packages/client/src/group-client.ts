@@ -64,11 +64,7 @@ export class GroupClient implements ConsumerGroups {
     const filter = toFilter(rest['filter'])
     const start = from === 'end' ? from : toPlace(from, 'from')
     if (filter !== undefined) this.#codec.upcasting.requireToday(filter)
-    const given = {
-      ...rest,
-      ...(filter !== undefined && { filter: this.#codec.upcasting.widen(filter) }),
-      ...(start !== undefined && { from: start }),
-    }
+    const given = { ...rest, filter: filter && this.#codec.upcasting.widen(filter), from: start }
     const status = await this.#askGroup('putGroup', group, { definition: given }, true, signal)
     this.#filters.set(group, filter)
     return toStatus(JSON.parse(status) as shared.GroupStatus)
@@ -79,7 +75,7 @@ export class GroupClient implements ConsumerGroups {
   }
 
   async list({ signal }: SignalOption = {}): Promise<readonly GroupSummary[]> {
-    const json = await this.#ask({ method: 'listGroups', argument: {}, subject: {}, isRepeatable: true }, signal)
+    const json = await this.#ask({ method: 'listGroups', argument: {}, isRepeatable: true }, signal)
     return (JSON.parse(json) as readonly shared.GroupSummary[]).map(toSummary)
   }
 
@@ -99,7 +95,7 @@ export class GroupClient implements ConsumerGroups {
     options: { readonly positions?: readonly bigint[]; readonly signal?: AbortSignal } = {},
   ): Promise<{ readonly replayed: number }> {
     const positions = options.positions && toArray(options.positions, 'positions').map((position) => toPlace(position, 'a position'))
-    const json = await this.#askGroup('replayParked', group, positions === undefined ? {} : { positions }, false, options.signal)
+    const json = await this.#askGroup('replayParked', group, { positions }, false, options.signal)
     return { replayed: (JSON.parse(json) as { readonly replayed: number }).replayed }
   }
 
@@ -131,7 +127,7 @@ export class GroupClient implements ConsumerGroups {
   ): AsyncGenerator<ParkedEvent, undefined, undefined> {
     let behind = after
     for (let left = limit; left > 0;) {
-      const argument = { ...(behind !== undefined && { after: behind }), limit: Math.min(left, parkedPageEvents) }
+      const argument = { after: behind, limit: Math.min(left, parkedPageEvents) }
       const page = parseJsonExactly(
         await this.#askGroup('parkedEvents', group, argument, true, signal),
       ) as readonly shared.ParkedEvent<EventJson>[]
@@ -155,7 +151,7 @@ export class GroupClient implements ConsumerGroups {
     isRepeatable: boolean,
     signal: AbortSignal | undefined,
   ): Promise<string> {
-    return this.#ask({ method, argument: { group: toName(group, 'a group'), ...argument }, subject: { group }, isRepeatable }, signal)
+    return this.#ask({ method, argument: { group: toName(group, 'a group'), ...argument }, isRepeatable }, signal)
   }
 }
 

@@ -34,35 +34,28 @@ export abstract class StreamCalls {
   protected abstract ask(call: Call, signal: AbortSignal | undefined): Promise<string>
 
   async streamInfo(stream: string, options: StreamInfoOptions = {}): Promise<StreamInfo> {
-    toStream(stream)
-    const consistency = toChoice(options.consistency, 'consistency', ['linearizable', 'local'])
-    const atLeast = toPlace(options.atLeast, 'atLeast')
-    const argument = { stream, consistency, ...(atLeast !== undefined && { atLeast }) }
-    const call = { method: 'streamInfo', argument, subject: { stream }, isRepeatable: true, isLocal: consistency === 'local' }
-    const { lastEvent, ...json } = parseJsonExactly(await this.ask(call, options.signal)) as shared.StreamInfo<EventJson | null>
+    const argument = { stream: toStream(stream), atLeast: toPlace(options.atLeast, 'atLeast') }
+    const answer = await this.#read('streamInfo', argument, options)
+    const { lastEvent, ...json } = parseJsonExactly(answer) as shared.StreamInfo<EventJson | null>
     return {
       stream,
       firstRevision: BigInt(json.firstRevision),
       lastRevision: BigInt(json.lastRevision),
       length: json.length,
-      lastEvent: lastEvent === undefined || lastEvent === null ? undefined : (await this.codec.decodeJson(lastEvent)).at(-1),
+      lastEvent: lastEvent ? (await this.codec.decodeJson(lastEvent)).at(-1) : undefined,
     }
   }
 
   async listStreams(options: ListStreamsOptions = {}): Promise<StreamPage> {
     const { prefix, order, cursor, limit } = options
-    const consistency = toChoice(options.consistency, 'consistency', ['linearizable', 'local'])
-    const atLeast = toPlace(options.atLeast, 'atLeast')
     const argument = {
-      ...(prefix !== undefined && { prefix: toText(prefix, 'prefix') }),
-      ...(order !== undefined && { order: toChoice(order, 'order', streamOrders) }),
-      ...(cursor !== undefined && { cursor: toText(cursor, 'cursor') }),
+      prefix: prefix === undefined ? undefined : toText(prefix, 'prefix'),
+      order: order === undefined ? undefined : toChoice(order, 'order', streamOrders),
+      cursor: cursor === undefined ? undefined : toText(cursor, 'cursor'),
       limit: toLimit(limit ?? listedStreamsDefault),
-      consistency,
-      ...(atLeast !== undefined && { atLeast }),
+      atLeast: toPlace(options.atLeast, 'atLeast'),
     }
-    const call = { method: 'listStreams', argument, subject: {}, isRepeatable: true, isLocal: consistency === 'local' }
-    const { streams, ...rest } = JSON.parse(await this.ask(call, options.signal)) as shared.StreamPage<string>
+    const { streams, ...rest } = JSON.parse(await this.#read('listStreams', argument, options)) as shared.StreamPage<string>
     return {
       streams: streams.map(({ stream, revision, position, recordedAt }) => ({
         stream,
@@ -75,16 +68,7 @@ export abstract class StreamCalls {
   }
 
   async streamMetadata(stream: string, options: MetadataOptions = {}): Promise<StreamMetadataState> {
-    toStream(stream)
-    const consistency = toChoice(options.consistency, 'consistency', ['linearizable', 'local'])
-    const call = {
-      method: 'streamMetadata',
-      argument: { stream, consistency },
-      subject: { stream },
-      isRepeatable: true,
-      isLocal: consistency === 'local',
-    }
-    return toMetadataState(await this.ask(call, options.signal))
+    return toMetadataState(await this.#read('streamMetadata', { stream: toStream(stream) }, options))
   }
 
   async setStreamMetadata(
@@ -92,33 +76,34 @@ export abstract class StreamCalls {
     metadata: StreamMetadata,
     { signal }: { readonly signal?: AbortSignal } = {},
   ): Promise<StreamMetadataState> {
-    toStream(stream)
     const { maxCount, maxAgeSeconds, truncateBefore, custom, ...rest } = toObject(metadata, 'metadata', '{ maxCount: 100 }')
     requireNothingElse(rest, 'metadata', 'maxCount, maxAgeSeconds, truncateBefore and custom')
-    const before = toPlace(truncateBefore, 'truncateBefore')
-    const given = {
-      ...(maxCount !== undefined && { maxCount }),
-      ...(maxAgeSeconds !== undefined && { maxAgeSeconds }),
-      ...(before !== undefined && { truncateBefore: before }),
-      ...(custom !== undefined && { custom }),
-    }
-    const argument = { stream, metadata: given }
-    return toMetadataState(await this.ask({ method: 'setStreamMetadata', argument, subject: { stream }, isRepeatable: false }, signal))
+    const given = { maxCount, maxAgeSeconds, truncateBefore: toPlace(truncateBefore, 'truncateBefore'), custom }
+    return this.#change('setStreamMetadata', stream, { metadata: given }, signal)
   }
 
   async forgetSubject(subject: string, { signal }: { readonly signal?: AbortSignal } = {}): Promise<ForgottenSubject> {
     if (toText(subject, 'subject') === '') throw new InvalidArgumentError('subject must not be empty')
-    const call = { method: 'forgetSubject', argument: { subject }, subject: {}, isRepeatable: true }
+    const call = { method: 'forgetSubject', argument: { subject }, isRepeatable: true }
     const { position } = JSON.parse(await this.ask(call, signal)) as { readonly position: number }
     return { subject, position: BigInt(position) }
   }
 
   async deleteStream(stream: string, options: DeleteStreamOptions = {}): Promise<StreamMetadataState> {
-    toStream(stream)
-    const expected = toExpected(options.expected)
-    const argument = { stream, ...(options.isHard === true && { hard: true }), expected }
-    const call = { method: 'deleteStream', argument, subject: { stream }, isRepeatable: false }
-    return toMetadataState(await this.ask(call, options.signal))
+    const argument = { ...(options.isHard === true && { hard: true }), expected: toExpected(options.expected) }
+    return this.#change('deleteStream', stream, argument, options.signal)
+  }
+
+  /** Makes a call that changes nothing, with the consistency that the caller chose. */
+  #read(method: string, argument: Call['argument'], options: MetadataOptions): Promise<string> {
+    const consistency = toChoice(options.consistency, 'consistency', ['linearizable', 'local'])
+    const isLocal = consistency === 'local'
+    return this.ask({ method, argument: { ...argument, consistency }, isRepeatable: true, isLocal }, options.signal)
+  }
+
+  /** Makes a call that changes a stream. Such a call is sent only once. */
+  async #change(method: string, stream: string, argument: Call['argument'], signal: AbortSignal | undefined): Promise<StreamMetadataState> {
+    return toMetadataState(await this.ask({ method, argument: { stream: toStream(stream), ...argument }, isRepeatable: false }, signal))
   }
 }
 
