@@ -104,66 +104,44 @@ export interface DecisionStore {
 const restMillisecondsMin = 10
 const restMillisecondsMax = 1000
 
-export async function decideOnStream<S>(
+/** Decides on a stream if `source` is a name, and otherwise on a query. `decider` must be of the matching kind. */
+export async function runDecision<S>(
   store: DecisionStore,
-  stream: string,
-  { initialState, evolve, decide }: StreamDecider<S>,
-  options: DecideOptions,
-): Promise<Decided<S>> {
-  return attempt(store, options, async (ids) => {
-    const folding = new Folding({ initialState, evolve }, ids)
-    const revision = await readStream(store, stream, folding, options.signal)
-    if (folding.former.length > 0) return folding.repeat()
-    const { visible } = folding
-    const decided = toList(await decide(folding.state))
-    if (decided.length === 0) return folding.end()
-    const events = ids === undefined ? decided : ids.give(decided)
-    const writes = [{ stream, events, expected: revision ?? ('noStream' as const) }]
-    return folding.end(await store.append({ writes, visible }, options.signal))
-  })
-}
-
-export async function decideOnQuery<S>(
-  store: DecisionStore,
-  query: EventQuery,
-  { initialState, evolve, decide }: QueryDecider<S>,
-  options: DecideOptions,
-): Promise<Decided<S>> {
-  return attempt(store, options, async (ids) => {
-    const folding = new Folding({ initialState, evolve }, ids)
-    const after = await store.readQuery(query, folding.take, options.signal)
-    if (folding.former.length > 0) return folding.repeat()
-    const { visible } = folding
-    const decided = toList(await decide(folding.state))
-    if (decided.length === 0) return folding.end()
-    const writes = ids === undefined ? decided : withIds(decided, ids, query)
-    const condition = { failIfEventsMatch: query, after }
-    const { appended, events } = await store.append({ writes, condition, visible }, options.signal)
-    return { ...folding.end({ appended, events: events.filter((event) => contentMatches(query, event)) }), events }
-  })
-}
-
-async function attempt<T extends object>(
-  { timeoutMilliseconds }: DecisionStore,
+  source: string | EventQuery,
+  { initialState, evolve, decide }: StreamDecider<S> | QueryDecider<S>,
   { id, attemptsMax, signal }: DecideOptions,
-  once: (ids: DecisionIds | undefined) => Promise<T>,
-): Promise<T & { attempts: number }> {
+): Promise<Decided<S>> {
   if (attemptsMax !== undefined && (!Number.isSafeInteger(attemptsMax) || attemptsMax < 1))
     throw new InvalidArgumentError('attemptsMax must be a positive integer')
   const ids = id === undefined ? undefined : new DecisionIds(id)
-  const end = performance.now() + timeoutMilliseconds
+  const isStream = typeof source === 'string'
+  const end = performance.now() + store.timeoutMilliseconds
   for (let attempts = 1; ; attempts++) {
-    try {
-      return { ...(await once(ids)), attempts }
-    } catch (error) {
+    const folding = new Folding({ initialState, evolve }, ids)
+    // This is the last revision of the stream, or the last position that the query has considered.
+    const last = await (isStream ? readStream(store, source, folding, signal) : store.readQuery(source, folding.take, signal))
+    if (folding.former.length > 0) return { ...folding.repeat(), attempts }
+    // The list holds events if the source is a stream, and writes if it is a query.
+    const decided = toList<object>(await decide(folding.state)) as readonly (NewEvent & StreamWrite)[]
+    if (decided.length === 0) return { state: folding.state, events: [], appended: undefined, attempts }
+    const request = isStream
+      ? { writes: [{ stream: source, events: ids?.give(decided) ?? decided, expected: last ?? ('noStream' as const) }] }
+      : { writes: withIds(decided, ids, source), condition: { failIfEventsMatch: source, after: last! } }
+    // Only a conflict of this append leads to another attempt. The caller's functions may throw the same errors.
+    const result = await store.append({ ...request, visible: folding.visible }, signal).catch((error: unknown) => {
       if (!isConflict(error)) throw error
       if (attempts === attemptsMax || performance.now() > end) throw new TooManyConflictsError(attempts, error)
+    })
+    if (result !== undefined) {
+      for (const event of result.events) if (isStream || contentMatches(source, event)) folding.take(event)
+      return { state: folding.state, ...result, attempts }
     }
     await pause(Math.random() * Math.min(restMillisecondsMin * 2 ** attempts, restMillisecondsMax), signal)
   }
 }
 
-function withIds(writes: readonly StreamWrite[], ids: DecisionIds, query: EventQuery): readonly StreamWrite[] {
+function withIds(writes: readonly StreamWrite[], ids: DecisionIds | undefined, query: EventQuery): readonly StreamWrite[] {
+  if (ids === undefined) return writes
   const identified = writes.map((write) => ({ ...write, events: ids.give(toList(write.events)) }))
   const isFound = identified.some(({ events }) =>
     events.some(({ type, tags = [], subject }) => contentMatches(query, { type, tags: subject === undefined ? tags : [subject, ...tags] })),
@@ -207,12 +185,6 @@ class Folding<S> {
    */
   get visible(): readonly EventPlace[] {
     return [...this.#first.values()]
-  }
-
-  /** Applies the events of the decision to the state, and returns the result. */
-  end({ appended, events }: Partial<AppendedEvents> = {}): Omit<Decided<S>, 'attempts'> {
-    for (const event of events ?? []) this.take(event)
-    return { state: this.state, events: events ?? [], appended }
   }
 
   /** Returns the result of the earlier decision with the same id, together with the current state. */

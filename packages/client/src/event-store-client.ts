@@ -23,7 +23,7 @@ import { ClientReads } from './client-reads.ts'
 import { zeroCounters, type ClientStatus } from './client-status.ts'
 import { ClusterConnections, type ClusterConnectionsOptions } from './cluster-connections.ts'
 import type { ConsumerGroups } from './consumer-groups.ts'
-import { decideOnQuery, decideOnStream, type Decided, type DecideOptions, type QueryDecider, type StreamDecider } from './decision.ts'
+import { runDecision, type Decided, type DecideOptions, type QueryDecider, type StreamDecider } from './decision.ts'
 import type { EventCodec } from './event-codec.ts'
 import { EventSubscription } from './event-subscription.ts'
 import type { NewEvent, RecordedEvent } from './event-types.ts'
@@ -144,12 +144,7 @@ export class EventStoreClient extends StreamCalls implements Client {
       readStream: this.#reads.readStream.bind(this.#reads),
       readQuery: this.#reads.readQuery.bind(this.#reads),
     }
-    // The casts are safe, because the overloads guarantee that `decider` matches the kind of `source`.
-    return withCorrelation(() =>
-      typeof source === 'string'
-        ? decideOnStream(store, source, decider as StreamDecider<S>, options)
-        : decideOnQuery(store, source, decider as QueryDecider<S>, options),
-    )
+    return withCorrelation(() => runDecision(store, source, decider, options))
   }
 
   readStream(stream: string, options: ReadOptions = {}): AsyncIterable<RecordedEvent> {

@@ -73,6 +73,22 @@ describe('decisions on a stream', { concurrent: true }, () => {
     expect(nodes[0].messages('append')).toEqual([])
   })
 
+  it('pass on a conflict that the caller’s own functions throw, and do not start again', async ({ world }) => {
+    const nodes = await world.nodes(1)
+    const client = world.client(nodes) as Client<SeatEvent>
+    const opened = { type: 'Opened', data: { seats: 1 } } as const
+    const nested = async (): Promise<undefined> => void (await client.append('other', opened, { expected: 7n }))
+    const error = await rejection(client.decide('s', { ...seats, decide: nested }, { attemptsMax: 2 }))
+    expect(error).toBeInstanceOf(WrongExpectedRevisionError)
+    expect(nodes[0].messages('append')).toHaveLength(1)
+    // `evolve` also gets the new events, after they were stored.
+    const evolve = (): number => {
+      throw error
+    }
+    expect(await rejection(client.decide('s', { ...seats, evolve, decide: () => opened }, { attemptsMax: 2 }))).toBe(error)
+    expect(nodes[0].store.events).toHaveLength(1)
+  })
+
   it('give up after the maximum number of attempts, and say what to do', async ({ world }) => {
     const client = world.client(await world.nodes(1)) as Client<SeatEvent>
     await client.append('s', { type: 'Opened', data: { seats: 9 } })
