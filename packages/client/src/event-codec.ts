@@ -167,7 +167,9 @@ function toRecord(event: GivenEvent, index: number, added: AddedMetadata | undef
   const metadata = mergeMetadata(event.metadata, added)
   if (typeof type !== 'string' || type === '') throw new InvalidArgumentError(`event ${index}: type must be a non-empty string`)
   const idBytes = id === undefined ? drawUuid() : typeof id === 'string' ? parseUuid(id) : undefined
-  if (idBytes === undefined) throw new InvalidArgumentError(`event ${index}: id must be a UUID, not ${JSON.stringify(id)}`)
+  // A node replaces an id of zeros with a random one, so it would not recognise a retry.
+  if (!idBytes?.some((byte) => byte !== 0))
+    throw new InvalidArgumentError(`event ${index}: id must be a UUID that is not all zeros, not ${JSON.stringify(id)}`)
   if (tags !== undefined && !(Array.isArray(tags) && tags.every((tag) => typeof tag === 'string'))) {
     throw new InvalidArgumentError(`event ${index}: tags must be a list of strings`)
   }

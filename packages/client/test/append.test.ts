@@ -113,6 +113,8 @@ describe('append', () => {
       [{ type: 'T', data: 1, tags: ['\udc00'] }, /event 0: its type and tags/],
       [{ type: 'T', data: 1, tags: 'x' }, /event 0: tags/],
       [{ type: 'T', data: 1, id: '17' }, /event 0: id must be a UUID/],
+      // A node would replace this id, and so store the event again after a retry.
+      [{ type: 'T', data: 1, id: '00000000-0000-0000-0000-000000000000' }, /event 0: id must be a UUID that is not all zeros/],
       [[], /at least one event/],
       [null, /event 0 must be an object/],
       // JavaScript allows a list with a hole, which `map` would skip.
