@@ -1,7 +1,7 @@
 /**
  * Checks the caller's arguments at run time, because some callers use plain JavaScript. Each function throws an
- * InvalidArgumentError that says what is allowed. Queries and filters that are too large for a message are refused with
- * a TooLargeError.
+ * InvalidArgumentError that says what is allowed. Names, queries and filters that are too large for a message are
+ * refused with a TooLargeError.
  */
 import { entriesMax, parseCheckpoint, type Start } from '@synod/client-protocol'
 import {
@@ -15,6 +15,7 @@ import {
   type StreamCheck,
 } from '@synod/event-record'
 import { InvalidArgumentError, TooLargeError } from './client-error.ts'
+import { messageBytesMax } from './node-connection.ts'
 
 export function toStream(stream: unknown): string {
   return toName(stream, 'a stream')
@@ -102,6 +103,7 @@ export function toFilter(filter: unknown): EventFilter | undefined {
   requireNothingElse(rest, 'filter', 'items, prefixes and categories')
   const parts = { items: toItems(items), prefixes: toTexts(prefixes, 'prefixes'), categories: toTexts(categories, 'categories') }
   requireFewEntries('filter', [parts.prefixes, parts.categories], parts.items)
+  requireFewBytes('the filter', 3 * JSON.stringify(parts).length)
   return {
     ...(parts.items !== undefined && { items: parts.items }),
     ...(parts.prefixes !== undefined && { prefixes: parts.prefixes }),
@@ -134,10 +136,12 @@ export function toVisible(visible: unknown): readonly EventPlace[] {
   })
 }
 
-/** Checks the name of a group or a consumer. */
+/** Checks the name of a stream, a group or a consumer. */
 export function toName(given: unknown, thing: string): string {
-  if (typeof given === 'string' && given !== '' && given.isWellFormed()) return given
-  throw new InvalidArgumentError(`the name of ${thing} must be a non-empty, well-formed string, not ${show(given)}`)
+  if (typeof given !== 'string' || given === '' || !given.isWellFormed())
+    throw new InvalidArgumentError(`the name of ${thing} must be a non-empty, well-formed string, not ${show(given)}`)
+  requireFewBytes('the name', 3 * given.length)
+  return given
 }
 
 /** Checks a string argument. The empty string is allowed. */
@@ -188,6 +192,16 @@ export function requireFewEntries(
   for (const { types = [], tags = [] } of items) entries += types.length + tags.length
   if (entries > entriesMax)
     throw new TooLargeError(`the ${what} has ${entries} entries in its lists, but a message holds at most ${entriesMax}: split it`)
+}
+
+/**
+ * Throws if something may be too large for a message, for the same reason as `requireFewEntries`. `bytes` is an upper
+ * bound: a text takes at most 3 bytes for each UTF-16 unit.
+ * @throws TooLargeError
+ */
+export function requireFewBytes(what: string, bytes: number): void {
+  if (bytes > messageBytesMax)
+    throw new TooLargeError(`${what} has up to ${bytes} bytes, but a message holds at most ${messageBytesMax}: make it smaller`)
 }
 
 function toTexts(texts: unknown, name: string): readonly string[] | undefined {

@@ -4,6 +4,7 @@
  * client has done since.
  */
 import type { ClientMessage } from '@synod/client-protocol'
+import { requireFewBytes } from './arguments.ts'
 import { BusyError, ProtocolViolationError, UnavailableError, type ClientError } from './client-error.ts'
 import { toJson } from './json.ts'
 import type { AnswerMessage } from './node-connection.ts'
@@ -27,11 +28,13 @@ export class CallRequest extends PendingRequest<string> {
   readonly #call: Call
   readonly #argument: string
 
-  /** @throws InvalidArgumentError */
+  /** @throws InvalidArgumentError, TooLargeError */
   constructor(call: Call, signal: AbortSignal | undefined) {
     super({ subject: call.argument, signal })
     this.#call = call
-    this.#argument = toJson(call.argument, `the argument of ${call.method}`)
+    const what = `the argument of ${call.method}`
+    this.#argument = toJson(call.argument, what)
+    requireFewBytes(what, 3 * this.#argument.length)
   }
 
   message(request: number): ClientMessage {

@@ -3,6 +3,7 @@ import type { StoredRecord } from '@synod/client-protocol'
 import type { Bytes } from '@synod/codec'
 import { stampRecord } from '@synod/event-record'
 import {
+  requireFewBytes,
   requireFewEntries,
   requireNothingElse,
   toArray,
@@ -14,13 +15,12 @@ import {
   toVisible,
 } from './arguments.ts'
 import type { AppendOptions, AppendRequest } from './client.ts'
-import { ClientClosedError, ConditionFailedError, InvalidArgumentError, TooLargeError } from './client-error.ts'
+import { ClientClosedError, ConditionFailedError, InvalidArgumentError } from './client-error.ts'
 import type { ClientReads } from './client-reads.ts'
 import type { ClientCounters } from './client-status.ts'
 import type { AppendedEvents } from './decision.ts'
 import type { EventCodec } from './event-codec.ts'
 import type { NewEvent, RecordedEvent } from './event-types.ts'
-import { messageBytesMax } from './node-connection.ts'
 import { hasTelemetry } from './observe-operation.ts'
 import { PendingAppend, type AppendMessage } from './pending-append.ts'
 import type { PendingRequest } from './pending-request.ts'
@@ -130,8 +130,7 @@ export class ClientAppends {
     const { writes, checks, condition, visible } = message
     const lists = [writes, checks, visible, ...writes.map(({ records }) => records)]
     requireFewEntries('append', lists, condition?.failIfEventsMatch.items)
-    if (bytes > messageBytesMax)
-      throw new TooLargeError(`the append has ${bytes} bytes, but a message holds at most ${messageBytesMax}: split it`)
+    requireFewBytes('the append', bytes)
     const request = new PendingAppend(message, { bytes, signal }, this.#context.counters)
     // The signal may have aborted, or the client may have been closed, while an asynchronous schema check was running.
     if (signal?.aborted) request.fail(signal.reason)

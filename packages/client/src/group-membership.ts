@@ -60,6 +60,8 @@ export interface WaitingDelivery {
 const leaveTicksMax = 2000 / tickMilliseconds
 /** The maximum number of positions in one acknowledge message. If there are more, they are sent in several messages. */
 const acknowledgedAtOnceMax = 4096
+/** A longer reason of a rejection is cut off, so that it always fits into a message. Nodes keep even less of it. */
+const reasonLengthMax = 1024
 
 export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
   readonly #options: MembershipOptions
@@ -295,7 +297,8 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
     }
     if (this.#term !== term) return
     if (rejection !== 'retry') this.#answer(position)
-    this.send((request) => ({ kind: 'reject', request, generation: term.generation, position, rejection, reason: reason.toWellFormed() }))
+    const short = reason.slice(0, reasonLengthMax).toWellFormed()
+    this.send((request) => ({ kind: 'reject', request, generation: term.generation, position, rejection, reason: short }))
   }
 
   #onOutcome(generation: number, position: number, isSettled: boolean): void {

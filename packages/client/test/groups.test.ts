@@ -7,6 +7,7 @@ import {
   InvalidArgumentError,
   ProtocolViolationError,
   SchemaError,
+  TooLargeError,
   UnavailableError,
   type GroupDelivery,
 } from '@synod/client'
@@ -171,6 +172,17 @@ describe('calls', { concurrent: true }, () => {
     expect(nodes[0].received).toEqual([])
   })
 
+  it('are refused like reads if they do not fit into a message, which would close the shared connection', async ({ world }) => {
+    const nodes = await world.nodes(1)
+    const client = world.client(nodes, { readTimeout: 1000 })
+    const huge = 'x'.repeat(16 * 1024 * 1024)
+    expect(await rejection(client.setStreamMetadata('s', { custom: { huge } }))).toBeInstanceOf(TooLargeError)
+    expect(() => client.readStream(huge)).toThrow(TooLargeError)
+    expect(() => client.subscribe({ filter: { items: [{ tags: [huge] }] } })).toThrow(TooLargeError)
+    expect(() => client.groups.consume(huge)).toThrow(TooLargeError)
+    expect(nodes[0].handshakes).toBe(0)
+  })
+
   it('throw an error for each refusal', async ({ world }) => {
     const nodes = await world.nodes(1)
     const client = world.client(nodes)
@@ -292,6 +304,17 @@ describe('consuming', { concurrent: true }, () => {
     await iterator.return?.()
     await until(() => expect(nodes[0].messages('cancel')).toHaveLength(1))
     expect(await second.ack()).toBe(false)
+  })
+
+  it('shortens the reason of a rejection, so that it always fits into a message', async ({ world }) => {
+    const nodes = await world.nodes(1)
+    const dispatcher = new Dispatcher(nodes[0])
+    const first = world.client(nodes).groups.consume('g')[Symbol.asyncIterator]().next()
+    await dispatcher.assign(1)
+    dispatcher.deliver(1, [1])
+    ;(await first).value!.nack('park', 'x'.repeat(16 * 1024 * 1024))
+    await until(() => expect(dispatcher.rejected).toHaveLength(1))
+    expect(dispatcher.rejected[0]!.reason.length).toBe(1024)
   })
 
   it('drops everything that belongs to an older generation', async ({ world }) => {
