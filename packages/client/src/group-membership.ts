@@ -197,6 +197,8 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
     // acknowledgements.
     if (this.#leaving !== undefined) return
     for (const stored of events) {
+      // An earlier delivery of this event may still be waiting. Its credit must not be lost.
+      this.#drop(stored.position)
       this.#items.set(stored.position, { term, stored })
       this.#bytes += stored.record.length
       if (this.#answered.has(stored.position)) this.#drop(stored.position)

@@ -317,6 +317,24 @@ describe('consuming', { concurrent: true }, () => {
     expect(dispatcher.rejected[0]!.reason.length).toBe(1024)
   })
 
+  it('returns the credit for a waiting event that is delivered again', async ({ world }) => {
+    const nodes = await world.nodes(1)
+    const dispatcher = new Dispatcher(nodes[0])
+    const client = world.client(nodes, { subscriptionBytesMax: 2 })
+    const iterator = client.groups.consume('g')[Symbol.asyncIterator]()
+    const first = iterator.next()
+    await dispatcher.assign(1)
+    dispatcher.deliver(1, [1])
+    await first
+    // A node delivers an event again after each rejection, even if the last delivery is still waiting in the client.
+    for (const attempt of [2, 3]) dispatcher.deliver(1, [1], () => 0, attempt)
+    await until(() => expect(client.status().counters.eventsReceived).toBe(3))
+    const last = (await iterator.next()).value!
+    expect(last.attempt).toBe(3)
+    await last.ack()
+    expect(nodes[0].messages('credit')).toHaveLength(3)
+  })
+
   it('drops everything that belongs to an older generation', async ({ world }) => {
     const nodes = await world.nodes(1)
     const dispatcher = new Dispatcher(nodes[0])
