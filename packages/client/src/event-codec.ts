@@ -12,7 +12,7 @@ import { decodeRecord, drawUuid, encodeRecord, parseUuid, type EventContent, typ
 import { InvalidArgumentError, ProtocolViolationError, SchemaError } from './client-error.ts'
 import type { EventSchemas, RecordedEvent, Upcasters } from './event-types.ts'
 import { EventUpcasting } from './event-upcasting.ts'
-import { toJson } from './json.ts'
+import { isPlainJson, toJson } from './json.ts'
 import type { EventFilter } from './vocabulary.ts'
 import { mergeMetadata, type AddedMetadata } from './with-metadata.ts'
 
@@ -80,7 +80,11 @@ export class EventCodec {
     // running. The spread fills the holes of a sparse array, which `map` would skip.
     const records = [...events].map((event, index) => toRecord(event, index, metadata))
     if (this.#schemas === undefined) return records
-    const checks = checkAll(events, ({ type, data }, index) => this.#check(`event ${index}`, type as string, data, undefined))
+    const checks = checkAll(events, ({ type, data }, index) => {
+      // The schema gets what a reader will get. Otherwise it could accept a Date, and refuse its text at every read.
+      const read = data instanceof Uint8Array || isPlainJson(data) ? data : this.#parseJson(JSON.stringify(data))
+      return this.#check(`event ${index}`, type as string, read, undefined)
+    })
     return checks instanceof Promise ? checks.then(() => records) : records
   }
 

@@ -42,6 +42,16 @@ function requireNothingLost(value: unknown, key?: string | number, isConverted =
   for (const name of Object.keys(value)) requireNothingLost((value as Readonly<Record<string, unknown>>)[name], name)
 }
 
+/**
+ * Whether a value consists only of primitives, lists and plain objects, and is therefore the same after a round trip
+ * through JSON. A Date or an instance of a class is not. `toJson` must have accepted the value.
+ */
+export function isPlainJson(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return true
+  if (Array.isArray(value)) return value.every(isPlainJson)
+  return value.constructor === Object && !('toJSON' in value) && Object.values(value).every(isPlainJson)
+}
+
 function notJson(what: string, key: string | number | undefined): TypeError {
   const place = key === undefined ? '' : typeof key === 'number' ? ` at index ${key} of a list` : ` at ${JSON.stringify(key)}`
   return new TypeError(`${what}${place} is not a JSON value`)

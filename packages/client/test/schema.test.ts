@@ -173,6 +173,26 @@ describe('events declared as schemas', () => {
     expect(raw?.data).toEqual({ seats: 2, opensAt: '2026-12-01T00:00:00Z' })
   })
 
+  it('are checked in the form in which they will be read', async ({ world }) => {
+    const nodes = await world.nodes(1)
+    class Money {
+      readonly cents = 1
+    }
+    const changed = { Dated: z.object({ at: z.array(z.date()) }), Paid: z.instanceof(Money), Coerced: z.coerce.date() }
+    await using client = withSchemas(nodes, { events: changed })
+    const at = new Date('2026-12-01T00:00:00Z')
+    const error = await rejection(client.append('s', { type: 'Dated', data: { at: [at] } }))
+    expect(error).toMatchObject({ code: 'schema_mismatch', issues: [{ path: ['at', 0] }] })
+    expect(await rejection(client.append('s', { type: 'Paid', data: new Money() }))).toBeInstanceOf(SchemaError)
+    await client.append('s', { type: 'Coerced', data: at })
+    expect(await all(client.readStream('s'))).toMatchObject([{ data: at }])
+    // A client whose `parseJson` restores dates can read them.
+    const parseJson = (text: string): unknown => new Date(JSON.parse(text) as string)
+    await using reviving = connect({ nodes: [nodes[0].url], events: { At: z.date() }, parseJson })
+    await reviving.append('t', { type: 'At', data: at })
+    expect(await all(reviving.readStream('t'))).toMatchObject([{ data: at }])
+  })
+
   it('are checked when they are read, and the error contains the place of the event', async ({ world }) => {
     const nodes = await world.nodes(1)
     const open = world.client(nodes)
