@@ -217,7 +217,8 @@ function isPlace(value: bigint): boolean {
   return value >= 0n && value <= BigInt(Number.MAX_SAFE_INTEGER)
 }
 
-function show(value: unknown): string {
+/** Describes a wrong value in an error message. Unlike JSON.stringify, this never throws. */
+export function show(value: unknown): string {
   if (typeof value === 'string') return JSON.stringify(value.slice(0, 64))
   if (typeof value === 'bigint') return `${value}n`
   if (typeof value === 'function') return 'a function'

@@ -9,6 +9,7 @@ import type { StandardSchemaV1 } from '@standard-schema/spec'
 import type { StoredRecord } from '@synod/client-protocol'
 import { decodeText, type Bytes } from '@synod/codec'
 import { decodeRecord, drawUuid, encodeRecord, parseUuid, type EventContent, type EventPlace } from '@synod/event-record'
+import { show } from './arguments.ts'
 import { InvalidArgumentError, ProtocolViolationError, SchemaError } from './client-error.ts'
 import type { EventSchemas, RecordedEvent, Upcasters } from './event-types.ts'
 import { EventUpcasting } from './event-upcasting.ts'
@@ -173,7 +174,7 @@ function toRecord(event: GivenEvent, index: number, added: AddedMetadata | undef
   const idBytes = id === undefined ? drawUuid() : typeof id === 'string' ? parseUuid(id) : undefined
   // A node replaces an id of zeros with a random one, so it would not recognise a retry.
   if (!idBytes?.some((byte) => byte !== 0))
-    throw new InvalidArgumentError(`event ${index}: id must be a UUID that is not all zeros, not ${JSON.stringify(id)}`)
+    throw new InvalidArgumentError(`event ${index}: id must be a UUID that is not all zeros, not ${show(id)}`)
   if (tags !== undefined && !(Array.isArray(tags) && tags.every((tag) => typeof tag === 'string'))) {
     throw new InvalidArgumentError(`event ${index}: tags must be a list of strings`)
   }

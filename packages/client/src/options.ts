@@ -1,3 +1,4 @@
+import { show } from './arguments.ts'
 import { InvalidArgumentError } from './client-error.ts'
 import type { EventSchemas, EventType, Upcasters } from './event-types.ts'
 
@@ -86,7 +87,7 @@ export function toLimits(options: ConnectOptions): ClientLimits {
   for (const name of Object.keys(defaults) as (keyof ClientLimits)[]) {
     const { [name]: value = defaults[name] } = options
     if (!Number.isInteger(value) || value < 1 || value > valueMax) {
-      throw new InvalidArgumentError(`${name} must be an integer from 1 to ${valueMax}, not ${JSON.stringify(value)}`)
+      throw new InvalidArgumentError(`${name} must be an integer from 1 to ${valueMax}, not ${show(value)}`)
     }
     limits[name] = value
   }

@@ -113,6 +113,7 @@ describe('append', () => {
       [{ type: 'T', data: 1, tags: ['\udc00'] }, /event 0: its type and tags/],
       [{ type: 'T', data: 1, tags: 'x' }, /event 0: tags/],
       [{ type: 'T', data: 1, id: '17' }, /event 0: id must be a UUID/],
+      [{ type: 'T', data: 1, id: 17n }, /event 0: id must be a UUID.*, not 17n/],
       // A node would replace this id, and so store the event again after a retry.
       [{ type: 'T', data: 1, id: '00000000-0000-0000-0000-000000000000' }, /event 0: id must be a UUID that is not all zeros/],
       [[], /at least one event/],
@@ -241,6 +242,10 @@ describe('append', () => {
 })
 
 describe('connect', () => {
+  it('refuses a limit that is a bigint', () => {
+    expect(() => connect({ nodes: ['http://127.0.0.1:1'], appendTimeout: 5n as never })).toThrow(InvalidArgumentError)
+  })
+
   it.each([
     [{ nodes: [] }, /nodes/],
     [{ nodes: ['127.0.0.1:2113'] }, /http or https URL/],
