@@ -12,7 +12,7 @@
  * with a new token if there is one. Requests fail only when no node accepts the client's token any more.
  */
 import { AddressBook, type Address } from './address-book.ts'
-import type { ClientCounters, ConnectionStatus } from './client-status.ts'
+import type { ClientCounters, ClientStatus } from './client-status.ts'
 import { NodeConnection, type ConnectionOwner, type ConnectionRequest, type Topology } from './node-connection.ts'
 import { restTicks, restTicksMax, tickMilliseconds, type Ticker } from './ticker.ts'
 
@@ -80,18 +80,6 @@ export class ClusterConnections implements ConnectionOwner {
     this.#addresses = new AddressBook(options.nodes)
   }
 
-  get cluster(): string | undefined {
-    return this.#cluster
-  }
-
-  get leader(): string | undefined {
-    return this.#leader
-  }
-
-  get lastProblem(): string | undefined {
-    return this.#lastProblem
-  }
-
   /** Describes the last problem. The text is added to the end of the error message when a request times out. */
   get why(): string {
     return this.#lastProblem === undefined ? '' : ` (last problem: ${this.#lastProblem})`
@@ -157,8 +145,8 @@ export class ClusterConnections implements ConnectionOwner {
     for (const connection of this.#addresses.connections()) connection.close()
   }
 
-  describe(): readonly ConnectionStatus[] {
-    return this.#addresses.connections().map((connection) => ({
+  status(): Pick<ClientStatus, 'cluster' | 'leader' | 'connections' | 'lastProblem'> {
+    const connections = this.#addresses.connections().map((connection) => ({
       url: connection.url,
       node: connection.topology?.node,
       state: connection.isOpen ? ('open' as const) : ('connecting' as const),
@@ -166,6 +154,7 @@ export class ClusterConnections implements ConnectionOwner {
       isLeader: this.#isLeader(connection),
       openRequests: connection.openRequests,
     }))
+    return { cluster: this.#cluster, leader: this.#leader, connections, lastProblem: this.#lastProblem }
   }
 
   onTopology(connection: NodeConnection, topology: Topology, before: Topology | undefined): void {

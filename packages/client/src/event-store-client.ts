@@ -174,14 +174,11 @@ export class EventStoreClient extends StreamCalls implements Client {
   status(): ClientStatus {
     return {
       isClosed: this.#closing !== undefined,
-      cluster: this.#connections.cluster,
-      leader: this.#connections.leader,
-      connections: this.#connections.describe(),
+      ...this.#connections.status(),
       appendsInFlight: this.#appendLane.inFlight,
       appendBytesInFlight: this.#appendLane.bytesInFlight,
       appendsWaiting: this.#appendLane.open - this.#appendLane.inFlight,
       subscriptions: this.#active.size,
-      lastProblem: this.#connections.lastProblem,
       counters: { ...this.#counters },
     }
   }

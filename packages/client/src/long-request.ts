@@ -129,7 +129,7 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
     this.#dropItems()
     const said = this.#isOver ? undefined : this.onReturn()
     if (said !== undefined) await said
-    this.finish(undefined)
+    this.#finish(undefined)
     return { done: true, value: undefined }
   }
 
@@ -137,7 +137,7 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
   fail(error: unknown): void {
     if (this.#isOver) return
     this.#dropItems()
-    this.finish({ error })
+    this.#finish({ error })
   }
 
   /** Retries at once instead of waiting out the pause after a refusal. */
@@ -228,14 +228,14 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
    * violation, and then the error.
    */
   protected violate(what: string): void {
-    this.finish({ error: new ProtocolViolationError(`${this.#connection?.url}: ${what}; start again after the last event you received`) })
+    this.#finish({ error: new ProtocolViolationError(`${this.#connection?.url}: ${what}; start again after the last event you received`) })
   }
 
   /**
    * Ends the request. The reader can still take the buffered items, and then gets the error in `failure`, if there is
    * one.
    */
-  protected finish(failure: { readonly error: unknown } | undefined): void {
+  #finish(failure: { readonly error: unknown } | undefined): void {
     if (this.#isOver) return
     this.#isOver = true
     this.#failure = failure
@@ -274,7 +274,7 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
   /** Ends the request with an error when `open` has failed to convert an item. Returns the error. */
   #cannotOpen(error: unknown): unknown {
     this.#dropItems()
-    this.finish(undefined)
+    this.#finish(undefined)
     return error
   }
 
@@ -304,8 +304,7 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
     const connection = this.#connection
     if (!isRetryable(refused.code)) return this.fail(toClientError(refused, this.#options.subject))
     connection?.release(this.#number)
-    this.#connection = undefined
-    this.onUnplaced()
+    this.onLost()
     // After the first refusal, try another node at once. After each further refusal, wait longer.
     if (this.#rests++ > 0) this.#restsUntil = this.context.ticker.now + restTicks(this.#rests)
     if (connection !== undefined) this.context.connections.suspect(connection, `${refused.code}: ${refused.message}`)
@@ -317,7 +316,6 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
     this.onLeave()
     this.#connection.release(this.#number)
     this.#connection.send({ kind: 'cancel', request: this.#number })
-    this.#connection = undefined
-    this.onUnplaced()
+    this.onLost()
   }
 }

@@ -56,25 +56,25 @@ export function isRetryable(code: string): boolean {
 }
 
 /** Converts a refusal to an error. The refusal's code must be one that is not retryable. */
-export function toClientError(refused: RefusedMessage, { stream, group }: RequestSubject): ClientError {
-  const { code, message } = refused
+export function toClientError({ code, message, details }: RefusedMessage, { stream, group }: RequestSubject): ClientError {
   if (Object.hasOwn(errors, code)) return new errors[code as keyof typeof errors](message)
   if (code === 'stream_not_found' && stream !== undefined) return new StreamNotFoundError(stream)
   if (code === 'group_not_found' && group !== undefined) return new GroupNotFoundError(group)
-  const conflict = code === 'wrong_expected_revision' || code === 'condition_failed' ? toConflict(detailsOf(refused)) : undefined
+  const conflict = code === 'wrong_expected_revision' || code === 'condition_failed' ? toConflict(details) : undefined
   return conflict ?? new ProtocolViolationError(`a node refused a request with ${code}, which has no meaning there: ${message}`)
-}
-
-interface ConflictDetails {
-  readonly violations?: unknown
 }
 
 /**
  * Converts the details of a conflict to an error. Returns undefined if they are incomplete, in which case the caller
  * reports a protocol violation.
  */
-function toConflict(details: ConflictDetails): ClientError | undefined {
-  const violations = Array.isArray(details.violations) ? details.violations.map(toViolation) : []
+function toConflict(details: string): ClientError | undefined {
+  let violations: readonly (AppendViolation | undefined)[]
+  try {
+    violations = (JSON.parse(details) as { readonly violations: readonly Readonly<Record<string, unknown>>[] }).violations.map(toViolation)
+  } catch {
+    return undefined // the details are not JSON, or have no list of objects
+  }
   if (!violations.every((violation) => violation !== undefined)) return undefined
   const revision = violations.find((violation) => violation.kind === 'revision')
   if (revision !== undefined) return new WrongExpectedRevisionError(revision.stream, revision.expected, revision.actual, violations)
@@ -82,24 +82,10 @@ function toConflict(details: ConflictDetails): ClientError | undefined {
   return condition && new ConditionFailedError(condition.position)
 }
 
-function toViolation(given: unknown): AppendViolation | undefined {
-  const { kind, stream, expected, actual, position } = (given ?? {}) as Readonly<Record<string, unknown>>
+function toViolation({ kind, stream, expected, actual, position }: Readonly<Record<string, unknown>>): AppendViolation | undefined {
   if (kind === 'condition' && Number.isSafeInteger(position)) return { kind, position: BigInt(position as number) }
-  const found = actualOf(actual)
+  const found = Number.isSafeInteger(actual) ? BigInt(actual as number) : actual === 'noStream' ? actual : undefined
   const wanted = Number.isSafeInteger(expected) ? BigInt(expected as number) : expectedWords.find((word) => word === expected)
   if (kind !== 'revision' || typeof stream !== 'string' || found === undefined || wanted === undefined) return undefined
   return { kind, stream, expected: wanted, actual: found }
-}
-
-function actualOf(actual: unknown): bigint | 'noStream' | undefined {
-  if (actual === 'noStream') return actual
-  return Number.isSafeInteger(actual) ? BigInt(actual as number) : undefined
-}
-
-function detailsOf({ details }: RefusedMessage): ConflictDetails {
-  try {
-    return (JSON.parse(details) as ConflictDetails | null) ?? {}
-  } catch {
-    return {} // the caller reports a protocol violation
-  }
 }
