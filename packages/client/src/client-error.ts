@@ -5,7 +5,7 @@
  * Fields that a constructor sets are marked `declare`, so that they add no code to a browser bundle.
  */
 import type { StandardSchemaV1 } from '@standard-schema/spec'
-import type { RefusalCode } from '@synod/event-record'
+import { describeConflict, type RefusalCode } from '@synod/event-record'
 import type { AppendViolation, EventPlace, Expected } from './vocabulary.ts'
 
 export type ClientErrorCode =
@@ -37,7 +37,7 @@ export class WrongExpectedRevisionError extends ClientError {
   constructor(stream: string, expected: Expected, actual: bigint | 'noStream', violations?: readonly AppendViolation[]) {
     const others = (violations?.length ?? 1) - 1
     const more = others === 0 ? '' : ` (and ${others} more checks failed: see violations)`
-    super(`stream ${JSON.stringify(stream)} was expected at ${expected} but is at ${actual}${more}: read it again and make a new decision`)
+    super(`${describeConflict(stream, expected, actual)}${more}: read it again and make a new decision`)
     this.stream = stream
     this.expected = expected
     this.actual = actual

@@ -8,6 +8,13 @@ export const expectedWords = ['any', 'noStream', 'streamExists'] as const
 /** The state that an append expects its stream to be in. A number is the stream's last revision. */
 export type Expected<N extends number | bigint = number> = (typeof expectedWords)[number] | N
 
+/** Says why a stream is not in the expected state, for the errors of both the store and the client. */
+export function describeConflict(stream: string, expected: Expected<number | bigint>, actual: number | bigint | 'noStream'): string {
+  const wanted = expected === 'noStream' ? 'not to exist' : expected === 'streamExists' ? 'to exist' : `to be at revision ${expected}`
+  const found = actual === 'noStream' ? 'does not exist' : `is at revision ${actual}`
+  return `stream ${JSON.stringify(stream)} was expected ${wanted}, but it ${found}`
+}
+
 export type Direction = 'forward' | 'backward'
 /**
  * A `linearizable` read sees everything that any node acknowledged before the read began. A `local` read sees only what

@@ -1,4 +1,4 @@
-import type { AppendViolation, Expected, RefusalCode } from '@synod/event-record'
+import { describeConflict, type AppendViolation, type Expected, type RefusalCode } from '@synod/event-record'
 
 /** Why an operation failed. `code` is stable; the message is for people and says what to do. */
 export class EventStoreError extends Error {
@@ -27,12 +27,7 @@ export class WrongExpectedRevisionError extends EventStoreError {
     actual: number | 'noStream',
     violations: readonly AppendViolation[] = [{ kind: 'revision', stream, expected, actual }],
   ) {
-    const wanted = typeof expected === 'number' ? `to be at revision ${expected}` : expected === 'noStream' ? 'not to exist' : 'to exist'
-    const found = actual === 'noStream' ? 'does not exist' : `is at revision ${actual}`
-    super(
-      'wrong_expected_revision',
-      `stream ${JSON.stringify(stream)} was expected ${wanted}, but it ${found}: read it again and decide again`,
-    )
+    super('wrong_expected_revision', `${describeConflict(stream, expected, actual)}: read it again and decide again`)
     this.name = 'WrongExpectedRevisionError'
     this.stream = stream
     this.expected = expected
