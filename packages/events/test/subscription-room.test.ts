@@ -75,14 +75,20 @@ describe('a reader that limits the size of messages', () => {
     await slow.return?.()
   })
 
-  test('ends when it is aborted while it waits', async () => {
+  test.each([
+    ['it is aborted', 'before a page', 0],
+    ['it is aborted', 'within a page', 1],
+    ['the store closes', 'before a page', 0],
+    ['the store closes', 'within a page', 1],
+  ])('ends when %s while it waits %s', async (why, _, count) => {
     const node = await nodeWith(3)
     const aborting = new AbortController()
-    const room = (): Promise<number> =>
-      new Promise((resolve) => aborting.signal.addEventListener('abort', () => resolve(0), { once: true }))
+    let asked = 0
+    const room = (): number | Promise<number> => (asked++ < count ? 1 : new Promise(() => {}))
     const ended = take(node.store.subscribe({ room, signal: aborting.signal }), () => false)
-    await turns()
-    aborting.abort()
-    expect(await ended).toEqual([])
+    await expect.poll(() => asked).toBe(count + 1)
+    if (why === 'it is aborted') aborting.abort()
+    else await node.store.close()
+    expect(positionsOf(await ended)).toEqual(all(count))
   })
 })

@@ -14,6 +14,7 @@ import type { EventLimits } from '../limits/event-limits.ts'
 import type { EventMachine } from '../machine/event-machine.ts'
 import { EventStoreError, unknownPosition, unknownRevision } from '../event-store-error.ts'
 import { shuttingDown } from '../append/store-proposing.ts'
+import { untilAborted } from './until-aborted.ts'
 
 /** How long to wait before the next linearizable read if the last one was not possible. */
 const lookAgainMs = 1000
@@ -137,18 +138,5 @@ export class KnownPlaces {
       'aborted',
       `the request was aborted: this node has only reached ${last}, and could not ask the others whether ${number} exists: try again, here or at another node`,
     )
-  }
-}
-
-/** Resolves with the result of `work`, or with `value` as soon as the signal is aborted. */
-async function untilAborted<T>(signal: AbortSignal, work: () => Promise<T>, value: T): Promise<T> {
-  if (signal.aborted) return value
-  const { promise, resolve } = Promise.withResolvers<T>()
-  const onAbort = (): void => resolve(value)
-  signal.addEventListener('abort', onAbort)
-  try {
-    return await Promise.race([work(), promise])
-  } finally {
-    signal.removeEventListener('abort', onAbort)
   }
 }

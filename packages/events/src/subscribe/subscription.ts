@@ -27,6 +27,7 @@ import type { EventFilter, RecordedEvent, SubscriptionMessage } from '../event-s
 import { tombstoned } from '../event-store-error.ts'
 import type { PageBudget, PageSource } from '../read/page-budget.ts'
 import type { StreamState } from '../machine/stream-state.ts'
+import { untilAborted } from '../read/until-aborted.ts'
 import { PageAhead, type Delivery } from './page-ahead.ts'
 
 export interface SubscriptionRange {
@@ -262,7 +263,7 @@ export class Subscription implements Checkpointed {
     // Wait until the reader has room before reading the page. This avoids holding a page for a reader that is not
     // consuming events.
     const room = this.#room()
-    const bytesMax = typeof room === 'number' ? room : await room
+    const bytesMax = typeof room === 'number' ? room : await untilAborted(this.#signal, () => room, 0)
     if (this.#signal.aborted) return nothing
     const state = stream === undefined ? undefined : (this.#known(stream) ?? (await index.streams.find(stream)))
     // At the end of the log, no page is read ahead. `reading` is then undefined, which saves an `await`.
@@ -292,7 +293,7 @@ export class Subscription implements Checkpointed {
   /** Returns the next events of the page, once the reader has room for them. */
   async #more({ held }: Delivery, room: Promise<number>): Promise<readonly RecordedEvent[]> {
     held.finishTaken()
-    const bytesMax = await room
+    const bytesMax = await untilAborted(this.#signal, () => room, 0)
     this.#asked = undefined
     return this.#signal.aborted ? nothing : this.#taken(held.take(bytesMax))
   }
