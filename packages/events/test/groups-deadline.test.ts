@@ -22,12 +22,14 @@ import { SequentialLog } from './sequential-log.ts'
 class World {
   readonly scheduler = new VirtualScheduler()
   store!: OpenedEventStore
+  log!: SequentialLog<Verdict>
 
   static async open(definition: GroupDefinition, streams: readonly string[]): Promise<World> {
     const world = new World()
     const { scheduler } = world
     const machine = createEventMachine({ readSide: memoryReadSide(), scheduler })
     const log = await SequentialLog.open<Verdict>(machine)
+    world.log = log
     world.store = openEventStore({ log: log as unknown as OrderedLog<Verdict>, machine, now: () => 1_700_000_000_000 })
     await world.ask(world.groups.put('g', { partitions: 1, ...definition }))
     await world.append(...streams)
@@ -74,6 +76,7 @@ class SlowConsumer {
   /** All events that this consumer has received, whether it has handled them or not. */
   readonly told: string[] = []
   readonly #queue: { readonly event: GroupEvent; readonly generation: number }[] = []
+  readonly #answeredIn = new Map<number, number>()
   readonly #ending = new AbortController()
   #isHandling = false
 
@@ -102,10 +105,11 @@ class SlowConsumer {
     for (let next = this.#queue.shift(); next !== undefined && !this.#ending.signal.aborted; next = this.#queue.shift()) {
       const { event: told, generation } = next
       // Like the client, this consumer skips an event that was delivered again while its handler was running.
-      if (this.handled.includes(`${told.position}`)) continue
+      if (this.#answeredIn.get(told.position) === generation) continue
       this.consumer.begin(generation, [told.position])
       await handle(told)
       this.handled.push(`${told.position}`)
+      this.#answeredIn.set(told.position, generation)
       this.consumer.acknowledge(generation, [told.position])
     }
     this.#isHandling = false
@@ -193,4 +197,24 @@ test('a consumer that goes away has failed the event that it had begun, and none
   }
   expect(seen).toEqual(['1 #1', '1 #2', '1 #3', '2 #1', '3 #1'])
   expect(await world.parked()).toEqual([[1, 'its consumer went away before it answered']])
+})
+
+test('a consumer joins and leaves while another one on its node always has something to settle', async () => {
+  const world = await World.open({ partitions: 2 }, streams(1000))
+  const propose = world.log.propose.bind(world.log)
+  world.log.propose = (command) => world.sleep(10).then(() => propose(command))
+  const busy = new SlowConsumer(world, () => world.sleep(1))
+  await world.scheduler.run(50)
+  const other = new SlowConsumer(world, () => world.sleep(1))
+  await world.scheduler.run(50)
+  expect((await world.ask(world.groups.get('g'))).consumers).toHaveLength(2)
+  other.end()
+  const acknowledged = [...other.handled]
+  const toldBefore = busy.told.length
+  await world.scheduler.run(50)
+  expect((await world.ask(world.groups.get('g'))).consumers).toHaveLength(1)
+  // The consumer has left only after its acknowledgements were settled.
+  await world.settles(1000)
+  expect(acknowledged).not.toEqual([])
+  expect(busy.told.slice(toldBefore).filter((told) => acknowledged.includes(told.split(' ')[0]!))).toEqual([])
 })

@@ -82,6 +82,8 @@ export class GroupDispatcher implements EventSource {
   readonly #pump: () => void
   #isLooking = false
   #isProgressDue = false
+  /** True if the last command was a settlement, and no consumer has begun to leave since that settlement began. */
+  #isAfterSettlement = false
   #cancelProgress = (): void => {}
 
   constructor(options: GroupDispatcherOptions) {
@@ -122,6 +124,7 @@ export class GroupDispatcher implements EventSource {
     else consumer.state = 'leaving'
     // Before the consumer leaves, report how far its partitions have got, including those that have nothing to settle.
     this.#isProgressDue = true
+    this.#isAfterSettlement = false
     this.#pump()
   }
 
@@ -294,7 +297,10 @@ export class GroupDispatcher implements EventSource {
 
   /** Returns the next command, or undefined if there is nothing to propose. */
   #next(): Step | undefined {
-    return this.#settling() ?? this.#leaving() ?? this.#joining()
+    // Busy consumers always have something to settle, so settlements have to take turns with joining and leaving.
+    const change = this.#isAfterSettlement ? (this.#leaving() ?? this.#joining()) : undefined
+    this.#isAfterSettlement = false
+    return change ?? this.#settling() ?? this.#leaving() ?? this.#joining()
   }
 
   #settling(): Step | undefined {
@@ -305,10 +311,15 @@ export class GroupDispatcher implements EventSource {
     // Clear the flag only when there is something to report. If there is nothing, the scan may simply not have advanced
     // yet, so the flag stays set.
     this.#isProgressDue = false
+    this.#isAfterSettlement = true
     return {
       command: settlement.command,
       onVerdict: (verdict) => this.#onSettled(verdict, settlement),
-      onUnknown: () => settlement.onUnknown(this.#local),
+      onUnknown: () => {
+        // Repeat the settlement first, because a new generation would make it stale.
+        this.#isAfterSettlement = false
+        settlement.onUnknown(this.#local)
+      },
     }
   }
 
@@ -332,7 +343,7 @@ export class GroupDispatcher implements EventSource {
 
   #leaving(): Step | undefined {
     const leaving = [...this.#consumers].filter(({ state }) => state === 'leaving')
-    if (leaving.length === 0) return undefined
+    if (leaving.length === 0 || leaving.some((consumer) => this.#feedsOf(consumer).some((feed) => feed.hasPending))) return undefined
     const { group, instance } = this.#options
     return {
       command: { kind: 'leave', group, instance, numbers: leaving.map(({ number }) => number) },
