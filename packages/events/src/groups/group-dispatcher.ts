@@ -95,7 +95,7 @@ export class GroupDispatcher implements EventSource {
       deadlineMs: () => this.#view?.definition.ackDeadlineMs ?? 0,
       onLate: (consumer, position, now) => this.#onLate(consumer, position, now),
     })
-    this.#pump = groupPump({ scheduler, propose: options.propose, next: () => this.#next() })
+    this.#pump = groupPump({ scheduler, propose: options.propose, next: () => this.#next(), onUnknown: (error) => this.#giveUp(error) })
     this.#scan = new GroupScan({
       pages,
       scheduler,
@@ -350,14 +350,13 @@ export class GroupDispatcher implements EventSource {
       onVerdict: () => {
         for (const consumer of leaving) this.#forget(consumer)
       },
-      onUnknown: () => {},
     }
   }
 
   #joining(): Step | undefined {
     const consumer = [...this.#consumers].find(({ state, hasJoined }) => state === 'joining' && !hasJoined)
     if (consumer === undefined) return undefined
-    const { group, instance, node, scheduler, drawNumber } = this.#options
+    const { group, instance, node, drawNumber } = this.#options
     if (consumer.number === 0) consumer.number = drawNumber()
     const { number, name } = consumer
     return {
@@ -367,11 +366,15 @@ export class GroupDispatcher implements EventSource {
         consumer.hasJoined = true
         this.#look()
       },
-      onUnknown: (error) => {
-        if (scheduler.now() < consumer.joinBy) return
-        consumer.end(error)
-        this.remove(consumer)
-      },
+    }
+  }
+
+  /** Ends the consumers whose time to join is over, even if their joins are still waiting behind other commands. */
+  #giveUp(error: EventStoreError): void {
+    for (const consumer of this.#consumers) {
+      if (consumer.state !== 'joining' || this.#options.scheduler.now() < consumer.joinBy) continue
+      consumer.end(error)
+      this.remove(consumer)
     }
   }
 

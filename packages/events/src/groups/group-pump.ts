@@ -3,11 +3,11 @@ import type { Scheduler } from '@synod/scheduler'
 import { EventStoreError } from '../event-store-error.ts'
 import type { GroupCommand, GroupVerdict } from './group-command.ts'
 
-/** A command, with two callbacks: one for its verdict, and one that is called if its outcome is unknown. */
+/** A command, with a callback for its verdict, and optionally one that is called if its outcome is unknown. */
 export interface Step {
   readonly command: GroupCommand
   readonly onVerdict: (verdict: GroupVerdict) => void
-  readonly onUnknown: (error: EventStoreError) => void
+  readonly onUnknown?: () => void
 }
 
 export interface GroupPumpOptions {
@@ -16,19 +16,22 @@ export interface GroupPumpOptions {
   readonly propose: (command: GroupCommand) => Promise<GroupVerdict>
   /** Returns the next command, or undefined if there is nothing to propose. */
   readonly next: () => Step | undefined
+  /** Called if the outcome of any command is unknown, after the command's own callback. */
+  readonly onUnknown: (error: EventStoreError) => void
 }
 
 const restMs = { first: 50, most: 1000 }
 
 /** Returns a function that must be called when there may be something to propose. */
-export function groupPump({ scheduler, propose, next }: GroupPumpOptions): () => void {
+export function groupPump({ scheduler, propose, next, onUnknown }: GroupPumpOptions): () => void {
   let isRunning = false
   const run = async (): Promise<void> => {
     let ms = restMs.first
     for (let step = next(); step !== undefined; step = next()) {
       const outcome = await propose(step.command).catch((error: unknown) => asStoreError(error))
       if (outcome instanceof EventStoreError) {
-        step.onUnknown(outcome)
+        step.onUnknown?.()
+        onUnknown(outcome)
         const resumeAt = scheduler.now() + ms
         await new Promise<void>((resolve) => scheduler.at(resumeAt, resolve))
         ms = Math.min(restMs.most, ms * 2)
