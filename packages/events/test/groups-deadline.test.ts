@@ -14,7 +14,7 @@ import {
   type Verdict,
 } from '@synod/events'
 import { memoryReadSide } from '@synod/events/memory'
-import type { OrderedLog } from '@synod/log'
+import { LogError, type OrderedLog } from '@synod/log'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
 import { appendEvents, event } from './node.ts'
 import { SequentialLog } from './sequential-log.ts'
@@ -227,4 +227,13 @@ test('every consumer that cannot join gives up, even while an earlier one is sti
     await expect(world.ask(first)).rejects.toMatchObject({ code: 'unavailable' })
   }
   expect(world.scheduler.now()).toBeLessThan(15_000)
+})
+
+test('a read of a group that no quorum answers in time is unavailable', async () => {
+  const world = await World.open({}, [])
+  world.log.read = ({ signal }: { readonly signal?: AbortSignal } = {}) =>
+    new Promise((_, reject) => signal?.addEventListener('abort', () => reject(new LogError('aborted', 'no quorum has answered'))))
+  const { groups } = world
+  const reads = [() => groups.get('g'), () => groups.list(), () => groups.parked('g', { limit: 1 }), () => groups.put('h', { from: 9 })]
+  for (const read of reads) await expect(world.ask<unknown>(read())).rejects.toMatchObject({ code: 'unavailable' })
 })

@@ -330,6 +330,11 @@ export class StoreGroups implements ConsumerGroups {
     const cancel = this.#scheduler.at(this.#scheduler.now() + answerMs, () => timeout.abort())
     try {
       return await ask(timeout.signal)
+    } catch (error) {
+      if (!(error instanceof EventStoreError) || error.code !== 'aborted') throw error
+      throw new EventStoreError('unavailable', `no quorum has answered within ${answerMs} ms: try again, here or at another node`, {
+        cause: error,
+      })
     } finally {
       cancel()
     }
