@@ -1,6 +1,8 @@
 /** Hidden events are settled, whatever stage they are in. */
 import { expect, test } from 'vitest'
 import type { EventStore, GroupConsumer, GroupEvent } from '@synod/events'
+import { groupFormat } from '../src/groups/group-format.ts'
+import type { PartitionView } from '../src/groups/partition-state.ts'
 import { appendEvents, event, openNode } from './node.ts'
 
 async function append(store: EventStore, ...streams: readonly string[]): Promise<void> {
@@ -99,4 +101,26 @@ test('an event that becomes hidden in any stage does not block its partition', a
   expect(told.at(-1)).toBe('last@0')
   expect(told).not.toContain('hand@1')
   end()
+})
+
+test('a full partition counts a failed event that was hidden between two generations', async () => {
+  const { store, machine } = await openNode()
+  await store.groups.put('g', { partitions: 1, attemptsMax: 2 })
+  await append(store, 'slow', 'gone')
+  await appendEvents(store, { stream: 'quick', events: Array.from({ length: groupFormat.settledAboveMax }, () => event('x')) })
+  const partition = (): PartitionView => machine.index.groups.get('g')!.partition(0)
+  const first = consume(store, ({ stream }) => (stream === 'quick' ? 'acknowledge' : undefined))
+  await expect.poll(() => partition().above.size).toBe(groupFormat.settledAboveMax - 2)
+  first.end()
+  await expect.poll(() => store.groups.get('g')).toMatchObject({ consumers: [] })
+  await store.retention.delete('gone', {})
+  const second = consume(store, ({ stream }) => (stream === 'quick' ? 'acknowledge' : undefined))
+  await expect.poll(() => partition().above.has(2)).toBe(true)
+  await expect.poll(() => store.groups.get('g')).toMatchObject({ partitions: [{ inFlight: 1 }] })
+  // The partition must have kept room to park its oldest event.
+  second.end()
+  await expect.poll(() => store.groups.get('g')).toMatchObject({ consumers: [] })
+  const third = consume(store, () => 'acknowledge')
+  await expect.poll(() => store.groups.get('g')).toMatchObject({ lag: 0, parked: 1 })
+  third.end()
 })

@@ -146,11 +146,12 @@ export class GroupScan {
       const key = keys[at]!
       const feed = reading.get(key.spread % partitions)
       if (feed === undefined || event.position < feed.next) continue
+      // This may settle failed events that have become hidden. They take up room, so it has to come first.
+      feed.passed(event.position - 1)
       if (feed.hasRoom(share)) {
         feed.take(event, key.name)
         continue
       }
-      feed.passed(event.position - 1)
       feed.isFrozen = true
       reading.delete(feed.partition)
     }
