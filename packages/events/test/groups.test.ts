@@ -1,7 +1,14 @@
 // Tests the API of consumer groups.
 import { describe, expect, test, vi } from 'vitest'
 import { StoreError } from '@synod/log'
-import type { EventStore, GroupConsumer, GroupDefinition, GroupEvent, GroupMessage } from '@synod/events'
+import {
+  EventStoreError,
+  type EventStore,
+  type GroupConsumer,
+  type GroupDefinition,
+  type GroupEvent,
+  type GroupMessage,
+} from '@synod/events'
 import { memoryReadSideStorage } from '@synod/events/memory'
 import { encodeGroupCommand } from '../src/groups/group-command.ts'
 import { groupFormat } from '../src/groups/group-format.ts'
@@ -428,6 +435,19 @@ describe('a consumer', () => {
     expect(await store.groups.replay('g', {})).toEqual({ replayed: 1 })
     expect((await reader.events(2)).map(named)).toEqual(['slow@0 #1', `quick@${groupFormat.settledAboveMax - 1} #1`])
     await reader.end()
+  })
+
+  test('has not failed an attempt if it is aborted because its node stops', async () => {
+    const { store } = await open({ attemptsMax: 1 })
+    await append(store, 'a')
+    const stopping = new AbortController()
+    const first = new Reader(store, { signal: stopping.signal })
+    await first.event()
+    stopping.abort(new EventStoreError('unavailable', 'this node is stopping'))
+    const ended = await first.next().catch((error: unknown) => error)
+    await expect.poll(() => store.groups.get('g')).toMatchObject({ consumers: [] })
+    expect(await store.groups.parked('g', { limit: 9 })).toEqual([])
+    expect(ended).toBe(stopping.signal.reason)
   })
 
   test('ends when it is aborted, when the group is deleted, and when the store closes', async () => {

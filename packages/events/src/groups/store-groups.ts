@@ -221,7 +221,7 @@ export class StoreGroups implements ConsumerGroups {
     this.#consumers++
     const dispatcher = this.#dispatcher(group)
     const consumer = dispatcher.add(name, options)
-    const abort = (): void => consumer.end()
+    const abort = (): void => consumer.end(signal?.reason instanceof EventStoreError ? signal.reason : undefined)
     signal?.addEventListener('abort', abort)
     onJoin({ dispatcher, consumer })
     try {

@@ -1,3 +1,4 @@
+import { EventStoreError } from '@synod/events'
 import { busy, unavailable } from './http-error.ts'
 
 /** The open subscriptions of this node, over HTTP and on client connections. They share one limit. */
@@ -34,6 +35,11 @@ export class OpenSubscriptions {
   /** Ends all subscriptions and accepts no more, because the node is stopping. */
   endAll(): void {
     this.#stopping = true
-    for (const controller of this.#open) controller.abort()
+    // Only the consumers of groups use the reason. Without it, their running handlers would count as failed attempts.
+    const reason = new EventStoreError(
+      'unavailable',
+      'this node is stopping: consume at another one; events that are not settled are delivered again',
+    )
+    for (const controller of this.#open) controller.abort(reason)
   }
 }
