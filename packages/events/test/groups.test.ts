@@ -1,6 +1,7 @@
 // Tests the API of consumer groups.
 import { describe, expect, test, vi } from 'vitest'
-import { StoreError } from '@synod/log'
+import { ByteReader } from '@synod/codec'
+import { StoreError, type Envelope } from '@synod/log'
 import {
   EventStoreError,
   type EventStore,
@@ -10,9 +11,10 @@ import {
   type GroupMessage,
 } from '@synod/events'
 import { memoryReadSideStorage } from '@synod/events/memory'
-import { encodeGroupCommand } from '../src/groups/group-command.ts'
+import { encodeGroupCommand, readGroupCommand } from '../src/groups/group-command.ts'
 import { groupFormat } from '../src/groups/group-format.ts'
 import { appendEvents, event, type NodeOptions, openNode, type TestNode } from './node.ts'
+import { turns } from './subscribing.ts'
 
 async function open(definition: GroupDefinition = {}, options: NodeOptions = {}): Promise<TestNode> {
   const node = await openNode(options)
@@ -419,6 +421,39 @@ describe('a consumer', () => {
     expect(named(last)).toBe('c@0 #1')
     reader.acknowledge(last)
     await reader.until('settled', 3)
+    await reader.end()
+  })
+
+  test.each(['unknown', 'stopped'])('parks the events of a key in order, even if the first report is %s', async (outcome) => {
+    const { store, log } = await open({ partitions: 1, parkedMax: 1 })
+    await append(store, 'a')
+    const reader = new Reader(store)
+    const first = await reader.event()
+    reader.consumer.reject(reader.generation, first.position, 'park')
+    await reader.until('settled', 1)
+    const propose = log.propose.bind(log)
+    const makeRoom = (): Promise<unknown> => store.groups.put('g', { partitions: 1, parkedMax: 2 })
+    const isSettlement = ({ body }: Envelope): boolean => {
+      const [groupKind] = encodeGroupCommand({ kind: 'delete', group: 'g' })
+      return body[0] === groupKind && readGroupCommand(new ByteReader(body.subarray(1))).kind === 'settle'
+    }
+    // Event 3 is read while event 2 is being reported. Room for one of them appears just before the next report.
+    let reports = 0
+    log.propose = async (command) => {
+      const report = isSettlement(command) ? ++reports : 0
+      if (report === 1) {
+        await append(store, 'a')
+        await turns()
+        if (outcome === 'unknown') return { fate: 'unknown', why: 'timeout' }
+      }
+      if (report === 2) await makeRoom()
+      return propose(command)
+    }
+    await append(store, 'a')
+    await expect.poll(async () => (await store.groups.get('g')).why).toMatch(/but parkedMax is reached/)
+    await makeRoom()
+    await expect.poll(() => store.groups.get('g')).toMatchObject({ parked: 2 })
+    expect((await store.groups.parked('g', { limit: 9 })).map(({ event: { position } }) => position)).toEqual([1, 2])
     await reader.end()
   })
 

@@ -252,7 +252,8 @@ export class PartitionFeed {
     const settled = [...acknowledged].filter(
       (position) => position > through || position === stoppedAt || known.some((positions) => positions.has(position)),
     )
-    return { number, partition, through, settled, failures: [...failures.values()] }
+    // If there is only room to park some of the events, the earlier ones have to get it.
+    return { number, partition, through, settled, failures: [...failures.values()].toSorted((a, b) => a.position - b.position) }
   }
 
   /**
@@ -274,6 +275,12 @@ export class PartitionFeed {
         this.#parkFollowers(held.key)
       } else if (failure.parks || failure.attempt >= this.#group.definition.attemptsMax) this.#stopped.set(failure.position, failure)
       else this.#offer(held)
+    }
+    // An event must not be parked while an earlier one with its key waits for room. A replay would deliver it first.
+    for (const [position, failure] of this.#pending.failures) {
+      if (!this.#stopped.has(this.#keys.get(failure.key)![0]!.event.position)) continue
+      this.#pending.failures.delete(position)
+      this.#stopped.set(position, failure)
     }
     return settled
   }
