@@ -124,3 +124,15 @@ test('a full partition counts a failed event that was hidden between two generat
   await expect.poll(() => store.groups.get('g')).toMatchObject({ lag: 0, parked: 1 })
   third.end()
 })
+
+test('an event that was waiting for room to follow a parked event is delivered if that event becomes hidden', async () => {
+  const { store } = await openNode({ limits: { groupProgressMs: 50 } })
+  await store.groups.put('g', { partitions: 1, parkedMax: 1 })
+  await append(store, 'a', 'a', 'a')
+  const { told, end } = consume(store, ({ revision }) => (revision === 0 ? 'park' : 'acknowledge'))
+  await expect.poll(async () => (await store.groups.get('g')).why).toMatch(/but parkedMax is reached/)
+  await store.retention.setMetadata('a', { truncateBefore: 1 }, {})
+  await expect.poll(() => store.groups.get('g')).toMatchObject({ parked: 0, lag: 0 })
+  expect(told).toEqual(['a@0', 'a@1', 'a@2'])
+  end()
+})

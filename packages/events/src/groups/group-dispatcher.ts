@@ -229,7 +229,8 @@ export class GroupDispatcher implements EventSource {
     if (this.#view === undefined) return
     if (view.generation !== this.#local?.generation) this.#begin(view)
     this.#tellAssigned(view)
-    for (const feed of this.#local?.feeds.values() ?? []) if (feed.isStopped && view.setAside < view.definition.parkedMax) feed.resume()
+    for (const feed of this.#local?.feeds.values() ?? [])
+      if (feed.isStopped && view.setAside < view.definition.parkedMax) this.#resume(feed)
     this.#deadlines.update()
     this.#pump()
   }
@@ -251,6 +252,11 @@ export class GroupDispatcher implements EventSource {
     consumer.number = 0
     consumer.hasJoined = false
     consumer.assignedGeneration = undefined
+  }
+
+  #resume(feed: PartitionFeed): void {
+    feed.resume()
+    if (feed.hasReady) this.#local?.consumerOf(feed)?.wake()
   }
 
   #onDeleted(): void {

@@ -301,7 +301,14 @@ export class PartitionFeed {
 
   /** Called when the group has room for more parked events again. */
   resume(): void {
-    for (const [position, failure] of this.#stopped) this.#pending.failures.set(position, failure)
+    for (const [position, failure] of this.#stopped) {
+      const held = this.#held.get(position)!
+      // An event no longer has to follow a parked event that has been hidden or acknowledged in the meantime.
+      if (failure.reason !== 'follows' || failure.attempt > held.attempts || this.#follows(held))
+        this.#pending.failures.set(position, failure)
+      else if (this.#keys.get(held.key)?.[0] === held) this.#offer(held)
+      else held.stage = 'waiting'
+    }
     this.#stopped = new Map()
   }
 
