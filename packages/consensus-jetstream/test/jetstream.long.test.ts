@@ -1,10 +1,12 @@
+import { queryObjects } from 'node:v8'
 import { jetstreamManager, type JetStreamManager } from '@nats-io/jetstream'
 import { connect } from '@nats-io/transport-node'
 import { loglet } from '@synod/consensus-jetstream'
 import { startNats } from '@synod/local-servers'
 import type { LogletFactory } from '@synod/log'
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest'
-import { streamName } from '../src/jetstream-stream.ts'
+import { readStream } from '../src/jetstream-reading.ts'
+import { JetstreamStream, streamName } from '../src/jetstream-stream.ts'
 import { LogletNodes } from './loglet-nodes.ts'
 import { RestartableNats } from './restartable-nats.ts'
 
@@ -211,6 +213,17 @@ describe('one NATS server', () => {
     const factory = loglet({ replicas: 1 })
     nodes = new LogletNodes(factory)
     await expect(factory.prepare!(nodes.configuration)).rejects.toThrow(/Permissions Violation for Subscription to "_INBOX/)
+  })
+
+  test('a failed attempt to read leaves nothing in memory', async () => {
+    await using connection = await connect({ servers: [...one.servers] })
+    const stream = new JetstreamStream(connection, 'missing', 1, 30_000)
+    const before = queryObjects(Promise, { format: 'count' })
+    for (let tries = 0; tries < 500; tries++) {
+      const failure = await Array.fromAsync(readStream(connection, stream, 1, new AbortController().signal)).catch(String)
+      expect(failure).toMatch(/stream not found/)
+    }
+    expect(queryObjects(Promise, { format: 'count' }) - before).toBeLessThan(250)
   })
 
   test('closing does not wait for a stopped server', async () => {
