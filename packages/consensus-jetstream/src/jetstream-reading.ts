@@ -80,8 +80,9 @@ class Reading {
   onMessage(message: Msg): void {
     if (this.#ended !== undefined) return
     this.#silence?.refresh()
-    if (message.data.length === 0 && message.headers !== undefined) return this.#onStatus(message)
-    const { sequence, delivered } = placeOf(message.reply ?? '')
+    // Only the reply subject shows whether a message is from the stream, because a publisher chooses the rest.
+    if (!message.reply?.startsWith('$JS.ACK.')) return this.#onStatus(message)
+    const { sequence, delivered } = placeOf(message.reply)
     if (delivered !== ++this.#delivered) return this.end('messages were lost on their way from the server')
     // A lagging replica may start with an older message than requested.
     if (sequence < this.#from) return

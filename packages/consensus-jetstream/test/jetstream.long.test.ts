@@ -1,6 +1,6 @@
 import { queryObjects } from 'node:v8'
 import { jetstreamManager, type JetStreamManager } from '@nats-io/jetstream'
-import { connect } from '@nats-io/transport-node'
+import { connect, headers } from '@nats-io/transport-node'
 import { loglet } from '@synod/consensus-jetstream'
 import { startNats } from '@synod/local-servers'
 import type { LogletFactory } from '@synod/log'
@@ -224,6 +224,18 @@ describe('one NATS server', () => {
       expect(failure).toMatch(/stream not found/)
     }
     expect(queryObjects(Promise, { format: 'count' }) - before).toBeLessThan(250)
+  })
+
+  test('an empty message with headers from another program is skipped', async () => {
+    nodes = new LogletNodes(logletAt(one, { replicas: 1 }))
+    await nodes.start()
+    await nodes.available()
+    await using stranger = await connect({ servers: [...one.servers] })
+    const traced = headers()
+    traced.set('traceparent', '1')
+    await stranger.request(streamName(nodes.configuration), '', { headers: traced, timeout: 30_000 })
+    await nodes.decide('n1', 'a', 20_000)
+    await nodes.agree(['a'])
   })
 
   test('closing does not wait for a stopped server', async () => {
