@@ -3,7 +3,7 @@
  * server does not answer, and is reopened whenever it is lost.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { createInbox, type Msg, type NatsConnection } from '@nats-io/transport-node'
+import { createInbox, PermissionViolationError, type Msg, type NatsConnection } from '@nats-io/transport-node'
 import type { Bytes } from '@synod/codec'
 import type { Configuration } from '@synod/log'
 import { PersistentConnection } from '@synod/nats-dial'
@@ -94,6 +94,7 @@ class JetstreamSequencer implements Sequencer {
       onClosed: (connection) => this.#onClosed(connection),
       onFailed: (error) => this.#onFailed(error),
       onSilent: () => this.#counters.natsConnectionsSilent++,
+      onServerError: (error) => this.#onServerError(error),
     })
   }
 
@@ -176,6 +177,13 @@ class JetstreamSequencer implements Sequencer {
       const { error } = message.json<{ readonly error?: { readonly description?: string } }>()
       if (error !== undefined) refuse?.(error.description ?? 'the server gave no reason')
     }
+  }
+
+  /** If this user may not publish to the stream, the server reports an error instead of answering the messages. */
+  #onServerError(error: Error): void {
+    if (!(error instanceof PermissionViolationError) || error.subject !== this.#name) return
+    for (const refuse of this.#link?.published.values() ?? []) refuse(error.message)
+    this.#link?.published.clear()
   }
 
   #onFailed(error: unknown): void {

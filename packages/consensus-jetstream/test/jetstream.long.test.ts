@@ -238,6 +238,18 @@ describe('one NATS server', () => {
     await nodes.agree(['a'])
   })
 
+  test('that does not let the user publish to the stream is reported with the missing permission', async () => {
+    await using strict = await startNats({ jetstream: true, credentials: { user: 'u', password: 'p', subjects: ['$JS.>', '_INBOX.>'] } })
+    vi.stubEnv('NATS_URL', `nats://u:p@${strict.host}:${strict.port}`)
+    nodes = new LogletNodes(loglet({ replicas: 1 }), 1)
+    await nodes.start()
+    await nodes.available()
+    const { loglet: n1 } = nodes.node('n1')
+    await expect
+      .poll(() => n1.offer(new Uint8Array(1)).then(() => n1.status().why ?? ''))
+      .toMatch(/the stream refuses messages: Permissions Violation for Publish to "synod-/)
+  })
+
   test('closing does not wait for a stopped server', async () => {
     nodes = new LogletNodes(logletAt(one, { replicas: 1 }))
     await nodes.start()
