@@ -10,6 +10,7 @@ import {
   GeneralName,
   GeneralNames,
   RelativeDistinguishedNames,
+  Time,
 } from 'pkijs'
 import { authorityName } from './names.ts'
 
@@ -99,8 +100,8 @@ async function issue(keys: webcrypto.CryptoKeyPair, { title, name, hosts, issuer
       }),
     ],
   })
-  certificate.notBefore.value = new Date(Date.now() - earlierMilliseconds)
-  certificate.notAfter.value = until
+  certificate.notBefore = timeOf(new Date(Date.now() - earlierMilliseconds))
+  certificate.notAfter = timeOf(until)
   await certificate.subjectPublicKeyInfo.importKey(keys.publicKey)
   await certificate.sign(signer, 'SHA-256')
   return {
@@ -122,6 +123,11 @@ function serialNumber(): Uint8Array<ArrayBuffer> {
 
 function inDays(days: number): Date {
   return new Date(Date.now() + days * dayMilliseconds)
+}
+
+/** X.509 writes the year with two digits (type 0) until 2049, and with four after that. Seconds must be whole. */
+function timeOf(date: Date): Time {
+  return new Time({ type: date.getUTCFullYear() < 2050 ? 0 : 1, value: new Date(Math.floor(date.getTime() / 1000) * 1000) })
 }
 
 function distinguishedName(text: string): RelativeDistinguishedNames {

@@ -111,3 +111,12 @@ test.each(['orders', "Ann's shop", 'a, "b" \\ é/%41 (c)*!~'])('the certificate 
   const { subjectAltName } = new X509Certificate(readFileSync(await certificates.issueToClient(client, 1)))
   expect(clientIn(subjectAltName, cluster)).toBe(client)
 })
+
+test('a certificate can be valid after 2049', async () => {
+  const later = new CertificateFolder({ folder: join(folder, 'later'), cluster })
+  vi.useFakeTimers({ now: new Date('2049-12-30T12:00:00.500Z'), toFake: ['Date'] })
+  await later.createAuthority(10)
+  await later.issue('n1', 5)
+  const ends = [later.authority, later.pathOf('n1')].map((path) => new X509Certificate(readFileSync(path)).validTo)
+  expect(ends).toEqual(['Jan  9 12:00:00 2050 GMT', 'Jan  4 12:00:00 2050 GMT'])
+})

@@ -3,10 +3,7 @@ import type { CertificateOptions } from './certificates.ts'
 import { examples } from './command-parts.ts'
 import { integer } from './option-values.ts'
 
-/**
- * The maximum for `--days`, about 20 years. X.509 encodes dates after 2049 in a different format, which these
- * certificates do not use.
- */
+/** The maximum for `--days`, about 20 years. */
 const daysMax = 7300
 
 export function addCertificates(program: Command): void {
