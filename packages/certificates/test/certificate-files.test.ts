@@ -120,3 +120,8 @@ test('a certificate can be valid after 2049', async () => {
   const ends = [later.authority, later.pathOf('n1')].map((path) => new X509Certificate(readFileSync(path)).validTo)
   expect(ends).toEqual(['Jan  9 12:00:00 2050 GMT', 'Jan  4 12:00:00 2050 GMT'])
 })
+
+test('an expired authority issues no certificates', async () => {
+  vi.useFakeTimers({ now: Date.now() + 101 * dayMilliseconds, toFake: ['Date'] })
+  await expect(certificates.issue('n1', 40)).rejects.toThrow(/authority.pem expired on 20.*replace the authority/)
+})
