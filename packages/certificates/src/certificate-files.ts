@@ -88,10 +88,10 @@ export class CertificateFiles implements Credentials {
       throw new CertificateError(`${keyFile} is not the key of ${certificate}: copy both again`)
     const doubt = nameDoubt(own!.subjectAltName, this.nameOf(node))
     if (doubt !== undefined) throw new CertificateError(`${certificate} does not belong to ${node}: ${doubt}. To correct it, ${makeNew}`)
-    const issuer = [...authorities, ...chain].find((other) => own!.checkIssued(other) && own!.verify(other.publicKey))
-    if (issuer === undefined)
+    const path = pathToAuthority(own!, chain, authorities)
+    if (path === undefined)
       throw new CertificateError(`${certificate} was not issued by the authority in ${authority}: copy both from the same folder`)
-    const expiresAt = new Date(Math.min(Date.parse(own!.validTo), Date.parse(issuer.validTo)))
+    const expiresAt = new Date(Math.min(...path.map(({ validTo }) => Date.parse(validTo))))
     if (expiresAt.getTime() < Date.now())
       throw new CertificateError(`${certificate}, or its authority, expired on ${expiresAt.toISOString()}: ${makeNew}`)
     // TLS may be unable to use the files, for example because a chain is incomplete. If so, fail now instead of at the
@@ -99,6 +99,23 @@ export class CertificateFiles implements Credentials {
     orExplain(certificate, () => createSecureContext({ ca, cert, key }))
     return { ca, cert, key, expiresAt }
   }
+}
+
+/** Returns the certificate and its issuers up to one of the authorities, or undefined if the chain leads to none. */
+function pathToAuthority(
+  certificate: X509Certificate,
+  chain: readonly X509Certificate[],
+  authorities: readonly X509Certificate[],
+): readonly X509Certificate[] | undefined {
+  const issuer = [...authorities, ...chain].find((other) => certificate.checkIssued(other) && certificate.verify(other.publicKey))
+  if (issuer === undefined) return undefined
+  if (authorities.includes(issuer)) return [certificate, issuer]
+  const rest = pathToAuthority(
+    issuer,
+    chain.filter((other) => other !== issuer),
+    authorities,
+  )
+  return rest && [certificate, ...rest]
 }
 
 /** Returns all certificates in a file. There is at least one. */

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { CertificateError, CertificateFiles, CertificateFolder, clientIn } from '@synod/certificates'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { issueCertificate } from '../src/issue-certificate.ts'
 
 const cluster = '5e'.repeat(16)
 const dayMilliseconds = 86_400_000
@@ -124,4 +125,16 @@ test('a certificate can be valid after 2049', async () => {
 test('an expired authority issues no certificates', async () => {
   vi.useFakeTimers({ now: Date.now() + 101 * dayMilliseconds, toFake: ['Date'] })
   await expect(certificates.issue('n1', 40)).rejects.toThrow(/authority.pem expired on 20.*replace the authority/)
+})
+
+test('a certificate that comes with its issuer must still lead to the authority', async () => {
+  const authority = { certificate: readFileSync(certificates.authority, 'utf8'), key: readFileSync(certificates.authorityKey, 'utf8') }
+  // This certificate stands in for an intermediate authority, which `synod certificates` does not create.
+  const between = await issueCertificate({ authority, title: 'between', name: 'synod://between', hosts: [], days: 50 })
+  const own = await issueCertificate({ authority: between, title: 'n1', name: `synod://${cluster}/node/n1`, hosts: [], days: 40 })
+  writeFileSync(certificates.pathOf('n1'), own.certificate + between.certificate + own.key)
+  expect(open().expiresAt.getTime()).toBeCloseTo(Date.now() + 40 * dayMilliseconds, -5)
+  const other = new CertificateFolder({ folder: join(folder, 'other'), cluster })
+  await other.createAuthority(100)
+  expect(() => open({ authority: other.authority })).toThrow(/node-n1.pem was not issued by the authority in .*other/)
 })
