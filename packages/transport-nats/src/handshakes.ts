@@ -40,6 +40,7 @@ interface Pending {
 
 interface Begun extends Pending {
   readonly id: string
+  readonly subject: string
   /** Whether the handshake is complete for this node. This node's last handshake message may not have been sent yet. */
   isDone: boolean
   /**
@@ -69,17 +70,18 @@ export class Handshakes {
   }
 
   /**
-   * Begins a handshake, unless one with this peer is in progress. `isThere` means that the peer is certainly listening
-   * now. In that case, an unanswered handshake is restarted, because the peer missed the first message.
+   * Begins a handshake, unless one with this peer is in progress. An unanswered handshake is restarted if it went to
+   * another subject. It is also restarted if `isThere` says that the peer is certainly listening now, because the peer
+   * must have missed the first message.
    */
   begin(peer: NodeId, subject: string, isThere = false): void {
     const former = this.#begun.get(peer)
-    if (former?.isDone === false && (!isThere || former.life !== undefined)) return
+    if (former?.isDone === false && (former.life !== undefined || (!isThere && former.subject === subject))) return
     if (former !== undefined) this.#end(this.#begun, peer)
     const { credentials, answerTo, send, onBegun, warn } = this.#with
     const id = randomBytes(sessionBytes).toString('hex')
     const stream = new MessageStream((part) => send(peer, subject, { id, answerTo, part }))
-    const begun: Begun = { id, stream, isDone: false, timer: setTimeout(() => this.#end(this.#begun, peer), handshakeMs) }
+    const begun: Begun = { id, subject, stream, isDone: false, timer: setTimeout(() => this.#end(this.#begun, peer), handshakeMs) }
     this.#begun.set(peer, begun)
     // The server name tells the other node which handshake this connection belongs to.
     const socket = connect({ socket: stream, ...tlsClientOptions(credentials, peer), servername: id })

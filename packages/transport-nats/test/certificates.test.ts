@@ -10,6 +10,7 @@ import { Attempt } from '@synod/nats-dial'
 import type { Credentials, Transport } from '@synod/transport'
 import { tlsClientOptions } from '@synod/transport/tls'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
+import { Handshakes } from '../src/handshakes.ts'
 import { MessageStream } from '../src/message-stream.ts'
 import { decodeMessage, encodeBye, encodeFrames, encodeHandshake, encodeHello, type Message } from '../src/message.ts'
 import { sessionOf } from '../src/session.ts'
@@ -179,4 +180,22 @@ test('a TLS connection to a server that has stopped reading is abandoned without
   await new Promise((resolve) => setTimeout(resolve, 50))
   process.off('uncaughtExceptionMonitor', uncaught)
   expect(uncaught).not.toHaveBeenCalled()
+})
+
+test('an unanswered handshake does not hold up the next subject of the peer', async () => {
+  const subjects: string[] = []
+  const handshakes = new Handshakes({
+    credentials: certificates.of('n1'),
+    answerTo: 'own',
+    send: (_to, subject) => subjects.push(subject),
+    onBegun: () => {},
+    onAccepted: () => {},
+    warn: (message) => warned.push(message),
+  })
+  onTestFinished(() => handshakes.abandon())
+  handshakes.begin('n2', 'outdated')
+  await expect.poll(() => subjects).toEqual(['outdated'])
+  handshakes.begin('n2', 'current')
+  await expect.poll(() => subjects).toEqual(['outdated', 'current'])
+  expect(warned).toEqual([])
 })
