@@ -61,6 +61,9 @@ export class Attempt {
     if (this.#over) return
     this.#sockets.add(socket)
     socket.once('close', () => this.#sockets.delete(socket))
+    // nats.js gives TLS no name for a server that is known by its IP address. Node then compares the server's
+    // certificate with the socket's undocumented `_host`, or with "localhost" if that is not set.
+    socket.once('connect', () => Object.assign(socket, { _host: socket.remoteAddress }))
     // Node reports a new socket before connecting it. If we destroyed the socket now, it would connect anyway, so wait
     // for the next turn.
     if (this.#abandoned) setImmediate(() => end(socket))

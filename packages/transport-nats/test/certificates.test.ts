@@ -1,13 +1,16 @@
 // Tests what a stranger can do when nodes have certificates. The stranger is a user of the NATS server who is allowed
 // to publish and subscribe to every subject.
 import { once } from 'node:events'
+import { readFileSync } from 'node:fs'
 import { createServer, type AddressInfo } from 'node:net'
+import { join } from 'node:path'
 import { connect as connectTls, getCACertificates, setDefaultCACertificates, TLSSocket } from 'node:tls'
 import { connect, type NatsConnection } from '@nats-io/transport-node'
+import { CertificateFolder } from '@synod/certificates'
 import { TestCertificates } from '@synod/certificates/testing'
 import { startNats, type NatsServer } from '@synod/local-servers'
 import { Attempt } from '@synod/nats-dial'
-import type { Credentials, Transport } from '@synod/transport'
+import type { Certificates, Credentials, Transport } from '@synod/transport'
 import { tlsClientOptions } from '@synod/transport/tls'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { Handshakes } from '../src/handshakes.ts'
@@ -150,13 +153,12 @@ test('nodes get their certificates one by one, and can reach each other all the 
   for (const node of names) await restart(node, certificates.of(node))
 })
 
-test('a TLS connection to a server that has stopped reading is abandoned without an uncaught error', async () => {
-  const { ca, cert, key } = certificates.of('n1').current()
+/** Starts a server that requires TLS, accepts a client, and then stops reading. Returns its port. */
+async function hangingServer({ ca, cert, key }: Certificates): Promise<number> {
   const trusted = getCACertificates()
   setDefaultCACertificates([ca])
   onTestFinished(() => setDefaultCACertificates(trusted))
   const sockets: TLSSocket[] = []
-  // This server accepts a client, and then stops reading.
   const hanging = createServer((plain) => {
     plain.write('INFO {"version":"2.10.0","proto":1,"tls_required":true,"max_payload":1048576}\r\n', () => {
       const socket = new TLSSocket(plain, { isServer: true, cert, key }).on('error', () => {})
@@ -169,7 +171,26 @@ test('a TLS connection to a server that has stopped reading is abandoned without
     hanging.close()
   })
   await once(hanging.listen(0, '127.0.0.1'), 'listening')
-  const attempt = new Attempt([`localhost:${(hanging.address() as AddressInfo).port}`], 'test', { pingMs: 60_000, dialMsMax: 10_000 })
+  return (hanging.address() as AddressInfo).port
+}
+
+test('the certificate of a server that is reached by its IP address must name that address', async () => {
+  const files = new CertificateFolder({ folder: join(certificates.folder, 'servers'), cluster: 'servers' })
+  await files.createAuthority(1)
+  const dial = async (host: string): Promise<void> => {
+    await files.issue('nats', 1, [host])
+    const pem = readFileSync(files.pathOf('nats'), 'utf8')
+    const port = await hangingServer({ ca: readFileSync(files.authority, 'utf8'), cert: pem, key: pem })
+    const connection = await new Attempt([`127.0.0.1:${port}`], 'test', { pingMs: 60_000, dialMsMax: 30_000 }).connection
+    await connection.close()
+  }
+  await dial('127.0.0.1')
+  await expect(dial('localhost')).rejects.toThrow(/IP: 127.0.0.1 is not in the cert's list/)
+})
+
+test('a TLS connection to a server that has stopped reading is abandoned without an uncaught error', async () => {
+  const port = await hangingServer(certificates.of('n1').current())
+  const attempt = new Attempt([`localhost:${port}`], 'test', { pingMs: 60_000, dialMsMax: 10_000 })
   const connection = await attempt.connection
   for (let count = 0; count < 32; count++) connection.publish('somebody', new Uint8Array(1024 * 1024))
   await new Promise((resolve) => setImmediate(resolve))
