@@ -53,6 +53,8 @@ class TlsTransport implements Transport {
       return to === self && this.#links.has(from) ? secret : null
     }
     this.#server = createServer({ ...suite, handshakeTimeout, pskCallback }, (socket) => this.#receive(socket, greeted.get(socket) ?? ''))
+    // Node reports a handshake that has timed out, but leaves its connection open, and `close` would wait for it.
+    this.#server.on('tlsClientError', (_error, socket) => socket.destroy())
     // Warn only once, because every further attempt fails in the same way.
     this.#server.once('tlsClientError', ({ message }) =>
       warn?.(`${self} refused a greeting (${message}): compare secret, addresses and members of the nodes`),

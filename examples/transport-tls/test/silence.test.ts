@@ -1,7 +1,8 @@
 import { spawn } from 'node:child_process'
+import { connect } from 'node:net'
 import { fileURLToPath } from 'node:url'
 import { transport } from '@synod/example-transport-tls'
-import { expect, test, vi } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { freeAddresses } from './free-addresses.ts'
 
 test('a peer that falls silent without closing its connection is given up, and is reached again when it is back', async () => {
@@ -43,4 +44,16 @@ test('a peer that falls silent without closing its connection is given up, and i
     peer.kill('SIGKILL')
     await n1.close()
   }
+})
+
+test('a connection that never begins its handshake is closed', async () => {
+  const [address = ''] = await freeAddresses(1)
+  const n1 = await transport.open({ self: 'n1', addresses: new Map([['n1', address]]), options: { secret: 'a5'.repeat(32) } })
+  const [host, port] = address.split(':')
+  const idle = connect(Number(port), host).on('error', () => {})
+  onTestFinished(() => {
+    idle.destroy()
+    return n1.close()
+  })
+  await expect.poll(() => idle.destroyed).toBe(true)
 })
