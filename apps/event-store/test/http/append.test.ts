@@ -101,6 +101,7 @@ describe('an append', () => {
     ['[{"type":"A"}]', { event: 0, field: 'data' }],
     ['[{"type":"A","data":1},{"type":"A","data":1,"id":"x"}]', { event: 1, field: 'id' }],
     ['[{"type":"A","data":1,"id":null}]', { event: 0, field: 'id' }],
+    ['[{"type":"A","data":1,"id":"00000000-0000-0000-0000-000000000000"}]', { event: 0, field: 'id' }],
     ['[{"type":"A","data":1,"tags":"t"}]', { event: 0, field: 'tags' }],
     ['[{"type":"A","data":1,"tags":[1]}]', { event: 0, field: 'tags' }],
     ['[{"type":"A","data":1,"datum":1}]', { event: 0, field: 'datum' }],

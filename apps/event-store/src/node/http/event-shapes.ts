@@ -19,6 +19,8 @@ export const proposedEventShape = z
     {
       id: z
         .guid('must be a UUID')
+        // The store would replace this id with a random one, so a retry would store the event again.
+        .refine((id) => /[^0-]/.test(id), 'must not be all zeros: give each event its own UUID, or leave the id out')
         .exactOptional()
         .describe(
           'Retry an append with the same ids in the same order, and it is written only once. The node generates an id if there is none.',
