@@ -1,6 +1,6 @@
 /** Tests filters and `atLeast` over HTTP. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import { EventStoreError, type QueryOptions, type QueryPage } from '@synod/events'
 import { Caller } from '../../src/node/access/caller.ts'
 import { permittedStore } from '../../src/node/access/permitted-store.ts'
@@ -156,6 +156,18 @@ describe('a filtered page', () => {
     const rationed = permittedStore(store, new Caller({ name: 'orders', rights: everything, requestsPerSecond: 0.001 }))
     served.store.onQuery = (options) => rationed.query(options)
     expect(await ask(`${served.url}/events?types=A`)).toMatchObject({ status: 503, body: { code: 'busy', considered: 10 } })
+  })
+
+  test('says where to continue if the only filter is what the caller may read', async () => {
+    const store = new ScriptedStore()
+    store.onQuery = async (options) => {
+      if (store.queries.length < 3) return stepping(10_000, [])(options)
+      await new Promise((resolve) => options.signal?.addEventListener('abort', resolve, { once: true }))
+      throw new EventStoreError('aborted', 'the read was aborted')
+    }
+    const restricted = permittedStore(store, new Caller({ name: 'orders', rights: { ...everything, read: ['order-'] } }))
+    vi.spyOn(served.store, 'readAll').mockImplementationOnce((options) => restricted.readAll(options))
+    expect(await ask(`${served.url}/events`)).toMatchObject({ status: 503, body: { code: 'unavailable', considered: 20 } })
   })
 
   test('is refused with the error of the store', async () => {

@@ -9,12 +9,12 @@ import type {
   EventStore,
   QueryOptions,
   QueryPage,
-  ReadOptions,
   RecordedEvent,
   StreamRetention,
   SubscribeOptions,
   SubscriptionMessage,
 } from '@synod/events'
+import { filteredPage } from '../http/filtered-page.ts'
 import type { Caller } from './caller.ts'
 import { permittedGroups } from './permitted-groups.ts'
 import { narrowed } from './rights.ts'
@@ -55,7 +55,7 @@ export function permittedStore(store: EventStore, caller: Caller): EventStore {
     },
     async readAll(options) {
       caller.spend(0)
-      return readsAll ? charged(store.readAll(options)) : readPermitted(query, options)
+      return readsAll ? charged(store.readAll(options)) : (await filteredPage({ query }, { ...options, filter: {} })).events
     },
     async query(options) {
       caller.spend(0)
@@ -105,24 +105,6 @@ function requireAppend(caller: Caller, { writes, checks = [], condition, visible
   for (const { stream } of [...checks, ...visible]) caller.requireName('read', stream)
   // A condition matches events in any stream, so the caller needs the right to read all streams.
   if (condition !== undefined) caller.requireAll('read', 'append with a condition')
-}
-
-/**
- * Reads a page of the events that the caller is allowed to see. A filtered read searches in steps, and a step may find
- * nothing even though more events follow. The caller would mistake an empty page for the end, so this function
- * continues until it finds an event or reaches the real end.
- */
-async function readPermitted(
-  query: (options: QueryOptions) => Promise<QueryPage>,
-  options: ReadOptions,
-): Promise<readonly RecordedEvent[]> {
-  for (let asked: QueryOptions = { ...options, filter: {} }; ;) {
-    const { events, considered, isEnd } = await query(asked)
-    if (events.length > 0 || isEnd) return events
-    // The first step made sure that this node has applied every event that the read must see. So the remaining steps
-    // can read locally.
-    asked = { ...asked, from: options.direction === 'backward' ? considered - 1 : considered + 1, consistency: 'local' }
-  }
 }
 
 /**

@@ -1,11 +1,11 @@
-import type { EventStore, QueryOptions, QueryPage, ReadOptions } from '@synod/events'
+import type { EventStore, ReadOptions } from '@synod/events'
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import { z } from 'zod'
 import type { HttpLimits } from '../../config/node-config.ts'
 import type { NodeView } from '../node-view.ts'
 import { encodePage, encodeQueryPage } from './event-json.ts'
 import { pageShape } from './event-shapes.ts'
-import { HttpError } from './http-error.ts'
+import { filteredPage } from './filtered-page.ts'
 import type { App } from './http-listener.ts'
 import { positionShape } from './json-shapes.ts'
 import { filterParameters, fromPosition, pageParameters, streamPageQuery, streamPath, toFilter } from './parameters.ts'
@@ -25,7 +25,7 @@ export function readRoutes(app: App, node: NodeView, limits: HttpLimits): void {
     { caller }: FastifyRequest,
     reply: FastifyReply,
     options: ReadOptions,
-    read: (store: EventStore, options: ReadOptions & { readonly signal: AbortSignal }) => Promise<Buffer>,
+    read: (store: EventStore, options: ReadOptions) => Promise<Buffer>,
   ): Promise<void> => {
     const store = storeFor({ node, caller }, options)
     const page = await withDeadline(reply.raw, limits.answerMillisecondsMax, (signal) => read(store, { ...options, signal }))
@@ -69,48 +69,8 @@ export function readRoutes(app: App, node: NodeView, limits: HttpLimits): void {
       return answer(request, reply, query, async (store, options) =>
         filter === undefined
           ? encodePage(await store.readAll(options))
-          : encodeQueryPage(await filteredPage(store, { ...options, filter }, options.signal)),
+          : encodeQueryPage(await filteredPage(store, { ...options, filter })),
       )
     },
-  )
-}
-
-/**
- * Reads a page of filtered events. In the HTTP API, only an empty page marks the end. The store searches for rare
- * events in steps of limited length, so a step may find nothing. In that case, this function continues with the next
- * step. If it has found nothing by the deadline, the answer is a 503 that says how far the search got and where to
- * continue, never an empty page that looks like the end.
- * @throws HttpError 503 `unavailable` or `busy` with `considered`, and whatever the store throws
- */
-async function filteredPage(store: EventStore, options: QueryOptions, signal: AbortSignal): Promise<QueryPage> {
-  const isBackward = options.direction === 'backward'
-  let asked = { ...options, signal }
-  for (let considered: number | undefined; ;) {
-    let page: QueryPage
-    try {
-      page = await store.query(asked)
-    } catch (error) {
-      if (considered === undefined) throw error
-      if (signal.aborted) throw continueFrom(considered, isBackward)
-      // Each step counts against the caller's rate limit, so a search that began again would stop at the same place.
-      if (error instanceof HttpError && error.code === 'busy') throw new HttpError(503, 'busy', error.message, { considered })
-      throw error
-    }
-    if (page.events.length > 0 || page.isEnd) return page
-    ;({ considered } = page)
-    if (signal.aborted) throw continueFrom(considered, isBackward)
-    // The first step made sure that this node has applied every event that a linearizable read must see. So the
-    // remaining steps can read locally.
-    asked = { ...asked, from: isBackward ? considered - 1 : considered + 1, consistency: 'local' }
-  }
-}
-
-function continueFrom(considered: number, isBackward: boolean): HttpError {
-  const [side, from] = isBackward ? ['above', considered - 1] : ['below', considered + 1]
-  return new HttpError(
-    503,
-    'unavailable',
-    `no event at or ${side} position ${considered} passes the filter, and there was no time to look further: continue with from=${from}`,
-    { considered },
   )
 }

@@ -1,0 +1,43 @@
+import type { EventStore, QueryOptions, QueryPage } from '@synod/events'
+import { HttpError } from './http-error.ts'
+
+/**
+ * Reads a page of filtered events. Its reader takes an empty page to be the end. The store searches for rare
+ * events in steps of limited length, so a step may find nothing. In that case, this function continues with the next
+ * step. If it has found nothing by the deadline, the answer is a 503 that says how far the search got and where to
+ * continue, never an empty page that looks like the end.
+ * @throws HttpError 503 `unavailable` or `busy` with `considered`, and whatever the store throws
+ */
+export async function filteredPage(store: Pick<EventStore, 'query'>, options: QueryOptions): Promise<QueryPage> {
+  const isBackward = options.direction === 'backward'
+  const isLate = (): boolean => options.signal?.aborted === true
+  let asked = options
+  for (let considered: number | undefined; ;) {
+    let page: QueryPage
+    try {
+      page = await store.query(asked)
+    } catch (error) {
+      if (considered === undefined) throw error
+      if (isLate()) throw continueFrom(considered, isBackward)
+      // Each step counts against the caller's rate limit, so a search that began again would stop at the same place.
+      if (error instanceof HttpError && error.code === 'busy') throw new HttpError(503, 'busy', error.message, { considered })
+      throw error
+    }
+    if (page.events.length > 0 || page.isEnd) return page
+    ;({ considered } = page)
+    if (isLate()) throw continueFrom(considered, isBackward)
+    // The first step made sure that this node has applied every event that a linearizable read must see. So the
+    // remaining steps can read locally.
+    asked = { ...asked, from: isBackward ? considered - 1 : considered + 1, consistency: 'local' }
+  }
+}
+
+function continueFrom(considered: number, isBackward: boolean): HttpError {
+  const [side, from] = isBackward ? ['above', considered - 1] : ['below', considered + 1]
+  return new HttpError(
+    503,
+    'unavailable',
+    `no event at or ${side} position ${considered} passes the filter, and there was no time to look further: continue with from=${from}`,
+    { considered },
+  )
+}
