@@ -5,6 +5,7 @@
 import { LogError } from '@synod/log'
 import { TransportError } from '@synod/transport'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import type { Audit } from '../../src/node/access/audit.ts'
 import { ask, configuration, post, serve, type Served } from './served.ts'
 
 let served: Served
@@ -100,4 +101,13 @@ test.each(['{"__proto__":5}', '{"tagsMax":5,"unknown":5}'])('limits %s are refus
   })
   expect(answer).toMatchObject({ status: 400, body: { code: 'invalid_argument' } })
   expect(asked).not.toHaveBeenCalled()
+})
+
+test('who asks for a change is logged before it begins, because the change may complete after a 503', async () => {
+  const operated = vi.fn<Audit['operated']>()
+  await using own = await serve({}, { audit: { denied: () => undefined, operated } })
+  own.onReconfigure = () => Promise.reject(new LogError('unavailable', `${operated.mock.calls.length} logged`))
+  expect(await post(`${own.url}/cluster/members`, '{"remove":"n3"}')).toMatchObject({ status: 403 })
+  expect(await post(`${own.operatingUrl}/cluster/members`, '{"remove":"n3"}')).toMatchObject({ status: 503, body: { message: '1 logged' } })
+  expect(operated.mock.calls).toEqual([[{ name: '', address: '127.0.0.1', what: 'POST /cluster/members' }]])
 })

@@ -12,7 +12,7 @@ export interface Asked {
 
 const quietMilliseconds = 10_000
 
-/** Logs which requests were denied, and who has changed the cluster. */
+/** Logs which requests were denied, and who asked to change the cluster. */
 export class Audit {
   readonly #log: NodeLog
   readonly #seldom = new SeldomWarning(undefined, quietMilliseconds)
@@ -57,6 +57,6 @@ export class Audit {
 
   operated(asked: Asked): void {
     const { name, address, what } = asked
-    this.#log.event('operated', asked, `${name === '' ? 'an unknown caller' : name} at ${address} performed ${what}`)
+    this.#log.event('operated', asked, `${name === '' ? 'an unknown caller' : name} at ${address} requested ${what}`)
   }
 }

@@ -67,7 +67,7 @@ export interface ListenerOptions {
   readonly logger: FastifyBaseLogger
   /** Access control. By default, every caller may do everything. */
   readonly access?: Access | undefined
-  /** Logs who was denied a request, and who has changed the cluster. By default, nothing is logged. */
+  /** Logs who was denied a request, and who asked to change the cluster. By default, nothing is logged. */
   readonly audit?: Pick<Audit, 'denied' | 'operated'> | undefined
   /**
    * Additional origins whose web pages may send any request, for example `https://app.example`. The cluster's own
@@ -189,15 +189,18 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     request.caller = isOpen ? anyone : await access.identify(request.raw)
     if (right !== undefined) request.caller.require(right)
   })
+  app.addHook('preHandler', (request, _reply, done) => {
+    // The request is logged before it runs, because a change may complete after a 503, or after its client has gone.
+    if (request.routeOptions.schema?.right === 'operate') audit?.operated(askedBy(request))
+    done()
+  })
   app.addHook('onSend', (_request, reply, _payload, done) => {
     // An answer stays in memory until the client has read it. Node.js closes the connection if it makes no progress.
     reply.raw.setTimeout(limits.subscriberStallMillisecondsMax)
     done()
   })
   app.addHook('onResponse', (request, reply, done) => {
-    const { url = 'none', schema } = request.routeOptions
-    metrics.answered(request.method, url, reply.raw.statusCode)
-    if (schema?.right === 'operate' && reply.raw.statusCode < 300) audit?.operated(askedBy(request))
+    metrics.answered(request.method, request.routeOptions.url ?? 'none', reply.raw.statusCode)
     done()
   })
   const routes = await registerAll(app, register)
