@@ -1,7 +1,8 @@
 import { once } from 'node:events'
+import { get, type IncomingMessage } from 'node:http'
 import { connect, type Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { EventStoreError, type SubscriptionMessage } from '@synod/events'
 import type { Access } from '../../src/node/access/access.ts'
 import { anyone } from '../../src/node/access/caller.ts'
@@ -127,6 +128,26 @@ describe('a subscription', () => {
     // The node reads only as many events as fit in the socket buffers at both ends. 200 events would be 20 MB.
     expect(yielded).toBeLessThan(200)
     socket.destroy()
+  })
+
+  test('a client that keeps reading stays connected, however long one page takes', async () => {
+    const large = storedWith(Buffer.from(JSON.stringify('x'.repeat(1_000_000))))
+    await using own = await serve({ subscriberStallMillisecondsMax: 24_000 })
+    own.store.onSubscribe = async function* () {
+      yield { kind: 'events', events: Array.from({ length: 64 }, () => large) }
+    }
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'] })
+    onTestFinished(() => void vi.useRealTimers())
+    const [response] = (await once(get(`${own.url}/events/subscription`), 'response')) as [IncomingMessage]
+    const chunks: Buffer[] = []
+    // The client reads a megabyte per second. The page has to be so large because the sockets buffer many megabytes.
+    for await (const chunk of response as AsyncIterable<Buffer>) {
+      chunks.push(chunk)
+      vi.advanceTimersByTime(chunk.length / 1000)
+    }
+    const lines = String(Buffer.concat(chunks)).split('\n')
+    const events = lines.filter((line) => line.startsWith('data: ')).map((line) => JSON.parse(line.slice(6)) as { data: string })
+    expect(events.map(({ data }) => data.length)).toEqual(Array.from({ length: 64 }, () => 1_000_000))
   })
 
   test('the number of subscriptions is limited', async () => {

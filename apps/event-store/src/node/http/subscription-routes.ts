@@ -16,6 +16,7 @@ import { invalidArgument, type HttpError } from './http-error.ts'
 import type { App } from './http-listener.ts'
 import type { OpenSubscriptions } from './open-subscriptions.ts'
 import { filterParameters, fromPosition, fromRevision, streamPath, toFilter } from './parameters.ts'
+import { piecesOf } from './pieces-of.ts'
 import { requireLog } from './serving.ts'
 import { toHttpError } from './to-http-error.ts'
 
@@ -147,23 +148,28 @@ async function write(
 ): Promise<void> {
   response.writeHead(200, { 'content-type': 'text/event-stream; charset=utf-8', 'cache-control': 'no-store', 'x-accel-buffering': 'no' })
   response.write(': subscribed\n\n')
-  // Skip the keep-alive comment while the client is not reading, because the comments would pile up.
+  // Skip the keep-alive comment while the client is not reading, because the comments would pile up. This also keeps
+  // them from getting between the pieces of a message.
   const comments = setInterval(() => response.writableNeedDrain || response.write(':\n\n'), commentMilliseconds)
   try {
     for (let result = await first; result.done !== true; result = await messages.next()) {
       if (controller.signal.aborted) return
       comments.refresh()
-      if (!response.write(encodeMessage(result.value, log))) await drained(response, controller, stallMilliseconds)
+      for (const piece of piecesOf(encodeMessage(result.value, log)))
+        if (!response.write(piece)) await drained(response, controller, stallMilliseconds)
     }
   } finally {
     clearInterval(comments)
   }
 }
 
+/** Waits for room in the socket. Returns at once if the subscription ends, so that no message is cut short. */
 async function drained(response: ServerResponse, controller: AbortController, milliseconds: number): Promise<void> {
   const timer = setTimeout(() => response.destroy(), milliseconds)
   try {
     await once(response, 'drain', { signal: controller.signal })
+  } catch (error) {
+    if (!controller.signal.aborted) throw error
   } finally {
     clearTimeout(timer)
   }
