@@ -3,6 +3,9 @@ import { once } from 'node:events'
 import { readdirSync, readlinkSync } from 'node:fs'
 import { connect, type Socket } from 'node:net'
 import { afterEach, expect, test } from 'vitest'
+import type { HttpLimits } from 'synod'
+import type { Access } from '../../src/node/access/access.ts'
+import { anyone } from '../../src/node/access/caller.ts'
 import { unauthenticated } from '../../src/node/http/http-error.ts'
 import { FrameClient } from '../connection/frame-client.ts'
 import { ask, serve, storedWith, type Served } from './served.ts'
@@ -24,6 +27,22 @@ async function open(allowHalfOpen = false): Promise<Socket> {
 }
 
 const requestOf = (path: string): string => `GET ${path} HTTP/1.1\r\nhost: 127.0.0.1\r\n\r\n`
+
+/** A page of this size does not fit into the buffers of the operating system. */
+const pageBytes = 32_000_000
+
+/** Serves pages of `pageBytes`. Returns a list that receives the node's socket of each request. */
+async function serveLargePages(limits: Partial<HttpLimits> = {}): Promise<readonly Socket[]> {
+  const accepted: Socket[] = []
+  const identify: Access['identify'] = async ({ socket }) => {
+    accepted.push(socket)
+    return anyone
+  }
+  served = await serve(limits, { access: { identify, close: () => undefined } })
+  const large = storedWith(Buffer.from(JSON.stringify('x'.repeat(pageBytes / 32))))
+  served.store.onRead = async () => Array.from({ length: 32 }, () => large)
+  return accepted
+}
 
 async function scriptOf({ url }: Served): Promise<string> {
   return /src="\.(\/assets\/[^"]+)"/.exec(await (await fetch(url)).text())![1]!
@@ -55,6 +74,17 @@ test('a client that does not read a large answer is disconnected', async () => {
   socket.write(requestOf('/events').repeat(4))
   await expect.poll(() => served.store.reads).toHaveLength(4)
   await expect.poll(() => ask(`${served.url}/health/ready`).catch(() => undefined), { timeout: 5000 }).toMatchObject({ status: 200 })
+})
+
+// With TLS, Node.js sees no progress within one write, and would take a slow client for one that reads nothing.
+test('a large answer is written to the socket in pieces', async () => {
+  const accepted = await serveLargePages()
+  const page = await fetch(`${served.url}/events`)
+  expect(accepted[0]?.writableLength).toBeLessThan(200_000)
+  const { byteLength } = await page.arrayBuffer()
+  expect(byteLength).toBeGreaterThan(pageBytes)
+  const head = await fetch(`${served.url}/events`, { method: 'HEAD' })
+  expect([page, head].map(({ headers }) => Number(headers.get('content-length')))).toEqual([byteLength, byteLength])
 })
 
 test('a client may send a few requests before it reads the answers, but not a thousand', async () => {

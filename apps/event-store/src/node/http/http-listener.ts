@@ -5,6 +5,7 @@
 import { constants } from 'node:crypto'
 import type { IncomingMessage, Server, ServerResponse } from 'node:http'
 import type { Socket } from 'node:net'
+import { Readable } from 'node:stream'
 import type { Server as TlsServer } from 'node:tls'
 import {
   fastify,
@@ -29,6 +30,7 @@ import type { NodeMetrics } from '../metrics/node-metrics.ts'
 import type { NodeView } from '../node-view.ts'
 import { HttpError, invalidArgument, unavailable } from './http-error.ts'
 import { shapedAs } from './json-body.ts'
+import { pieceBytes, piecesOf } from './pieces-of.ts'
 import { limitPipelinedRequests } from './pipelined-requests.ts'
 import { parseQuery } from './query.ts'
 import { toHttpError } from './to-http-error.ts'
@@ -194,10 +196,13 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     if (request.routeOptions.schema?.right === 'operate') audit?.operated(askedBy(request))
     done()
   })
-  app.addHook('onSend', (_request, reply, _payload, done) => {
+  app.addHook('onSend', (_request, reply, payload: string | Buffer | undefined, done) => {
     // An answer stays in memory until the client has read it. Node.js closes the connection if it makes no progress.
     reply.raw.setTimeout(limits.subscriberStallMillisecondsMax)
-    done()
+    if (payload === undefined || payload.length <= pieceBytes) return done()
+    const bytes = typeof payload === 'string' ? Buffer.from(payload) : payload
+    reply.header('content-length', bytes.length)
+    done(null, Readable.from(piecesOf(bytes)))
   })
   app.addHook('onResponse', (request, reply, done) => {
     metrics.answered(request.method, request.routeOptions.url ?? 'none', reply.raw.statusCode)

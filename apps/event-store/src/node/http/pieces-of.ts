@@ -1,4 +1,4 @@
-const pieceBytes = 65_536
+export const pieceBytes = 65_536
 
 /**
  * Divides bytes for writing to a socket. A socket only reports that a whole write is done. So after one large write, a
