@@ -6,7 +6,7 @@ import { afterEach, expect, test } from 'vitest'
 import type { HttpLimits } from 'synod'
 import type { Access } from '../../src/node/access/access.ts'
 import { anyone } from '../../src/node/access/caller.ts'
-import { unauthenticated } from '../../src/node/http/http-error.ts'
+import { unauthenticated, unavailable } from '../../src/node/http/http-error.ts'
 import { FrameClient } from '../connection/frame-client.ts'
 import { ask, serve, storedWith, type Served } from './served.ts'
 
@@ -85,6 +85,31 @@ test('a large answer is written to the socket in pieces', async () => {
   expect(byteLength).toBeGreaterThan(pageBytes)
   const head = await fetch(`${served.url}/events`, { method: 'HEAD' })
   expect([page, head].map(({ headers }) => Number(headers.get('content-length')))).toEqual([byteLength, byteLength])
+})
+
+test('if unread answers take too much memory, the connection with the oldest one is closed', async () => {
+  const accepted = await serveLargePages({ sendBytesMax: 2.5 * pageBytes, subscriberStallMillisecondsMax: 3_600_000 })
+  // An answer that was read no longer counts.
+  await (await fetch(`${served.url}/events`)).arrayBuffer()
+  for (let count = 0; count < 3; count++) {
+    const socket = await open()
+    socket.write(requestOf('/events'))
+    await once(socket, 'readable')
+  }
+  expect(accepted.map(({ destroyed }) => destroyed)).toEqual([false, true, false, false])
+})
+
+test('an answer that is larger than the limit for unread answers is still sent', async () => {
+  await serveLargePages({ sendBytesMax: 1024 })
+  expect((await ask(`${served.url}/events`)).body.events).toHaveLength(32)
+})
+
+test('a client that does not read a large refusal is disconnected', async () => {
+  const accepted = await serveLargePages({ subscriberStallMillisecondsMax: 100 })
+  served.store.onRead = () => Promise.reject(unavailable('x'.repeat(pageBytes)))
+  const socket = await open()
+  socket.write(requestOf('/events'))
+  await expect.poll(() => accepted[0]?.destroyed, { timeout: 10_000 }).toBe(true)
 })
 
 test('a client may send a few requests before it reads the answers, but not a thousand', async () => {

@@ -34,6 +34,7 @@ import { pieceBytes, piecesOf } from './pieces-of.ts'
 import { limitPipelinedRequests } from './pipelined-requests.ts'
 import { parseQuery } from './query.ts'
 import { toHttpError } from './to-http-error.ts'
+import { UnreadAnswers } from './unread-answers.ts'
 import { endUnread, hasBody, isUnread } from './unread-body.ts'
 import { hostRefusal, originRefusal } from './web-page-protection.ts'
 
@@ -122,6 +123,7 @@ const handshakeMillisecondsMax = 3_000
 export async function openListener(options: ListenerOptions, parts: ListenerParts): Promise<HttpListener> {
   const { certificates, clientCertificates = false, access = openAccess, audit, origins = [], hosts = [], node, limits, logger } = options
   const { metrics, register, accepts = () => false, onClose = () => Promise.resolve() } = parts
+  const answers = new UnreadAnswers(limits)
   let closing = false
   const refusalOf = (request: IncomingMessage): HttpError | undefined =>
     generalRefusal(request, closing) ?? hostRefusal(request, hosts, node) ?? originRefusal(request, origins, node)
@@ -197,9 +199,9 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     done()
   })
   app.addHook('onSend', (_request, reply, payload: string | Buffer | undefined, done) => {
-    // An answer stays in memory until the client has read it. Node.js closes the connection if it makes no progress.
-    reply.raw.setTimeout(limits.subscriberStallMillisecondsMax)
-    if (payload === undefined || payload.length <= pieceBytes) return done()
+    answers.add(reply.raw, payload?.length ?? 0)
+    // If the client has gone, fastify would report a stream as a failed request.
+    if (payload === undefined || payload.length <= pieceBytes || reply.raw.destroyed) return done()
     const bytes = typeof payload === 'string' ? Buffer.from(payload) : payload
     reply.header('content-length', bytes.length)
     done(null, Readable.from(piecesOf(bytes)))
@@ -221,6 +223,7 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
   function refuse(response: ServerResponse<IncomingMessage>, refusal: HttpError): void {
     metrics.refused(refusal.code)
     send(response, refusal)
+    answers.add(response, response.writableLength)
   }
 
   async function close(): Promise<void> {

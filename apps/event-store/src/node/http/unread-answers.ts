@@ -1,0 +1,36 @@
+import type { ServerResponse } from 'node:http'
+import type { HttpLimits } from '../../config/node-config.ts'
+
+/** The answers of one listener that stay in memory until their clients have read them. Limits their time and size. */
+export class UnreadAnswers {
+  readonly #limits: HttpLimits
+  /** The size of each answer, with the oldest answer first. */
+  readonly #sizes = new Map<ServerResponse, number>()
+  #bytes = 0
+
+  constructor(limits: HttpLimits) {
+    this.#limits = limits
+  }
+
+  /** Counts an answer until it is sent. If it does not fit, closes the connections of the oldest answers. */
+  add(response: ServerResponse, bytes: number): void {
+    if (response.destroyed || response.req.socket.destroyed) return
+    const { sendBytesMax, subscriberStallMillisecondsMax } = this.#limits
+    // Node.js closes the connection if it makes no progress.
+    response.setTimeout(subscriberStallMillisecondsMax)
+    for (const oldest of this.#sizes.keys()) {
+      if (this.#bytes + bytes <= sendBytesMax) break
+      this.#remove(oldest)
+      // An answer that waits behind another one has no socket yet, but its request has.
+      oldest.req.socket.destroy()
+    }
+    this.#sizes.set(response, bytes)
+    this.#bytes += bytes
+    response.once('close', () => this.#remove(response))
+  }
+
+  #remove(response: ServerResponse): void {
+    this.#bytes -= this.#sizes.get(response) ?? 0
+    this.#sizes.delete(response)
+  }
+}
