@@ -181,6 +181,20 @@ describe('a subscription', () => {
     expect((await fetch(`${own.url}/events/subscription`)).status).toBe(200)
   })
 
+  // Only Node.js 22 needs the node's help for this.
+  test('takes no place if its client disconnects while it waits behind another answer', async () => {
+    await using own = await serve()
+    own.store.onSubscribe = async function* ({ signal }): AsyncGenerator<SubscriptionMessage> {
+      yield { kind: 'caughtUp', position: 42 }
+      await untilAborted(signal)
+    }
+    const socket = connect(own.port, '127.0.0.1')
+    socket.write('GET /events/subscription HTTP/1.1\r\nhost: localhost\r\n\r\n'.repeat(2))
+    await expect.poll(() => own.store.subscriptions).toHaveLength(2)
+    socket.destroy()
+    await expect.poll(() => own.store.subscriptions.map(({ signal }) => signal?.aborted)).toEqual([true, true])
+  })
+
   test('closing the server ends subscriptions but lets requests finish', async () => {
     const own = await serve()
     own.store.onSubscribe = async function* ({ signal }): AsyncGenerator<SubscriptionMessage> {

@@ -1,4 +1,4 @@
-import type { RequestListener, Server } from 'node:http'
+import type { RequestListener, Server, ServerResponse } from 'node:http'
 import type { Socket } from 'node:net'
 
 /** How many requests a client may send on one connection before it has the answer to the first. */
@@ -10,16 +10,26 @@ const pipelinedRequestsMax = 64
  */
 export function limitPipelinedRequests(server: Server): void {
   const [answer] = server.listeners('request') as RequestListener[]
-  const unanswered = new WeakMap<Socket, number>()
+  const unanswered = new WeakMap<Socket, Set<ServerResponse>>()
   server.removeAllListeners('request')
   server.on('request', (request, response) => {
     const { socket } = request
     // Even after the socket is destroyed, Node.js still emits the remaining requests that arrived in the same chunk.
     if (socket.destroyed) return
-    const count = (unanswered.get(socket) ?? 0) + 1
-    if (count > pipelinedRequestsMax) return void socket.destroy()
-    unanswered.set(socket, count)
-    response.once('close', () => unanswered.set(socket, unanswered.get(socket)! - 1))
+    const responses = unanswered.get(socket) ?? watch(socket)
+    if (responses.size >= pipelinedRequestsMax) return void socket.destroy()
+    responses.add(response)
+    response.once('close', () => responses.delete(response))
     answer!(request, response)
   })
+
+  function watch(socket: Socket): Set<ServerResponse> {
+    const responses = new Set<ServerResponse>()
+    unanswered.set(socket, responses)
+    socket.once('close', () => {
+      // Node.js 22 never closes a response that waits behind another one, so whatever it holds would not be released.
+      for (const response of responses) if (response.socket === null && !response.destroyed) response.destroy().emit('close')
+    })
+    return responses
+  }
 }
