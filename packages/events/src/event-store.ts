@@ -151,6 +151,11 @@ export interface SubscribeOptions {
    * available. Defaults to one event per message.
    */
   readonly room?: () => number | Promise<number>
+  /**
+   * Called when the store has no further use for the last answer of `room`, for example because a page had no matching
+   * events. A reader that sets room aside can then give it to others.
+   */
+  readonly releaseRoom?: () => void
   readonly signal?: AbortSignal
 }
 

@@ -11,7 +11,7 @@ import type { NodeMessage, StoredRecord } from '@synod/client-protocol'
 import { anyone } from '../../src/node/access/caller.ts'
 import { ask, post } from '../http/served.ts'
 import { FrameClient } from './frame-client.ts'
-import { append, idOf, json, read, record, subscribe } from './records.ts'
+import { append, call, idOf, json, read, record, subscribe } from './records.ts'
 import type { NodeMemory } from './solo-node-process.ts'
 import { openSoloNode, type SoloNode } from './solo-node.ts'
 
@@ -213,4 +213,35 @@ test('subscriptionsMax can be raised above its default', async () => {
   const firsts = Array.from({ length: 10_001 }, () => store.subscribe({})[Symbol.asyncIterator]().next())
   const outcomes = await Promise.allSettled(firsts)
   expect(outcomes.filter(({ status }) => status === 'rejected')).toEqual([])
+})
+
+describe('room on a connection', () => {
+  test('is not held by subscriptions whose filter has matched nothing', async () => {
+    await using own = await openSoloNode()
+    await using one = await FrameClient.connect(own.port)
+    one.send(append(1))
+    await one.next('appended')
+    const filter = { prefixes: ['other-'] }
+    for (let request = 2; request < 40; request++) {
+      one.send({ kind: 'subscribeFiltered', request, filter, start: { kind: 'beginning' }, creditBytes: 1_000_000 })
+      await one.next('caughtUp')
+    }
+    one.send(read(40))
+    await one.next('page')
+  })
+
+  test('is not held by a consumer whose events went to another consumer while it waited for credit', async () => {
+    await using own = await openSoloNode({ limits: { connectionSendBytesMax: 65_536 } })
+    await using first = await FrameClient.connect(own.port)
+    await using second = await FrameClient.connect(own.port)
+    // The event is in the partition that the second consumer will take over.
+    first.send(append(1, { stream: 'c' }), call(2, 'putGroup', { group: 'g', definition: { partitions: 2 } }))
+    await first.next('result')
+    first.send({ kind: 'consume', request: 3, group: 'g', creditBytes: 0 })
+    await expect.poll(async () => (await ask(`${own.url}/groups/g`)).body.why).toContain('waiting for its consumer')
+    second.send({ kind: 'consume', request: 1, group: 'g', creditBytes: 1_000_000 })
+    expect(await second.next('groupEvents')).toMatchObject({ events: [{ partition: 1 }] })
+    first.send({ kind: 'credit', request: 3, bytes: 1_000_000 }, read(4))
+    await first.next('page')
+  })
 })

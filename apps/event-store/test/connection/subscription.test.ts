@@ -74,7 +74,7 @@ describe('a subscription', () => {
   ])('%o', async (asked, expected) => {
     client.send(subscribe(1, asked))
     await client.next('caughtUp')
-    const { signal: _signal, room: _room, ...options } = served.store.subscriptions[0] ?? {}
+    const { signal: _signal, room: _room, releaseRoom: _releaseRoom, ...options } = served.store.subscriptions[0] ?? {}
     expect(options).toEqual(expected)
   })
 
@@ -82,7 +82,7 @@ describe('a subscription', () => {
     const filter = { items: [{ types: ['A'] }], categories: ['order'] }
     client.send({ kind: 'subscribeFiltered', request: 1, filter, start: { kind: 'afterPosition', position: 9 }, creditBytes: 1_000_000 })
     await client.next('caughtUp')
-    const { signal: _signal, room: _room, ...options } = served.store.subscriptions[0] ?? {}
+    const { signal: _signal, room: _room, releaseRoom: _releaseRoom, ...options } = served.store.subscriptions[0] ?? {}
     expect(options).toEqual({ filter, afterPosition: 9 })
   })
 

@@ -24,6 +24,8 @@ export interface ConsumeOptions {
   readonly consumer?: string
   /** Returns how many bytes of records the consumer accepts in the next message, as in SubscribeOptions. */
   readonly room?: () => number | Promise<number>
+  /** Called when the last answer of `room` is not used, as in SubscribeOptions. */
+  readonly releaseRoom?: () => void
   /**
    * Ends the consumer. Events whose handlers have begun count as failed, unless the signal's reason is an
    * EventStoreError. Such a reason means that the node has ended the consumer, and the iteration throws it.

@@ -62,6 +62,7 @@ export class LocalConsumer {
   readonly #windowMax: number
   #lateAt: number | undefined
   readonly #room: () => number | Promise<number>
+  readonly #releaseRoom: ConsumeOptions['releaseRoom']
   #notices: GroupNotice[] = []
   #wake: (() => void) | undefined
   #credit: number | undefined
@@ -70,7 +71,7 @@ export class LocalConsumer {
 
   constructor(
     name: string,
-    { room = () => 1 }: ConsumeOptions,
+    { room = () => 1, releaseRoom }: ConsumeOptions,
     { joinBy, windowMax }: { readonly joinBy: number; readonly windowMax: number },
   ) {
     this.name = name
@@ -78,6 +79,7 @@ export class LocalConsumer {
     this.window = Math.min(windowFirst, windowMax)
     this.#windowMax = windowMax
     this.#room = room
+    this.#releaseRoom = releaseRoom
   }
 
   /** True if the consumer left on its own, or its process died. False if this node ended the consumer. */
@@ -175,17 +177,15 @@ export class LocalConsumer {
   }
 
   #events(source: EventSource): GroupMessage | undefined {
-    if (!source.hasEvents(this)) return undefined
-    if (this.#credit === undefined) {
-      this.#ask()
-      // Check again, because `#ask` has already set the credit if `#room` returned a number rather than a promise.
-      if (this.#credit === undefined) return undefined
-    }
-    const bytesMax: number = this.#credit
-    const events = source.takeEvents(this, bytesMax)
-    if (events.length === 0) return undefined
+    if (this.#credit === undefined && source.hasEvents(this)) this.#ask()
+    // `#ask` has already set the credit if `#room` returned a number rather than a promise.
+    if (this.#credit === undefined) return undefined
+    const events = source.hasEvents(this) ? source.takeEvents(this, this.#credit) : []
     this.#credit = undefined
-    return { kind: 'events', generation: this.assignedGeneration ?? 0, events }
+    if (events.length > 0) return { kind: 'events', generation: this.assignedGeneration ?? 0, events }
+    // The events may have gone to another consumer while this one was waiting for room.
+    this.#releaseRoom?.()
+    return undefined
   }
 
   /**

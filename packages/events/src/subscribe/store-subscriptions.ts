@@ -51,7 +51,7 @@ export class StoreSubscriptions {
 
   async *#messages(options: SubscribeOptions, filter: EventFilter | undefined): AsyncGenerator<SubscriptionMessage, void, undefined> {
     this.#proposing.checkOpen()
-    const { room = oneEvent, signal } = options
+    const { room = oneEvent, releaseRoom, signal } = options
     const { subscriptionsMax } = this.#parts.limits
     if (this.#subscriptions.size >= subscriptionsMax) {
       throw new EventStoreError(
@@ -68,7 +68,7 @@ export class StoreSubscriptions {
     let subscription: Subscription | undefined
     try {
       const range = { ...(await this.#rangeOf(options, ending.signal)), filter }
-      subscription = new Subscription(this.#parts, range, room, ending.signal, isCurrent)
+      subscription = new Subscription(this.#parts, range, { room, releaseRoom }, ending.signal, isCurrent)
       for (;;) {
         const message = subscription.ready() ?? (await subscription.next())
         if (message === undefined) return

@@ -53,6 +53,12 @@ export interface SubscriptionParts {
   readonly limits: EventLimits
 }
 
+/** See the options of the same names in SubscribeOptions. */
+interface ReaderRoom {
+  readonly room: () => number | Promise<number>
+  readonly releaseRoom: (() => void) | undefined
+}
+
 interface End {
   /** The stream's last revision (-1 if there is no such stream), or the head if the subscription is for all streams. */
   readonly last: number
@@ -66,6 +72,7 @@ export class Subscription implements Checkpointed {
   readonly #parts: SubscriptionParts
   readonly #range: SubscriptionRange
   readonly #room: () => number | Promise<number>
+  readonly #releaseRoom: (() => void) | undefined
   readonly #signal: AbortSignal
   readonly #leaveClock: () => void
   readonly #resume = (): void => this.#wake?.()
@@ -110,7 +117,7 @@ export class Subscription implements Checkpointed {
   constructor(
     parts: SubscriptionParts,
     range: SubscriptionRange,
-    room: () => number | Promise<number>,
+    { room, releaseRoom }: ReaderRoom,
     signal: AbortSignal,
     isCurrent: Promise<unknown>,
   ) {
@@ -118,6 +125,7 @@ export class Subscription implements Checkpointed {
     this.#ahead = new PageAhead(parts.budget)
     this.#range = range
     this.#room = room
+    this.#releaseRoom = releaseRoom
     this.#signal = signal
     this.#next = range.from
     this.#considered = range.considered
@@ -301,6 +309,7 @@ export class Subscription implements Checkpointed {
   /** Releases the current page, and advances the cursor past it if all its events were delivered. */
   #finish({ held, next }: Delivery): readonly RecordedEvent[] {
     held.release()
+    this.#releaseRoom?.()
     this.#delivery = undefined
     this.#phase = 'report'
     // Move the cursor past the page only if all its events were delivered. If the page was dropped from memory before

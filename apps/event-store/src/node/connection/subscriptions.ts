@@ -109,8 +109,9 @@ abstract class Feed implements OpenRequest {
   async run(store: EventStore): Promise<void> {
     const { requests, refuse } = this.#parts
     let why: unknown = unavailable(`this node is stopping: ${this.#advice}`)
+    const options = { room: () => this.room.ask(), releaseRoom: () => this.room.release(), signal: this.#controller.signal }
     try {
-      for await (const message of this.messages(store, { room: () => this.room.ask(), signal: this.#controller.signal })) {
+      for await (const message of this.messages(store, options)) {
         // The client may have cancelled the request while the message was being produced.
         if (!requests.isOpen(this.#request, this)) break
         this.#send(message)
@@ -134,7 +135,7 @@ abstract class Feed implements OpenRequest {
   }
 }
 
-type FeedOptions = Required<Pick<SubscribeOptions, 'room' | 'signal'>>
+type FeedOptions = Required<Pick<SubscribeOptions, 'room' | 'releaseRoom' | 'signal'>>
 
 function toNodeMessage(request: RequestNumber, message: SubscriptionMessage | GroupMessage): NodeMessage {
   if (message.kind !== 'events') return { ...message, request }
