@@ -330,3 +330,16 @@ test('if too much is waiting on all connections, the one that has been stalled f
   expect(own.connections().connections).toBe(3)
   for (const one of stalled) await one.close()
 })
+
+test('if too much is waiting on all connections, one that is already closing is cut off', async () => {
+  await using own = await serve({ sendBytesMax: 20_000_000, connectionSendBytesMax: 12_000_000 })
+  own.store.onSubscribe = endless(10_000, storedWith(Buffer.from(JSON.stringify('x'.repeat(20_000)))))
+  await using closing = await FrameClient.connect(own.port, { reads: false })
+  await using other = await FrameClient.connect(own.port, { reads: false })
+  closing.send(subscribe(1, { creditBytes: 1_000_000_000 }))
+  await expect.poll(() => own.connections().sendBytes).toBeGreaterThan(11_000_000)
+  closing.webSocket.send('text')
+  await expect.poll(() => own.connections().malformedEnded).toBe(1)
+  other.send(subscribe(1, { creditBytes: 1_000_000_000 }))
+  await expect.poll(() => own.connections()).toMatchObject({ connections: 1, malformedEnded: 1, stalledEnded: 0 })
+})

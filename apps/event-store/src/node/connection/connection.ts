@@ -133,11 +133,13 @@ export class Connection {
     }
   }
 
-  /** Closes the connection without sending a message, because the client would not read it. */
+  /**
+   * Closes the connection without sending a message, because the client would not read it. This also frees the waiting
+   * bytes of a connection that has ended but is not closed yet.
+   */
   drop(kind: 'stalled' | 'silent'): void {
-    if (this.#isEnded) return
+    if (!this.#isEnded) this.#options.onEnd(kind, kind === 'stalled' ? 'the client stopped reading' : 'the client stopped responding')
     this.#isEnded = true
-    this.#options.onEnd(kind, kind === 'stalled' ? 'the client stopped reading' : 'the client stopped responding')
     this.#outbox.close()
     this.#release()
     this.#webSocket.terminate()
