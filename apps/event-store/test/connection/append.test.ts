@@ -186,6 +186,18 @@ describe('appends', () => {
     expect(isAborted).toBe(false)
   })
 
+  test('may take a number that is cancelled earlier in the same frame', async () => {
+    const outcomes = Array.from({ length: 3 }, () => Promise.withResolvers<Appended>())
+    let begun = 0
+    served.store.onAppend = () => outcomes[begun++]!.promise
+    const cancel = { kind: 'cancel', request: 1 } as const
+    client.send(append(1))
+    client.send(cancel, append(1), cancel, append(1), { kind: 'ping' })
+    await client.next('pong')
+    for (const [at, { resolve }] of outcomes.entries()) resolve(appendedAt(at + 1, at))
+    expect(await client.next('appended')).toMatchObject({ request: 1, revisions: [2] })
+  })
+
   test('are not offered again after the client has disconnected', async () => {
     const aborted = Promise.withResolvers<void>()
     served.store.onAppend = async (signal) => {

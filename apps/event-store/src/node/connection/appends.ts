@@ -43,12 +43,24 @@ export class Appends {
   }
 }
 
-class FrameAppends implements OpenRequest {
+/** One append. It is an object of its own, because the same frame may cancel it and use its number again. */
+class OpenAppend implements OpenRequest {
+  readonly request: RequestNumber
+
+  constructor(request: RequestNumber) {
+    this.request = request
+  }
+
+  /** Does nothing, because a cancelled append may still be carried out. Its bytes stay in use until it ends. */
+  cancel(): void {}
+}
+
+class FrameAppends {
   readonly #parts: ConnectionParts
   readonly #frameBytes: number
   readonly #frames: Set<FrameAppends>
   readonly #controller = new AbortController()
-  readonly #open = new Set<RequestNumber>()
+  readonly #open = new Set<OpenAppend>()
   #holdsBytes = false
   #store: EventStore | undefined
   #deadline: Deadline | undefined
@@ -67,14 +79,15 @@ class FrameAppends implements OpenRequest {
     } catch (error) {
       return this.#parts.refuse(request, error)
     }
-    this.#parts.requests.open(request, this)
-    this.#open.add(request)
+    const open = new OpenAppend(request)
+    this.#parts.requests.open(request, open)
+    this.#open.add(open)
     appended.then(
       ({ position, revisions }) => {
-        if (this.#settle(request)) this.#parts.outbox.add({ kind: 'appended', request, position, revisions })
+        if (this.#settle(open)) this.#parts.outbox.add({ kind: 'appended', request, position, revisions })
       },
       (error: unknown) => {
-        if (this.#settle(request)) this.#parts.refuse(request, error)
+        if (this.#settle(open)) this.#parts.refuse(request, error)
       },
     )
   }
@@ -94,9 +107,6 @@ class FrameAppends implements OpenRequest {
     this.#controller.abort()
   }
 
-  /** Does nothing, because a cancelled append may still be carried out. Its bytes stay in use until it ends. */
-  cancel(): void {}
-
   /** Starts an append. Throws synchronously if the append is refused immediately. */
   #append(message: AppendMessage): Promise<Appended> {
     const { limits, requests, bytes } = this.#parts
@@ -110,9 +120,9 @@ class FrameAppends implements OpenRequest {
   }
 
   /** Closes the request. Returns whether the client is still waiting for the answer. */
-  #settle(request: RequestNumber): boolean {
-    if (!this.#open.delete(request)) return false
-    const isAwaited = this.#parts.requests.close(request, this)
+  #settle(open: OpenAppend): boolean {
+    if (!this.#open.delete(open)) return false
+    const isAwaited = this.#parts.requests.close(open.request, open)
     if (this.#open.size === 0) this.#release()
     return isAwaited
   }
@@ -131,7 +141,7 @@ class FrameAppends implements OpenRequest {
   #onDeadline(): void {
     this.#deadline = this.#parts.graces.begin(() => {
       const late = unavailable('no answer in time, so the outcome is unknown: try again with the same event ids')
-      for (const request of this.#open) if (this.#settle(request)) this.#parts.refuse(request, late)
+      for (const open of this.#open) if (this.#settle(open)) this.#parts.refuse(open.request, late)
     })
     this.abort()
   }

@@ -191,11 +191,13 @@ export class Connection {
 
   /** Checks whether a new request uses a request number that is already taken. Returns the first such number. */
   #numberTaken(messages: readonly ClientMessage[]): RequestNumber | undefined {
-    const begun = new Set<RequestNumber>()
+    /** Whether a number is taken, if an earlier message of the frame has used or freed it. */
+    const isTaken = new Map<RequestNumber, boolean>()
     for (const message of messages) {
+      if (message.kind === 'cancel') isTaken.set(message.request, false)
       if (!begins(message)) continue
-      if (begun.has(message.request) || this.#requests.has(message.request)) return message.request
-      begun.add(message.request)
+      if (isTaken.get(message.request) ?? this.#requests.has(message.request)) return message.request
+      isTaken.set(message.request, true)
     }
     return undefined
   }
