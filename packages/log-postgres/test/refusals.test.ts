@@ -235,6 +235,7 @@ describe('other refusals', () => {
     [{ connectionString: 'postgres://x', schema: 'Robert"); drop table' }, 'schema'],
     [{ connectionString: 'postgres://x', readConnectionsMax: 1 }, 'readConnectionsMax'],
     [{ connectionString: 'postgres://x', pieceBytes: 0.5 }, 'pieceBytes'],
+    [{ connectionString: 'postgres://x', statementTimeoutMs: 2 ** 31 }, 'statementTimeoutMs'],
   ])('the error for the options %j names %s', (options, named) => {
     expect(() => factory.create({ options })).toThrow(StoreError)
     expect(() => factory.create({ options })).toThrow(

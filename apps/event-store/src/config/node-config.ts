@@ -48,7 +48,7 @@ const limits = z.strictObject({
    */
   bodyStallMillisecondsMax: timerMilliseconds.default(10_000),
   /** A request that has not been fully received after this time gets 408, and its connection is closed. */
-  requestMillisecondsMax: z.int().min(1_000).default(30_000),
+  requestMillisecondsMax: timerMilliseconds.min(1_000).default(30_000),
   /** The deepest nesting of JSON in a body. A request with deeper JSON gets 400. */
   jsonDepthMax: z.int().min(4).max(10_000).default(256),
   /** The maximum number of open subscriptions. Further subscriptions get 503 `busy`. */

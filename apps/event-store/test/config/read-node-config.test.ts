@@ -84,6 +84,7 @@ describe('a node’s configuration', () => {
     [{ ...good, store: undefined }, /: store: /],
     [{ ...good, limits: { answerMillisecondsMax: 60_000 } }, /: limits\.answerMillisecondsMax: /],
     [{ ...good, limits: { bodyStallMillisecondsMax: 2 ** 31 } }, /: limits\.bodyStallMillisecondsMax: /],
+    [{ ...good, limits: { requestMillisecondsMax: 2 ** 32 + 200 } }, /: limits\.requestMillisecondsMax: /],
     [{ ...good, limits: { subscriberStallMillisecondsMax: 2 ** 31 } }, /: limits\.subscriberStallMillisecondsMax: /],
   ])('refuses %j', (content, message) => {
     expect(refusal(content)).toMatch(message)
