@@ -6,7 +6,7 @@ import { writeWhole } from '@synod/durable-files'
 import type { z } from 'zod'
 import { ConfigError } from '../config/config-error.ts'
 import { readClusterConfig } from '../config/read-node-config.ts'
-import { checkAccessFile } from '../node/access/access-file.ts'
+import { checkAccessFile, inFileOrder } from '../node/access/access-file.ts'
 import type { rightsShape } from '../node/access/rights.ts'
 import { InputError } from './command-errors.ts'
 
@@ -39,17 +39,18 @@ export class AccessDocument {
   readonly path: string
   /** Whether the file did not exist before. */
   readonly isNew: boolean
-  readonly names: Record<string, Entry>
+  readonly names: Map<string, Entry>
   readonly #content: Readonly<Record<string, unknown>>
 
   /** Reads the file, or begins a new one if there is none. @throws ConfigError */
   constructor(path: string) {
     this.path = path
-    const content = read(path)
-    this.isNew = content === undefined
-    this.#content = content ?? {}
-    // The object has no prototype, because a name in the file may clash with a built-in method such as `toString`.
-    this.names = Object.assign(Object.create(null) as Record<string, Entry>, this.#content.names)
+    const found = read(path)
+    this.isNew = found === undefined
+    const text = found ?? '{ "names": {} }'
+    const content = JSON.parse(text) as { readonly names: Record<string, Entry> }
+    this.#content = content
+    this.names = inFileOrder(content.names, text)
   }
 
   /**
@@ -57,7 +58,9 @@ export class AccessDocument {
    * @throws ConfigError if a node could not use the new content. The file is then left unchanged.
    */
   save(): Promise<void> {
-    const text = JSON.stringify({ ...this.#content, names: this.names }, undefined, 2)
+    // The proxy keeps the order of the names. A plain object would list those that look like integers first.
+    const names = new Proxy(Object.fromEntries(this.names), { ownKeys: () => [...this.names.keys()] })
+    const text = JSON.stringify({ ...this.#content, names }, undefined, 2)
     return writeWhole(this.path, `${text}\n`, { mode: 0o600, keepsReaders: true, beforeRename: checkAccessFile })
   }
 }
@@ -78,7 +81,7 @@ export async function lockAccessFile(path: string): Promise<Disposable> {
   throw new InputError(`another command is changing ${path}: try again when it has ended. Its process id is in ${path}.lock`)
 }
 
-function read(path: string): Readonly<Record<string, unknown>> | undefined {
+function read(path: string): string | undefined {
   let text: string
   try {
     text = readFileSync(path, 'utf8')
@@ -89,5 +92,5 @@ function read(path: string): Readonly<Record<string, unknown>> | undefined {
   }
   // Report an invalid file with the same error that a node would give.
   checkAccessFile(path)
-  return JSON.parse(text) as Readonly<Record<string, unknown>>
+  return text
 }

@@ -32,14 +32,14 @@ export interface RevokeOptions extends AccessOptions {
 
 export function grant(name: string, options: GrantOptions): Promise<number> {
   return changing(options, (document) => {
-    const former = document.names[name]
+    const former = document.names.get(name)
     const entry: Entry = { ...former, ...(options.all === true && everything) }
     for (const right of prefixRights) {
       const prefixes = [...(entry[right] ?? []), ...(options[right] ?? [])]
       if (prefixes.length > 0) entry[right] = prefixes.includes('') ? [''] : [...new Set(prefixes)]
     }
     for (const right of otherRights) if (options[right] === true) entry[right] = true
-    document.names[name] = entry
+    document.names.set(name, entry)
     return former === undefined ? addToken(entry) : undefined
   })
 }
@@ -52,7 +52,7 @@ export function revoke(name: string, options: RevokeOptions): Promise<number> {
   return changing(options, (document) => {
     const entry = entryOf(document, name)
     if (options.oldTokens === true) entry.tokens = entry.tokens?.slice(-1) ?? []
-    else delete document.names[name]
+    else document.names.delete(name)
     return undefined
   })
 }
@@ -60,7 +60,7 @@ export function revoke(name: string, options: RevokeOptions): Promise<number> {
 export function list(options: AccessOptions): Promise<number> {
   return reporting(() => {
     const { names } = new AccessDocument(findAccessFile(options.config).path)
-    for (const [name, { tokens = [], ...rights }] of Object.entries(names)) {
+    for (const [name, { tokens = [], ...rights }] of names) {
       const given = Object.entries(rights).map(([right, value]) => `${right} ${JSON.stringify(value)}`)
       const text = `${name}  ${counted(tokens.length, 'token')}  ${given.join('  ')}`
       process.stdout.write(`${options.json === true ? JSON.stringify({ name, ...rights, tokens: tokens.length }) : printable(text)}\n`)
@@ -98,9 +98,9 @@ function addToken(entry: Entry): string {
 }
 
 function entryOf({ names, path }: AccessDocument, name: string): Entry {
-  const entry = names[name]
+  const entry = names.get(name)
   if (entry !== undefined) return entry
-  const known = Object.keys(names).join(', ')
+  const known = [...names.keys()].join(', ')
   throw new InputError(`${path} has no name ${JSON.stringify(name)}${known && `, only ${known}`}: create it with "synod access grant"`)
 }
 

@@ -135,3 +135,33 @@ test('a token is refused if its provider is removed while the keys are being fet
   response.end(JSON.stringify({ keys: [publicJwk] }))
   await expect(identified).rejects.toMatchObject({ status: 401 })
 })
+
+/** Opens an access file with these names, and returns a function that replaces them. Every name has no rights. */
+function openWithNames(first: readonly string[]): { readonly access: AccessFile; readonly change: (names: readonly string[]) => void } {
+  const path = join(folder, 'groups.json')
+  const provider = JSON.stringify({ ...jwt, claim: 'groups' })
+  const write = (listed: readonly string[]): void =>
+    writeFileSync(path, `{ "jwt": ${provider}, "names": { ${listed.map((name) => `"${name}": {}`).join(', ')} } }`)
+  write(first)
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
+  const access = new AccessFile({ path, cluster: '', passes: { holderOf: () => Promise.resolve(undefined) }, warn: () => undefined })
+  onTestFinished(() => {
+    access.close()
+    vi.useRealTimers()
+  })
+  const change = (listed: readonly string[]): void => {
+    write(listed)
+    vi.advanceTimersByTime(1000)
+  }
+  return { access, change }
+}
+
+async function memberOf(...groups: string[]): Promise<Parameters<AccessFile['identify']>[0]> {
+  return { headers: { authorization: `Bearer ${await token({ sub: 'ada', groups })}` }, socket: new Socket() }
+}
+
+test('the name that comes first in the file is used, even if names are numbers', async () => {
+  const { access } = openWithNames(['guests', '20', '10'])
+  expect(await access.identify(await memberOf('10', '20', 'guests'))).toMatchObject({ name: 'guests/ada' })
+  expect(await access.identify(await memberOf('10', '20'))).toMatchObject({ name: '20/ada' })
+})

@@ -133,3 +133,10 @@ test('two commands that run at the same time both take effect, so a grant cannot
   const { names } = JSON.parse(readFileSync(file, 'utf8')) as { names: object }
   expect(['leaving' in names, 'joining' in names]).toEqual([false, true])
 })
+
+test('the names keep their order, even if they are numbers, because the order decides the rights of people', async () => {
+  const muted = [process.stdout, process.stderr].map((stream) => vi.spyOn(stream, 'write').mockReturnValue(true))
+  onTestFinished(() => muted.forEach((spy) => spy.mockRestore()))
+  for (const name of ['guests', '20', '10']) await grant(name, { config, monitor: true })
+  expect(readFileSync(file, 'utf8')).toMatch(/"guests": .*"20": .*"10": /s)
+})

@@ -9,6 +9,7 @@ import { SeldomWarning } from '@synod/transport'
 import { z } from 'zod'
 import { ConfigError } from '../../config/config-error.ts'
 import { unauthenticated } from '../http/http-error.ts'
+import { membersOfObject, type JsonMember } from '../http/json-members.ts'
 import type { Access } from './access.ts'
 import { Caller } from './caller.ts'
 import { clientOf } from './client-certificate.ts'
@@ -47,7 +48,10 @@ const fileShape = z.strictObject({
   }),
 })
 
-type Contents = z.infer<typeof fileShape>
+interface Contents {
+  readonly jwt: ProviderSettings | undefined
+  readonly names: ReadonlyMap<string, z.infer<typeof entryShape>>
+}
 
 /** A caller, and the text of the entry that gives the caller its rights. */
 interface Known {
@@ -161,7 +165,7 @@ export class AccessFile implements Access {
     const provider = jwt && openProvider(jwt, this.#with.path)
     const names = new Map<string, Known>()
     const callers = new Map<string, Caller>()
-    for (const [name, entry] of Object.entries(entries)) {
+    for (const [name, entry] of entries) {
       const text = JSON.stringify(entry)
       const known = this.#names.get(name)
       const { tokens, requestsPerSecond, bytesPerSecond, ...rights } = entry
@@ -216,5 +220,16 @@ function parse(path: string, text: string): Contents {
         throw new ConfigError('config_invalid', `${path}: ${owner} and ${name} have the same token: give each its own`)
       owners.set(token, name)
     }
-  return parsed.data
+  return { jwt: parsed.data.jwt, names: inFileOrder(parsed.data.names, text) }
+}
+
+/**
+ * Puts the names of a valid access file into the order in which its text lists them. An object cannot keep that order,
+ * because it lists keys that look like integers first.
+ */
+export function inFileOrder<Entry>(names: Readonly<Record<string, Entry>>, text: string): Map<string, Entry> {
+  const keyOf = ({ key }: JsonMember): string => JSON.parse(Buffer.from(key).toString()) as string
+  const { value } = membersOfObject(Buffer.from(text)).findLast((member) => keyOf(member) === 'names')!
+  const listed = membersOfObject(value).map(keyOf)
+  return new Map(listed.filter((name) => Object.hasOwn(names, name)).map((name) => [name, names[name]!]))
 }
