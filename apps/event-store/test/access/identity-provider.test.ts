@@ -165,3 +165,12 @@ test('the name that comes first in the file is used, even if names are numbers',
   expect(await access.identify(await memberOf('10', '20', 'guests'))).toMatchObject({ name: 'guests/ada' })
   expect(await access.identify(await memberOf('10', '20'))).toMatchObject({ name: '20/ada' })
 })
+
+test('a token that is in use gets another name as soon as that one comes first in the file', async () => {
+  const { access, change } = openWithNames(['developers'])
+  const [suspended, other] = [await memberOf('developers', 'suspended'), await memberOf('developers')]
+  const callers = [await access.identify(suspended), await access.identify(other)]
+  change(['suspended', 'developers'])
+  expect(await access.identify(suspended)).toMatchObject({ name: 'suspended/ada' })
+  expect(callers.map(({ ended }) => ended.aborted)).toEqual([true, false])
+})

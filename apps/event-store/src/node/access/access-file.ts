@@ -129,17 +129,23 @@ export class AccessFile implements Access {
     const { names, person, expiresAt } = await provider.verify(token)
     // The file may have changed in the meantime, and the verdict of an earlier provider must not be kept.
     if (provider !== this.#provider) return this.#verify(token, hash)
-    const [name, known] = [...this.#names].find(([one]) => names.includes(one)) ?? []
-    if (known === undefined)
+    const first = this.#firstOf(names)
+    if (first === undefined)
       throw unauthenticated(
         `the token is valid, but the access file has none of its names: ${names.join(', ').slice(0, 256) || 'it has none'}`,
       )
     // A concurrent request may have verified the same token in the meantime.
     const verified = this.#expiring.get(hash)
     if (verified !== undefined) return verified
-    const caller = known.caller.as(person === undefined ? name! : `${name}/${person.slice(0, personLengthMax)}`)
-    this.#expiring.add(hash, caller, expiresAt)
+    const caller = first.as(person === undefined ? first.name : `${first.name}/${person.slice(0, personLengthMax)}`)
+    this.#expiring.add(hash, caller, expiresAt, () => this.#firstOf(names) === first)
     return caller
+  }
+
+  /** Returns the caller of the name that comes first in the file. */
+  #firstOf(names: readonly string[]): Caller | undefined {
+    for (const [name, { caller }] of this.#names) if (names.includes(name)) return caller
+    return undefined
   }
 
   #renew(): void {
@@ -175,7 +181,7 @@ export class AccessFile implements Access {
     }
     this.#names = names
     this.#callers = callers
-    if (provider?.text === this.#provider?.text) return
+    if (provider?.text === this.#provider?.text) return this.#expiring.endOutdated()
     this.#provider = provider
     this.#expiring.endAll()
   }

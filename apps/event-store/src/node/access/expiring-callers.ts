@@ -9,19 +9,24 @@ const timerMillisecondsMax = 2 ** 31 - 1
  * there are too many callers, the oldest one is forgotten, and its token is verified again when it is next used.
  */
 export class ExpiringCallers {
-  readonly #callers = new Map<string, { readonly caller: Caller; readonly timer: NodeJS.Timeout }>()
+  readonly #callers = new Map<string, { readonly caller: Caller; readonly isCurrent: () => boolean; readonly timer: NodeJS.Timeout }>()
 
   get(hash: string): Caller | undefined {
     const caller = this.#callers.get(hash)?.caller
     return caller?.ended.aborted === false ? caller : undefined
   }
 
-  add(hash: string, caller: Caller, expiresAt: Date): void {
+  /** `isCurrent` returns whether the token would still get the same rights. */
+  add(hash: string, caller: Caller, expiresAt: Date, isCurrent: () => boolean): void {
     this.#end(hash)
     const [oldest] = this.#callers.keys()
     if (oldest !== undefined && this.#callers.size >= callersMax) this.#end(oldest)
     const milliseconds = Math.min(expiresAt.getTime() - Date.now(), timerMillisecondsMax)
-    this.#callers.set(hash, { caller, timer: setTimeout(() => this.#end(hash), milliseconds).unref() })
+    this.#callers.set(hash, { caller, isCurrent, timer: setTimeout(() => this.#end(hash), milliseconds).unref() })
+  }
+
+  endOutdated(): void {
+    for (const [hash, { isCurrent }] of this.#callers) if (!isCurrent()) this.#end(hash)
   }
 
   endAll(): void {
