@@ -5,7 +5,7 @@ import { StoreError } from '@synod/log'
 import { logStoreConformance } from '@synod/log/conformance'
 import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
 import { journaledLogStore } from '@synod/log-journal'
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 
 logStoreConformance({
   name: 'a journal before a store in memory',
@@ -41,7 +41,9 @@ test('copying continues after the database has failed to report its checkpoint',
   const checkpoint = Promise.withResolvers<never>()
   inner.ownJournal = () => checkpoint.promise
   const write = (value: number): Promise<void> => store.write([{ op: 'meta', epoch: 1, key: 'key', value: Uint8Array.of(value) }])
-  const copied = (value: number): Promise<void> => vi.waitFor(async () => expect((await inner.meta(1)).get('key')?.[0]).toBe(value))
+  const copied = async (value: number): Promise<void> => {
+    await expect.poll(async () => (await inner.meta(1)).get('key')?.[0]).toBe(value)
+  }
   await store.open('n1')
   await write(1)
   await write(2)

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { journaledLogStore, openSegment, type SegmentFile } from '@synod/log-journal'
 import type { Genesis, LogStore, Recovered, StoreOperation } from '@synod/log'
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { StoreWithHistory } from './store-with-history.ts'
 
 const incarnation = '0123456789abcdef0123456789abcdef'
@@ -141,7 +141,7 @@ describe('the journal is damaged', () => {
     for (const index of [1, 2]) await store.write([slot(index)])
     isTorn = true
     const torn = store.write([slot(3)])
-    await vi.waitFor(() => expect(store.counters()['journal_bytes']).toBeGreaterThan(0))
+    await expect.poll(() => store.counters()['journal_bytes']).toBeGreaterThan(0)
     reject(new Error('the power is cut'))
     await expect(torn).rejects.toThrow('the power is cut')
     const { recovered } = await open()

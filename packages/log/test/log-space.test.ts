@@ -4,7 +4,7 @@
  */
 import type { KeptSlot, OrderedLog } from '@synod/log'
 import { MemoryDisk } from '@synod/log/memory'
-import { afterEach, expect, it, vi } from 'vitest'
+import { afterEach, expect, it } from 'vitest'
 import { emptyDisks, openNode, type NodeDisks, type TestNode } from './support/open-node.ts'
 import { Sequencer } from './support/sequencer.ts'
 
@@ -42,7 +42,7 @@ it('nothing may be reclaimed before the state is saved, which requires that the 
   await propose(node, 5)
   expect(log.space.reclaimableThrough()).toBe(0)
   gate.resolve()
-  await vi.waitFor(() => expect(log.space.reclaimableThrough()).toBeGreaterThan(0))
+  await expect.poll(() => log.space.reclaimableThrough()).toBeGreaterThan(0)
   const through = log.space.reclaimableThrough()
   expect(through).toBeLessThanOrEqual(machine.flushed())
   const beyond = log.space.pieces(36).find(({ to }) => to > through)
@@ -57,7 +57,7 @@ it('a node starts as usual after its oldest slots were reclaimed', async () => {
     await propose(first, 10)
     first.machine.flush()
   }
-  await vi.waitFor(() => expect(first.log.space.reclaimableThrough()).toBeGreaterThan(20))
+  await expect.poll(() => first.log.space.reclaimableThrough()).toBeGreaterThan(20)
   for (const piece of first.log.space.pieces(first.log.space.reclaimableThrough())) await first.log.space.reclaim(piece, nothing())
   const reading = async (): Promise<void> => {
     for await (const { slot } of first.log.entries(1)) throw new Error(`slot ${slot} came`)
@@ -81,7 +81,7 @@ it('after a crash that loses everything the machine had not synced, the log stil
     first.machine.flush()
   }
   await propose(first, 10)
-  await vi.waitFor(() => expect(first.log.space.reclaimableThrough()).toBeGreaterThan(20))
+  await expect.poll(() => first.log.space.reclaimableThrough()).toBeGreaterThan(20)
   for (const piece of first.log.space.pieces(first.log.space.reclaimableThrough())) await first.log.space.reclaim(piece, nothing())
   const { applied, hash } = first.log.status()
   const { synced } = disks.list

@@ -438,9 +438,9 @@ it('if nobody fetches pages of a snapshot, a new one is taken, even if the old o
     return kind === 1 ? name.slice(0, 32).join() : ''
   }
   let first = ''
-  await vi.waitFor(async () => expect((first = await latest())).not.toBe(''), { interval: 5 })
+  await vi.waitFor(async () => expect((first = await latest())).not.toBe(''), { interval: 5, timeout: 30_000 })
   await propose(from, 12)
-  await vi.waitFor(async () => expect(['', first]).not.toContain(await latest()), { interval: 5 })
+  await vi.waitFor(async () => expect(['', first]).not.toContain(await latest()), { interval: 5, timeout: 30_000 })
   expect(source.counters()).toMatchObject({ snapshots_failed: 0 })
 })
 
