@@ -104,11 +104,11 @@ export class JournalFolder {
     return { path, file, salt: saltOf(header), bytes }
   }
 
-  /** Deletes a segment that is no longer needed, or keeps its file as a spare. */
+  /** Deletes a segment that is no longer needed, or keeps its file as a spare. The file may already be gone. */
   release(path: string): void {
-    const isOrdinary = statSync(path).size === this.#segmentBytes
+    const isOrdinary = statSync(path, { throwIfNoEntry: false })?.size === this.#segmentBytes
     if (isOrdinary && this.#files('.spare').length < sparesMax) renameSync(path, path.replace(/segment$/, 'spare'))
-    else rmSync(path)
+    else rmSync(path, { force: true })
   }
 
   close(): void {

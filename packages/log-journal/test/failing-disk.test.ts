@@ -117,3 +117,20 @@ it('reuses its files instead of creating new ones', async () => {
   expect(later.filter((file) => first.includes(file)).length).toBeGreaterThan(10)
   expect(later.length).toBeLessThan(first.length * 2)
 })
+
+/** Writes until a released segment has become a spare file. Only a copy into the database releases segments. */
+async function writeUntilReleased(store: LogStore): Promise<void> {
+  const hasSpare = async (): Promise<boolean> => {
+    await store.write([{ op: 'meta', epoch: 1, key: 'key', value: Uint8Array.of(1) }])
+    return (await readdir(folder)).some((name) => name.endsWith('spare'))
+  }
+  await expect.poll(hasSpare).toBe(true)
+}
+
+it('releases later segments, even if somebody has deleted the oldest one', async () => {
+  const store = await open(undefined)
+  for (let index = 1; index <= 200; index++) await store.write([slot(index)])
+  await rm(join(folder, '1-1.segment'))
+  database.checkpoint = Infinity
+  await writeUntilReleased(store)
+})
