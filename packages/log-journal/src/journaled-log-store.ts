@@ -229,6 +229,7 @@ class JournaledLogStore implements LogStore {
       ...this.#commits.counters(),
       copies: this.#copies,
       journal_bytes: this.#opened?.releaser.bytes ?? 0,
+      journal_release_failures: this.#opened?.releaser.failures ?? 0,
       outstanding_bytes: this.#unsaved.bytes + this.#commits.outstandingBytes,
       outstanding_bytes_max: unsavedBytesMax,
       ...(space && { journal_disk_bytes: space.bytes, journal_disk_free_bytes: space.freeBytes }),
@@ -297,8 +298,7 @@ class JournaledLogStore implements LogStore {
     }
     this.#unsaved.onCopied(sequence)
     this.#copies++
-    // The copy has succeeded, so a failure to release segments must not fail it. A later copy tries again.
-    await releaser.onCopied(sequence).catch(() => {})
+    await releaser.onCopied(sequence)
   }
 
   #unsavedSlice({ epoch, index, offset, length }: Slice): Bytes | undefined {

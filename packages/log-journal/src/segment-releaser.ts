@@ -26,7 +26,10 @@ export class SegmentReleaser {
   readonly #bytesMax: number
   readonly #filled: FilledSegment[]
   #checkedAt = -Infinity
+  /** The position of the inner store's last known checkpoint. */
+  #neededFrom = 0
   #bytes = 0
+  #failures = 0
 
   constructor(store: Pick<LogStore, 'ownJournal'>, folder: JournalFolder, bytesMax: number, former: readonly string[]) {
     this.#store = store
@@ -40,6 +43,11 @@ export class SegmentReleaser {
     return this.#bytes
   }
 
+  /** How often the checkpoint could not be read, or a segment could not be released. */
+  get failures(): number {
+    return this.#failures
+  }
+
   /**
    * Called when a segment is full. It is kept at least until the record after `last` has been copied. Otherwise, a
    * crash while that record is being written would leave a journal without records, which looks like an older copy.
@@ -48,15 +56,32 @@ export class SegmentReleaser {
     this.#filled.push({ path, last })
   }
 
-  /** Called when all records up to `sequence` have been copied to the inner store. */
+  /**
+   * Called when all records up to `sequence` have been copied to the inner store. Never rejects, because the copy has
+   * succeeded. A failure is counted, and a later call tries again.
+   */
   async onCopied(sequence: number): Promise<void> {
     if (performance.now() - this.#checkedAt < checkPauseMs) return
     this.#checkedAt = performance.now()
-    const { writtenTo, neededFrom } = (await this.#store.ownJournal?.()) ?? { writtenTo: 0, neededFrom: 0 }
-    for (const segment of this.#filled) if (segment.last < sequence) segment.writtenTo ??= writtenTo
+    try {
+      const { writtenTo, neededFrom } = (await this.#store.ownJournal?.()) ?? { writtenTo: 0, neededFrom: 0 }
+      for (const segment of this.#filled) if (segment.last < sequence) segment.writtenTo ??= writtenTo
+      this.#neededFrom = neededFrom
+    } catch {
+      // The limit `bytesMax` applies even if the inner store never reports its checkpoint.
+      this.#failures++
+    }
+    try {
+      this.#release(sequence)
+    } catch {
+      this.#failures++
+    }
+  }
+
+  #release(sequence: number): void {
     this.#bytes = this.#folder.bytes
-    for (let oldest = this.#filled[0]; oldest?.writtenTo !== undefined; oldest = this.#filled[0]) {
-      if (oldest.writtenTo > neededFrom && this.#bytes <= this.#bytesMax) return
+    for (let oldest = this.#filled[0]; oldest !== undefined && oldest.last < sequence; oldest = this.#filled[0]) {
+      if ((oldest.writtenTo ?? Infinity) > this.#neededFrom && this.#bytes <= this.#bytesMax) return
       this.#folder.release(oldest.path)
       this.#filled.shift()
       this.#bytes = this.#folder.bytes

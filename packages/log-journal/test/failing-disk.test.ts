@@ -134,3 +134,14 @@ it('releases later segments, even if somebody has deleted the oldest one', async
   database.checkpoint = Infinity
   await writeUntilReleased(store)
 })
+
+it('releases segments above its limit, and counts the failures, if the database never reports its checkpoint', async () => {
+  const inner = database.store()
+  inner.ownJournal = () => Promise.reject(new Error('permission denied for function pg_control_checkpoint'))
+  const store = journaledLogStore(inner, { folder, segmentBytes: 64 * 1024, bytesMax: 200 * 1024 })
+  stores.push(store)
+  await store.open('n1')
+  for (let index = 1; index <= 200; index++) await store.write([slot(index)])
+  await writeUntilReleased(store)
+  expect(store.counters()['journal_release_failures']).toBeGreaterThan(0)
+})
