@@ -345,8 +345,11 @@ export class VirtualLog<O> implements OrderedLog<O> {
       () => true,
       () => false,
     )
-    if (this.#failure === undefined && isSynced) await this.#applier.saveAll()
-    await this.#options.store.close()
+    try {
+      if (this.#failure === undefined && isSynced) await this.#applier.saveAll()
+    } finally {
+      await this.#options.store.close()
+    }
   }
 
   #offerSnapshots(cluster: string, machine: MachineSnapshots): SnapshotSource {

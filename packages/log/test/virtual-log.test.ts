@@ -1,7 +1,7 @@
 import { encodeEntry, openVirtualLog, type EntryId, type Envelope, type MachinePeers, type OrderedLog } from '@synod/log'
 import { memoryLogStore } from '@synod/log/memory'
 import { memoryNetwork } from '@synod/transport/memory'
-import { afterEach, describe, expect, it } from 'vitest'
+import { afterEach, describe, expect, it, vi } from 'vitest'
 import { ListMachine } from './support/list-machine.ts'
 import { emptyDisks, genesis, openNode, type NodeDisks, type TestNode } from './support/open-node.ts'
 import { Sequencer } from './support/sequencer.ts'
@@ -164,6 +164,15 @@ describe('the log', () => {
     const second = await start(sequencer, disks)
     expect(second.log.status()).toMatchObject({ hash, applied: 1 })
     expect(await second.log.propose(command('b'))).toMatchObject({ fate: 'answered', output: 2 })
+  })
+
+  it('closes its store, even if it cannot save its state', async () => {
+    const { log, store } = await openNode(new Sequencer(), emptyDisks())
+    await log.propose(command('a'))
+    vi.spyOn(store, 'write').mockRejectedValue(new Error('the disk is full'))
+    const close = vi.spyOn(store, 'close')
+    await expect(log.close()).rejects.toThrow('the disk is full')
+    expect(close).toHaveBeenCalled()
   })
 
   it('refuses a saved state with another version', async () => {
