@@ -235,7 +235,14 @@ export class VirtualLog<O> implements OrderedLog<O> {
 
   /** Opens the current epoch and begins to apply entries. Rejects with a StoreError. */
   async start(): Promise<void> {
-    await this.#epochs.open(this.#machine.flushed())
+    try {
+      await this.#epochs.open(this.#machine.flushed())
+    } catch (error) {
+      // The caller never gets this log, so it cannot close it.
+      for (const end of this.#endings) end()
+      await this.#epochs.close()
+      throw error
+    }
     this.#endings.push(...this.#startJobs())
     this.#applying = this.#epochs
       .fillUp(this.#machine.flushed())

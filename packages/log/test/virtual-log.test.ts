@@ -1,5 +1,6 @@
-import { encodeEntry, openVirtualLog, type EntryId, type Envelope, type MachinePeers, type OrderedLog } from '@synod/log'
+import { encodeEntry, firstFormats, openVirtualLog, type EntryId, type Envelope, type MachinePeers, type OrderedLog } from '@synod/log'
 import { memoryLogStore } from '@synod/log/memory'
+import { systemScheduler } from '@synod/scheduler'
 import { memoryNetwork } from '@synod/transport/memory'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { ListMachine } from './support/list-machine.ts'
@@ -173,6 +174,29 @@ describe('the log', () => {
     const close = vi.spyOn(store, 'close')
     await expect(log.close()).rejects.toThrow('the disk is full')
     expect(close).toHaveBeenCalled()
+  })
+
+  it('leaves no timer behind if it refuses to start', async () => {
+    const store = memoryLogStore()
+    await store.writeGenesis({ ...genesis, configuration: { ...genesis.configuration, formats: { ...firstFormats, commands: 99 } } })
+    const timers = new Set<() => void>()
+    const at = (_: number, run: () => void): (() => void) => {
+      timers.add(run)
+      return () => void timers.delete(run)
+    }
+    const opening = openVirtualLog({
+      self: 'n1',
+      store,
+      machine: new ListMachine(emptyDisks().list),
+      transport: memoryNetwork().transport('n1', ['n1']),
+      scheduler: { ...systemScheduler, at },
+      scrubBytesPerSecond: 1024,
+      keptSlotsMin: 10,
+      loadLoglet: async () => new Sequencer().factory(),
+      onFailure: () => {},
+    })
+    await expect(opening).rejects.toMatchObject({ code: 'unknown_version' })
+    expect(timers.size).toBe(0)
   })
 
   it('refuses a saved state with another version', async () => {
