@@ -4,13 +4,19 @@
  */
 import type { Bytes } from '@synod/codec'
 import { hash } from 'node:crypto'
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import {
+  BackupFolder,
   EpochChain,
   installSnapshot,
   isInstalling,
+  pagePath,
   SnapshotError,
   SnapshotSource,
   takeBackup,
+  verifyBackup,
   type InstallSnapshotOptions,
   type KeptSlot,
   type OrderedLog,
@@ -18,7 +24,7 @@ import {
   type Recovered,
 } from '@synod/log'
 import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
-import { afterEach, expect, it, vi } from 'vitest'
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { ListMachine } from './support/list-machine.ts'
 import { emptyDisks, genesis, openNode, type NodeDisks, type TestNode } from './support/open-node.ts'
 import { Sequencer } from './support/sequencer.ts'
@@ -69,9 +75,9 @@ function sourceOf({ store, machine }: TestNode, more: { readonly cluster?: strin
   return source
 }
 
-function asking(source: SnapshotSource): Ask {
+function asking(source: SnapshotSource, isBackup = false): Ask {
   return async (request) => {
-    const reply = await source.answer(Uint8Array.from(request))
+    const reply = await source.answer(Uint8Array.from(request), isBackup)
     if (reply === undefined) throw new Error('no answer')
     return Uint8Array.from(reply)
   }
@@ -458,4 +464,22 @@ it('a snapshot is dropped when nobody requests it any more', async () => {
   open.push(source)
   await install(disks(), asking(source))
   await expect.poll(() => source.isHeld).toBe(false)
+})
+
+async function backupFolder(): Promise<BackupFolder> {
+  const path = await mkdtemp(join(tmpdir(), 'synod-backups-'))
+  onTestFinished(() => rm(path, { recursive: true, force: true }))
+  return new BackupFolder(path)
+}
+
+it('a backup replaces a page that was damaged in the folder, which also mends the earlier backups', async () => {
+  const ask = asking(sourceOf(await sender(new Sequencer())), true)
+  const folder = await backupFolder()
+  const first = await takeBackup({ folder, node: 'n1', ask })
+  const digest = first.manifest.logPages[0]!
+  const path = join(folder.path, pagePath(digest))
+  await writeFile(path, (await readFile(path)).toReversed())
+  const second = await takeBackup({ folder, node: 'n1', ask })
+  for (const { backup } of [second, first]) await verifyBackup(folder, backup)
+  expect(second).toMatchObject({ bytes: digest.size, pagesStored: second.pages })
 })

@@ -26,7 +26,7 @@ const extension = '.backup'
 const fileForm = /^([\d-]+)T(\d\d)-(\d\d)-([\d.]+Z)_(.+)_([0-9a-f]{64})\.backup$/
 
 /** Where a backup is stored: in a folder, or in anything else that can hold its files. */
-export type BackupTarget = Pick<BackupFolder, 'hasPage' | 'addPage' | 'add'>
+export type BackupTarget = Pick<BackupFolder, 'hasPage' | 'addPage' | 'add'> & Partial<Pick<BackupFolder, 'removeIfDamaged'>>
 
 export class BackupFolder {
   readonly path: string
@@ -54,6 +54,7 @@ export class BackupFolder {
     return decodeManifest(bytes)
   }
 
+  /** Whether there is a file of the right size for this page. Its content is not read. */
   async hasPage(digest: PageDigest): Promise<boolean> {
     const found = await stat(this.#pathOf(digest)).catch(() => undefined)
     return found?.size === digest.size
@@ -68,6 +69,18 @@ export class BackupFolder {
     })
     if (Buffer.compare(digestOf(bytes).sha256, digest.sha256) !== 0) throw damaged(path)
     return bytes
+  }
+
+  /** Reads a page, and deletes its file if the content has changed. Returns true in that case. */
+  async removeIfDamaged(digest: PageDigest): Promise<boolean> {
+    try {
+      await this.page(digest)
+      return false
+    } catch (error) {
+      if (!(error instanceof SnapshotError)) throw error
+      await rm(this.#pathOf(digest), { force: true })
+      return true
+    }
   }
 
   async addPage(digest: PageDigest, page: Bytes): Promise<void> {

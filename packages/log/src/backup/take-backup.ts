@@ -36,6 +36,12 @@ export interface TakenBackup extends BackupProgress {
   readonly manifest: Manifest
 }
 
+interface WantedPage {
+  readonly part: SnapshotPart
+  readonly place: number
+  readonly digest: PageDigest
+}
+
 const preparingMs = 250
 const restFactor = 2
 /**
@@ -46,8 +52,9 @@ const restFactor = 2
 const attemptsMax = 5
 
 /**
- * Takes a backup from a running node. Pages that are already in the folder are not fetched again, so an interrupted
- * backup continues where it stopped. Rejects with a SnapshotError, a file system error, or the signal's abort reason.
+ * Takes a backup from a running node. Pages that are already in the folder are fetched again only if they are damaged,
+ * so an interrupted backup continues where it stopped. Rejects with a SnapshotError, a file system error, or the
+ * signal's abort reason.
  */
 export async function takeBackup(options: TakeBackupOptions): Promise<TakenBackup> {
   for (let attempt = 1; ; attempt++) {
@@ -74,20 +81,27 @@ async function take(options: TakeBackupOptions): Promise<TakenBackup> {
   const wanted = pagesWithPlaces(manifest)
   const pace = pacer(scheduler, options.bytesPerSecondMax)
   const progress = { pages: wanted.length, pagesStored: 0, bytes: 0 }
-  for (const { part, place, digest } of wanted) {
-    if (!(await folder.hasPage(digest))) {
-      signal?.throwIfAborted()
-      await folder.addPage(digest, await peer.page(part, place, digest))
-      progress.bytes += digest.size
-      await pace(digest.size)
-    }
+  const store = async ({ part, place, digest }: WantedPage, isMissing: boolean): Promise<void> => {
+    signal?.throwIfAborted()
+    if (isMissing) await folder.addPage(digest, await peer.page(part, place, digest))
+    const bytes = isMissing ? digest.size : 0
+    progress.bytes += bytes
+    await pace(bytes)
     progress.pagesStored++
     onProgress({ ...progress })
   }
+  const found: WantedPage[] = []
+  for (const page of wanted) {
+    if (await folder.hasPage(page.digest)) found.push(page)
+    else await store(page, true)
+  }
+  // A damaged page would make every later backup unusable. The pages are checked last, because that may take so long
+  // that the node drops its snapshot. In that case, the next attempt fetches the page that was removed.
+  for (const page of found) await store(page, (await folder.removeIfDamaged?.(page.digest)) === true)
   return { ...progress, manifest, backup: await folder.add(encodeManifest(manifest), node, takenAt) }
 }
 
-function pagesWithPlaces({ logPages, machinePages }: Manifest): readonly { part: SnapshotPart; place: number; digest: PageDigest }[] {
+function pagesWithPlaces({ logPages, machinePages }: Manifest): readonly WantedPage[] {
   return [
     ...logPages.map((digest, place) => ({ part: 'log' as const, place, digest })),
     ...machinePages.map((digest, place) => ({ part: 'machine' as const, place, digest })),
