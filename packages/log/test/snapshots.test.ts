@@ -24,6 +24,7 @@ import {
   type Recovered,
 } from '@synod/log'
 import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
+import { systemScheduler } from '@synod/scheduler'
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { ListMachine } from './support/list-machine.ts'
 import { emptyDisks, genesis, openNode, type NodeDisks, type TestNode } from './support/open-node.ts'
@@ -62,7 +63,7 @@ async function* everyThird({ from, to }: Piece): AsyncIterable<readonly KeptSlot
   for (let index = from; index <= to; index++) if (index % 3 === 0) yield [{ index, parts: [{ offset: 2, length: 4 }] }]
 }
 
-function sourceOf({ store, machine }: TestNode, more: { readonly cluster?: string; readonly idleMsMax?: number } = {}): SnapshotSource {
+function sourceOf({ store, machine }: TestNode, more: Partial<ConstructorParameters<typeof SnapshotSource>[0]> = {}): SnapshotSource {
   const source = new SnapshotSource({
     cluster,
     store,
@@ -482,4 +483,42 @@ it('a backup replaces a page that was damaged in the folder, which also mends th
   const second = await takeBackup({ folder, node: 'n1', ask })
   for (const { backup } of [second, first]) await verifyBackup(folder, backup)
   expect(second).toMatchObject({ bytes: digest.size, pagesStored: second.pages })
+})
+
+it('a backup does not use a snapshot that was already being taken when the backup began', async () => {
+  const from = await sender(new Sequencer())
+  const machine = { ...from.machine.snapshots }
+  const [copied, backupBegun] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
+  from.machine.snapshots.take = async (onPage) => {
+    const snapshot = await machine.take(onPage)
+    copied.resolve()
+    await backupBegun.promise
+    return snapshot
+  }
+  const source = sourceOf(from)
+  await asking(source)(Uint8Array.of(1, 1))
+  await copied.promise
+  await propose(from, 12)
+  const ask: Ask = (request) => asking(source, true)(request).finally(backupBegun.resolve)
+  const { manifest } = await takeBackup({ folder: await backupFolder(), node: 'n1', ask })
+  expect(manifest.slot).toBe(from.log.status().applied)
+})
+
+it('a backup waits while a node installs an older snapshot, and then gets a new one', async () => {
+  const from = await sender(new Sequencer())
+  let now = 0
+  const source = sourceOf(from, { scheduler: { ...systemScheduler, now: () => now, at: () => () => {} } })
+  await install(disks(), asking(source))
+  const installed = source.counters()['snapshot_slot']
+  await propose(from, 12)
+  const ask: Ask = (request) => {
+    // The first request comes 20 seconds after the installation, and the second one 40 seconds after it.
+    if (now < 40_000) {
+      expect(source.counters()['snapshot_slot']).toBe(installed)
+      now += 20_000
+    }
+    return asking(source, true)(request)
+  }
+  const { manifest } = await takeBackup({ folder: await backupFolder(), node: 'n1', ask })
+  expect(manifest.slot).toBe(from.log.status().applied)
 })

@@ -19,7 +19,10 @@ export type SnapshotPart = 'manifest' | 'log' | 'machine'
 
 export type SnapshotRequest =
   | { readonly kind: 'latest' }
-  /** Like `latest`, but first discards the existing snapshot, if there is one and no node is installing it. */
+  /**
+   * Begins a backup. Like `latest`, but from now on, backups only get a snapshot that was begun after this request.
+   * They have to wait while a node installs an older one.
+   */
   | { readonly kind: 'fresh' }
   | { readonly kind: SnapshotPart; /** The name of the snapshot. */ readonly name: string; readonly place: number }
 

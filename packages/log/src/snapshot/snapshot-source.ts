@@ -71,6 +71,8 @@ export class SnapshotSource {
   #cancelTimer: () => void = () => {}
   /** The time when a node last requested a page. */
   #installedAt = -Infinity
+  /** True if a backup has begun since the node began to take its last snapshot. No backup may use that snapshot. */
+  #isOlderThanBackup = false
   #serving = 0
   #isClosed = false
   readonly #counters = { snapshots_taken: 0, snapshots_failed: 0, snapshot_pages_sent: 0, snapshot_bytes_sent: 0 }
@@ -121,7 +123,11 @@ export class SnapshotSource {
 
   async #answer(request: SnapshotRequest, isBackup: boolean): Promise<SnapshotReply> {
     const { scheduler } = this.#options
-    if (request.kind === 'fresh' && scheduler.now() - this.#installedAt > installingMs) await this.#release()
+    if (request.kind === 'fresh') this.#isOlderThanBackup = true
+    if (this.#isOlderThanBackup && (request.kind === 'fresh' || (request.kind === 'latest' && isBackup))) {
+      if (this.#taken !== undefined && scheduler.now() - this.#installedAt <= installingMs) return { kind: 'preparing' }
+      void this.#release()
+    }
     if (request.kind === 'latest' || request.kind === 'fresh') return this.#latest(isBackup)
     const taken = this.#taken
     if (taken === undefined || taken.name !== request.name) return { kind: 'gone' }
@@ -180,6 +186,7 @@ export class SnapshotSource {
 
   async #take(shareMax: number): Promise<void> {
     let machine: MachineSnapshot | undefined
+    this.#isOlderThanBackup = false
     await this.#releasing
     try {
       const { store, cluster, scheduler } = this.#options
