@@ -522,3 +522,21 @@ it('a backup waits while a node installs an older snapshot, and then gets a new 
   const { manifest } = await takeBackup({ folder: await backupFolder(), node: 'n1', ask })
   expect(manifest.slot).toBe(from.log.status().applied)
 })
+
+it('reclaiming continues as soon as a backup has ended, unless a node has recently installed the snapshot', async () => {
+  const source = sourceOf(await sender(new Sequencer()))
+  const ask = asking(source, true)
+  await takeBackup({ folder: await backupFolder(), node: 'n1', ask })
+  expect(source.isHeld).toBe(false)
+
+  const full = await backupFolder()
+  full.addPage = () => Promise.reject(new Error('the disk is full'))
+  await expect(takeBackup({ folder: full, node: 'n1', ask })).rejects.toThrow('the disk is full')
+  expect(source.isHeld).toBe(false)
+
+  const slow = await backupFolder()
+  const add = slow.add.bind(slow)
+  slow.add = (...backup) => install(disks(), asking(source)).then(() => add(...backup))
+  await takeBackup({ folder: slow, node: 'n1', ask })
+  expect(source.isHeld).toBe(true)
+})

@@ -107,6 +107,7 @@ class RestoredSnapshot {
 
   async #answer(request: SnapshotRequest): Promise<SnapshotReply> {
     if (request.kind === 'latest' || request.kind === 'fresh') return { kind: 'ready', name: this.#name, size: this.#encoded.length }
+    if (request.kind === 'done') return { kind: 'gone' }
     const { kind, place } = request
     if (kind === 'manifest')
       return { kind: 'part', bytes: this.#encoded.subarray(place * manifestPartBytes, (place + 1) * manifestPartBytes) }

@@ -58,19 +58,21 @@ const attemptsMax = 5
  */
 export async function takeBackup(options: TakeBackupOptions): Promise<TakenBackup> {
   for (let attempt = 1; ; attempt++) {
+    const peer = new PeerSnapshot(options.ask)
     try {
-      return await take(options)
+      return await take(peer, options)
     } catch (error) {
       options.signal?.throwIfAborted()
       const mayHelp = error instanceof SnapshotError && error.code === 'unavailable'
       if (!mayHelp || attempt === attemptsMax) throw error
+    } finally {
+      await peer.done()
     }
   }
 }
 
-async function take(options: TakeBackupOptions): Promise<TakenBackup> {
-  const { folder, ask, node, scheduler = systemScheduler, now = () => new Date(), signal, onProgress = () => {} } = options
-  const peer = new PeerSnapshot(ask)
+async function take(peer: PeerSnapshot, options: TakeBackupOptions): Promise<TakenBackup> {
+  const { folder, node, scheduler = systemScheduler, now = () => new Date(), signal, onProgress = () => {} } = options
   const takenAt = now()
   let manifest = await peer.latest('fresh')
   while (manifest === undefined) {

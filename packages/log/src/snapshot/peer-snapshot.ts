@@ -61,6 +61,11 @@ export class PeerSnapshot {
     return bytes
   }
 
+  /** Tells the peer that its snapshot is no longer needed. Never rejects, because the snapshot expires in any case. */
+  async done(): Promise<void> {
+    if (this.#manifest !== undefined) await this.#request({ kind: 'done', name: this.name }).catch(() => {})
+  }
+
   async #part(request: SnapshotRequest): Promise<Bytes> {
     const reply = await this.#request(request)
     if (reply.kind === 'part') return reply.bytes

@@ -1,7 +1,8 @@
 /**
  * The requests of a node that installs a snapshot, and the replies.
  *
- *   request = version u8 · kind u8 (1 latest | 2 manifest, 3 log, 4 machine: name 32 · place u32 | 5 fresh)
+ *   request = version u8 · kind u8 (1 latest | 2 manifest, 3 log, 4 machine: name 32 · place u32 | 5 fresh
+ *           | 6 done: name 32)
  *   reply   = kind u8 (1 ready: name 32 · size of the manifest u53 | 2 preparing | 3 gone | 4 unable: reason string
  *           | 5 part: bytes to the end)
  *
@@ -24,6 +25,8 @@ export type SnapshotRequest =
    * They have to wait while a node installs an older one.
    */
   | { readonly kind: 'fresh' }
+  /** Ends a backup, which no longer needs this snapshot. The reply is `gone`. */
+  | { readonly kind: 'done'; readonly name: string }
   | { readonly kind: SnapshotPart; /** The name of the snapshot. */ readonly name: string; readonly place: number }
 
 export type SnapshotReply =
@@ -37,11 +40,13 @@ export type SnapshotReply =
 
 const parts: readonly SnapshotPart[] = ['manifest', 'log', 'machine']
 const freshKind = 5
+const doneKind = 6
 
 export function encodeRequest(request: SnapshotRequest): Bytes {
   const writer = new ByteWriter(48).u8(version)
   if (request.kind === 'latest') return writer.u8(1).finish()
   if (request.kind === 'fresh') return writer.u8(freshKind).finish()
+  if (request.kind === 'done') return writer.u8(doneKind).raw(hexToBytes(request.name)).finish()
   return writer
     .u8(2 + parts.indexOf(request.kind))
     .raw(hexToBytes(request.name))
@@ -58,15 +63,18 @@ export function decodeRequest(bytes: Bytes): SnapshotRequest {
   const reader = new ByteReader(bytes)
   const form = reader.u8()
   if (form !== version) throw new MalformedError(`the request has version ${form}, but this build only knows version ${version}`)
-  const kind = reader.u8()
-  const part = parts[kind - 2]
-  if (kind !== 1 && kind !== freshKind && part === undefined) throw new MalformedError(`unknown kind of request: ${kind}`)
-  const request: SnapshotRequest =
-    part === undefined
-      ? { kind: kind === freshKind ? 'fresh' : 'latest' }
-      : { kind: part, name: bytesToHex(reader.raw(nameBytes)), place: reader.u32() }
+  const request = readRequest(reader.u8(), reader)
   reader.end()
   return request
+}
+
+function readRequest(kind: number, reader: ByteReader): SnapshotRequest {
+  if (kind === 1) return { kind: 'latest' }
+  if (kind === freshKind) return { kind: 'fresh' }
+  if (kind === doneKind) return { kind: 'done', name: bytesToHex(reader.raw(nameBytes)) }
+  const part = parts[kind - 2]
+  if (part === undefined) throw new MalformedError(`unknown kind of request: ${kind}`)
+  return { kind: part, name: bytesToHex(reader.raw(nameBytes)), place: reader.u32() }
 }
 
 export function encodeReply(reply: SnapshotReply): Bytes {

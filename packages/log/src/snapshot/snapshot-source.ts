@@ -131,6 +131,11 @@ export class SnapshotSource {
     if (request.kind === 'latest' || request.kind === 'fresh') return this.#latest(isBackup)
     const taken = this.#taken
     if (taken === undefined || taken.name !== request.name) return { kind: 'gone' }
+    if (request.kind === 'done') {
+      // Otherwise, a node that is backed up every few minutes would always hold a snapshot, and never reclaim anything.
+      if (scheduler.now() - this.#installedAt > this.#options.idleMsMax) await this.#release()
+      return { kind: 'gone' }
+    }
     const { kind, place } = request
     if (kind === 'manifest')
       return { kind: 'part', bytes: taken.encoded.subarray(place * manifestPartBytes, (place + 1) * manifestPartBytes) }
