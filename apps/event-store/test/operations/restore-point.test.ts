@@ -177,3 +177,29 @@ test('what was forgotten before the next backup stays forgotten, and its subject
   await backUp(node)
   expect(texts((await restore({ position: 4 })).events)).toEqual(['forgotten', 'forgotten', 'customer-9', 'customer-7'])
 })
+
+test('an interrupted restore is continued only with the same events', async () => {
+  await using node = await openSoloNode(memory())
+  await append(node, 1)
+  const earlier = await backUp(node)
+  const events = await all(node.events)
+  await append(node, 2)
+  const later = await backUp(node)
+
+  const to = memory()
+  const run = async (newest: Backup, isInterrupted = false): Promise<void> => {
+    const readSide = memoryReadSide({ storage: to.storage })
+    const { point } = await findRestorePoint({ folder, newest, readSide })
+    const { snapshots } = createEventMachine({ readSide, keys: memoryKeyStore(to.keys) })
+    const machine = isInterrupted ? { ...snapshots, restore: () => Promise.reject(new Error('power cut')) } : snapshots
+    const store = memoryLogStore(to.disk)
+    await restoreBackup({ folder, point, genesis: soloGenesis, store, machine }).finally(() => store.close())
+  }
+  await expect(run(earlier, true)).rejects.toThrow('power cut')
+  // The store already has the seal of the earlier backup, in a slot in which the later backup has a command.
+  await expect(run(later)).rejects.toMatchObject({ code: 'already_founded', message: expect.stringMatching(/--backup/) as string })
+  await run(earlier)
+  await using restored = await openSoloNode(to)
+  await restored.log.read()
+  expect(await all(restored.events)).toEqual(events)
+})

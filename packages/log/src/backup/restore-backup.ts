@@ -4,13 +4,13 @@
  * which starts an epoch with the new members. As a result, the new cluster begins with the events of the old one, but
  * has its own identity. The two clusters cannot be mixed up, even if the old one is still running.
  */
-import { bytesToHex, type Bytes } from '@synod/codec'
-import { chainKey } from '../log-values.ts'
+import { bytesEqual, bytesToHex, hexToBytes, type Bytes } from '@synod/codec'
+import { chainKey, installingKey, logValue } from '../log-values.ts'
 import { clusterIdentity, type Genesis } from '../configuration.ts'
 import { encodeEntry } from '../entry-codec.ts'
 import { StoreError, type LogStore } from '../log-store.ts'
 import { encodeLogPage, type LogPage } from '../snapshot/log-page.ts'
-import { installSnapshot, isInstalling, type InstallProgress } from '../snapshot/install-snapshot.ts'
+import { installSnapshot, type InstallProgress } from '../snapshot/install-snapshot.ts'
 import type { MachineSnapshots } from '../snapshot/machine-snapshots.ts'
 import { digestOf, encodeManifest, nameOf, type Manifest } from '../snapshot/manifest.ts'
 import { decodeRequest, encodeReply, manifestPartBytes, type SnapshotReply, type SnapshotRequest } from '../snapshot/snapshot-messages.ts'
@@ -40,14 +40,23 @@ export async function restoreBackup({ folder, point, genesis, store, machine, si
   const { node, configuration } = genesis
   await store.writeGenesis(genesis)
   const recovered = await store.open(node, configuration.cluster)
-  if (recovered.epochs.length > 0 && !isInstalling(recovered))
+  const begun = logValue(recovered, installingKey)
+  if (recovered.epochs.length > 0 && begun === undefined)
     throw new StoreError('already_founded', `the store of ${node} already has events: restore the backup into an empty store`)
   const restored = new RestoredSnapshot(folder, point, genesis)
+  const mark = hexToBytes(restored.name)
+  // An installation skips the slots that the store already has. But two restores differ from the earlier seal onwards.
+  if (begun !== undefined && !bytesEqual(begun, mark))
+    throw new StoreError(
+      'already_founded',
+      `the store of ${node} has a part of another restore: continue that one with the same --backup and position, or use an empty store`,
+    )
   await installSnapshot({
     cluster: bytesToHex(clusterIdentity(configuration)),
     store,
     recovered,
     machine,
+    mark,
     ask: (request) => restored.answer(request),
     // Do not retry, because reading a damaged file again does not help.
     failuresMax: 0,
@@ -58,10 +67,10 @@ export async function restoreBackup({ folder, point, genesis, store, machine, si
 
 /** Serves a backup as a snapshot: answers the requests that `installSnapshot` makes for the manifest and its pages. */
 class RestoredSnapshot {
+  readonly name: string
   readonly #folder: BackupFolder
   readonly #manifest: Manifest
   readonly #encoded: Bytes
-  readonly #name: string
   /**
    * The pages that are held in memory because they are not in the backup folder, keyed by hash. One of them contains
    * the seal, and is the last page of the log.
@@ -98,7 +107,7 @@ class RestoredSnapshot {
       logPages: [...manifest.logPages, { epoch, from: index, to: index, ...digestOf(sealPage) }],
     }
     this.#encoded = encodeManifest(this.#manifest)
-    this.#name = nameOf(this.#encoded)
+    this.name = nameOf(this.#encoded)
   }
 
   async answer(request: Bytes): Promise<Bytes> {
@@ -106,7 +115,7 @@ class RestoredSnapshot {
   }
 
   async #answer(request: SnapshotRequest): Promise<SnapshotReply> {
-    if (request.kind === 'latest' || request.kind === 'fresh') return { kind: 'ready', name: this.#name, size: this.#encoded.length }
+    if (request.kind === 'latest' || request.kind === 'fresh') return { kind: 'ready', name: this.name, size: this.#encoded.length }
     if (request.kind === 'done') return { kind: 'gone' }
     const { kind, place } = request
     if (kind === 'manifest')

@@ -38,6 +38,8 @@ export interface InstallSnapshotOptions {
    * reject if no answer comes.
    */
   readonly ask: AskForSnapshot
+  /** The value that the store has under the key `installing` until the installation is complete. Must not be empty. */
+  readonly mark?: Bytes
   readonly scheduler?: Scheduler
   /**
    * The number of failures without progress that the installation tolerates before it gives up. It pauses for up to two
@@ -116,7 +118,7 @@ class Installation {
     const manifest = await peer.latest()
     if (manifest === undefined) return false
     this.#check(manifest)
-    if (!this.#isMarked) await this.#writeMeta(new Map([[installingKey, Uint8Array.of(1)]]))
+    if (!this.#isMarked) await this.#writeMeta(new Map([[installingKey, this.#options.mark ?? Uint8Array.of(1)]]))
     this.#isMarked = true
     await this.#installLog(peer, manifest)
     await this.#installMachine(peer, manifest)
