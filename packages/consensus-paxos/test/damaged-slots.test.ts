@@ -151,3 +151,14 @@ test('the scrub finds damage in slots that nobody reads', async () => {
   // The next pass begins a day after the start of the first one.
   expect(cluster.node('n2').log.counters()).toMatchObject({ scrubPasses: 1, scrubbedBytes })
 })
+
+test('the scrub reports no failure where a reclaimed piece follows a whole one', async () => {
+  await filled({ scrubBytesPerSecond: 1024, pieceBytes: 512 })
+  const { log } = cluster.node('n2')
+  const pieces = () => log.space.pieces(log.space.reclaimableThrough())
+  await cluster.until(() => pieces().length > 1)
+  await cluster.wait(log.space.reclaim(pieces()[1]!, (async function* () {})()))
+  expect(log.counters()['scrubbedThrough']).toBe(0)
+  await cluster.until(() => log.counters()['scrubPasses'] === 1)
+  expect(log.counters()['scrubFailures']).toBe(0)
+})

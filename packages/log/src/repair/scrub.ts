@@ -103,7 +103,8 @@ export class Scrub {
     const piece = store.pieces(epoch, Number.MAX_SAFE_INTEGER).find((known) => known.to >= from)
     let bytes = 0
     if (piece?.keptBytes === undefined) {
-      for await (const batch of store.read(epoch, from, to)) {
+      // The read ends with the piece, because the next piece may have been reclaimed.
+      for await (const batch of store.read(epoch, from, Math.min(to, piece?.to ?? to))) {
         this.#last = base + batch.at(-1)!.index
         for (const { header, entry } of batch) bytes += header.length + entry.length
       }
