@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto'
 import { readFileSync, statSync } from 'node:fs'
 import { writeWhole } from '@synod/durable-files'
 import { initStore } from '../node/found-store.ts'
@@ -25,11 +26,19 @@ export function init(options: InitOptions): Promise<number> {
 
 /**
  * Founds the store of one node with `write`, and prints what to do next. The `command` callback is called after the
- * store has been founded, and returns the command to run on the other nodes.
+ * store has been founded, and returns the command to run on the other nodes. `drawCluster` returns the id of a new
+ * cluster.
  */
-export async function found({ config: configFile, new: isNew = false }: InitOptions, command: () => string, write: Found): Promise<number> {
+export async function found(
+  { config: configFile, new: isNew = false }: InitOptions,
+  command: () => string,
+  write: Found,
+  drawCluster: () => string | Promise<string> = drawId,
+): Promise<number> {
   try {
-    const { id, cluster, peers } = await (isNew ? foundNewCluster(configFile, write) : foundFrom(configFile, configFile, write))
+    const { id, cluster, peers } = await (isNew
+      ? foundNewCluster(configFile, await drawCluster(), write)
+      : foundFrom(configFile, configFile, write))
     const others = Object.keys(peers).filter((peer) => peer !== id)
     process.stdout.write(`founded the store of ${id} as a member of cluster ${cluster} with ${Object.keys(peers).join(', ')}\n`)
     if (isNew && others.length > 0)
@@ -53,16 +62,17 @@ async function foundFrom(file: string, configFile: string, write: Found): Promis
  * Generates new ids, founds the store with them, and then writes them into the config file. If the node is already a
  * member, neither the store nor the file changes.
  */
-async function foundNewCluster(configFile: string, write: Found): Promise<NodeConfig> {
+async function foundNewCluster(configFile: string, cluster: string, write: Found): Promise<NodeConfig> {
   let config: NodeConfig | undefined
-  await writeWhole(configFile, withNewIds(readFileSync(configFile, 'utf8')), {
+  await writeWhole(configFile, withNewIds(readFileSync(configFile, 'utf8'), cluster), {
     mode: statSync(configFile).mode,
     beforeRename: async (temporary) => (config = await foundFrom(temporary, configFile, write)),
   })
   return config!
 }
 
-function withNewIds(text: string): string {
+/** The incarnations are derived from the id of the cluster, so a restore that continues gets the same ones. */
+function withNewIds(text: string, cluster: string): string {
   let file: { readonly id?: unknown; readonly peers?: Readonly<Record<string, object>> }
   try {
     file = JSON.parse(text) as typeof file
@@ -70,6 +80,9 @@ function withNewIds(text: string): string {
     return text // reading the config reports the error
   }
   const { id, peers = {}, ...rest } = file
-  const founders = Object.entries(peers).map(([peer, place]) => [peer, { ...place, incarnation: drawId() }])
-  return `${JSON.stringify({ id, ...rest, cluster: drawId(), peers: Object.fromEntries(founders) }, undefined, 2)}\n`
+  const founders = Object.entries(peers).map(([peer, place]) => [
+    peer,
+    { ...place, incarnation: hash('sha256', `${cluster} ${peer}`).slice(0, 32) },
+  ])
+  return `${JSON.stringify({ id, ...rest, cluster, peers: Object.fromEntries(founders) }, undefined, 2)}\n`
 }

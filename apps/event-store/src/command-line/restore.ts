@@ -1,6 +1,9 @@
+import { existsSync, readFileSync, rmSync } from 'node:fs'
+import { writeWhole } from '@synod/durable-files'
 import type { RestoreUntil } from '@synod/events'
 import type { Backup, BackupFolder, InstallProgress } from '@synod/log'
 import { ConfigError } from '../config/config-error.ts'
+import { drawId } from '../config/drawn-id.ts'
 import { exitCodes } from '../exit-codes.ts'
 import { askNode } from '../node/ask-node.ts'
 import { restoreStore } from '../node/compose-node.ts'
@@ -56,7 +59,24 @@ async function restoreFrom(
   // The command to run on the other nodes names this backup explicitly. They must restore the same events, even if a
   // newer backup exists by then.
   const command = (): string => `restore ${path} --backup ${backup.file}${until === undefined ? '' : ` --to-position ${last}`}`
-  return found(options, command, write).finally(() => bar.stop())
+  const idFile = `${options.config}.restoring`
+  const code = await found(options, command, write, () => newClusterId(idFile, options.config)).finally(() => bar.stop())
+  if (code === exitCodes.ok) rmSync(idFile, { force: true })
+  return code
+}
+
+/**
+ * Returns the id of the new cluster. The store gets this id at once, but the config file only when the restore is
+ * complete. In the meantime, the id is kept in `idFile`, because a restore can only continue with the same id.
+ */
+async function newClusterId(idFile: string, configFile: string): Promise<string> {
+  const config = readFileSync(configFile, 'utf8')
+  const kept = existsSync(idFile) ? readFileSync(idFile, 'utf8') : undefined
+  // If the config file has the id, that restore was completed, and the id must never be used for another cluster.
+  if (kept !== undefined && !config.includes(kept)) return kept
+  const id = drawId()
+  await writeWhole(idFile, id)
+  return id
 }
 
 function untilOf(position: bigint | undefined, time: Date | undefined): RestoreUntil | undefined {

@@ -134,6 +134,24 @@ describe('a backup', () => {
     expect(atRiskBefore(/\.backup$/).filter((risk) => risk.includes('pages'))).toEqual([])
   })
 
+  test('is restored as a new cluster by the same command, after a first attempt was interrupted', async () => {
+    await append()
+    await take(disk.path('backups'))
+    const deployed = JSON.parse(readFileSync(join(import.meta.dirname, '../../../../deploy/config/node.json'), 'utf8')) as object
+    const store = { package: join(import.meta.dirname, '../fixtures/memory-adapters.ts'), options: { disk: disk.path() } }
+    const peers = { n1: { address: '127.0.0.1:1', url: 'http://127.0.0.1:1' } }
+    writeFileSync(
+      disk.path('node.json'),
+      JSON.stringify({ ...deployed, id: 'n1', peers, store, readSide: { package: store.package }, journal: 'none' }),
+    )
+    const restore = () => runSynodHere(['restore', disk.path('backups'), '--new', '--config', disk.path('node.json')], [])
+    renameSync(disk.path('backups/pages'), disk.path('away'))
+    expect(await restore()).toMatchObject({ code: 1, err: expect.stringMatching(/which is missing/) as string })
+    renameSync(disk.path('away'), disk.path('backups/pages'))
+    expect(await restore()).toMatchObject({ code: 0, err: expect.stringMatching(/restored the events up to position 1/) as string })
+    expect(fs.readdirSync(disk.path()).toSorted()).toEqual(['backups', 'node.json'])
+  })
+
   test('is durable in a new folder', async () => {
     await append()
     await take(disk.path('backups/orders'))
