@@ -122,6 +122,34 @@ test('a node whose files are damaged gets the keys of the others, instead of tak
   expect(others.filter((customer) => b.keys.key(customer, 0) === undefined)).toEqual([])
 })
 
+test('a node with a slow disk saves a tree only once, so that a forgotten key does not come back', async () => {
+  const members = new Members()
+  const disk = memoryKeyStore()
+  const [begun, slow] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
+  let saves = 0
+  const save: KeyStore['save'] = async (name, content) => {
+    if (++saves === 1) {
+      begun.resolve()
+      await slow.promise
+    }
+    return disk.save(name, content)
+  }
+  const [a, b] = [await members.open('a'), await members.open('b', { ...disk, save })]
+  const offered = a.keys.offer(['a', 'b'])
+  await begun.promise
+  // The log decides on the tree while b is still saving it. So b also fetches it.
+  const tree = await a.keys.offer(['a'])
+  const applied = b.keys.fetch(tree)!.then(() => {
+    b.keys.use(tree)
+    b.keys.forget('customer-7', 0)
+  })
+  await new Promise((resolve) => setImmediate(resolve))
+  const savesAtOnce = saves
+  slow.resolve()
+  await Promise.all([offered, applied])
+  expect([b.keys.key('customer-7', 0), savesAtOnce]).toEqual([undefined, 1])
+})
+
 test('forgotten subjects take no memory for their keys', async () => {
   setFlagsFromString('--expose-gc')
   const usedBytes = (): number => {

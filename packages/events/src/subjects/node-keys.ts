@@ -71,6 +71,8 @@ export class NodeKeys {
   /** The parts of the current tree that have changed since they were last saved. */
   readonly #unsaved = new Set<number>()
   #saving: Promise<void> | undefined
+  /** Resolves when all calls of `#keep` so far have ended. */
+  #keeping: Promise<void> = Promise.resolve()
   /** The id of the tree that the log has decided on. */
   #used: string | undefined
   #offered: { readonly id: string; readonly root: Bytes } | undefined
@@ -215,7 +217,7 @@ export class NodeKeys {
     if (added.parts[0]?.part === 0) this.#restored = []
     this.#restored.push(added)
     if (added.next !== undefined) return
-    await this.#keep(added.tree, treeOf(this.#restored))
+    await this.#keep(added.tree, treeOf(this.#restored), { replaces: true })
     this.#restored = []
   }
 
@@ -243,14 +245,23 @@ export class NodeKeys {
 
   async #hold(root: Bytes): Promise<string> {
     const id = bytesToHex(hash('sha256', root, 'buffer').subarray(0, treeIdBytes))
-    if (!this.#trees.has(id)) await this.#keep(id, KeyTree.grow(root))
+    await this.#keep(id, KeyTree.grow(root))
     return id
   }
 
-  async #keep(id: string, tree: KeyTree): Promise<void> {
-    // Save the trunk last. Until the trunk is on disk, the saved tree counts as incomplete.
-    for (const part of [...tree.parts.keys()].toSorted((one, other) => other - one)) await this.#savePart(id, tree, part)
-    this.#trees.set(id, tree)
+  /**
+   * Saves a tree that has arrived. It may arrive again while it is being saved, so the calls take turns. By default, a
+   * second copy is ignored, because it may still contain keys that have been forgotten in the first.
+   */
+  #keep(id: string, tree: KeyTree, { replaces = false } = {}): Promise<void> {
+    const keeping = this.#keeping.then(async () => {
+      if (this.#trees.has(id) && !replaces) return
+      // Save the trunk last. Until the trunk is on disk, the saved tree counts as incomplete.
+      for (const part of [...tree.parts.keys()].toSorted((one, other) => other - one)) await this.#savePart(id, tree, part)
+      this.#trees.set(id, tree)
+    })
+    this.#keeping = keeping.catch(() => {}) // the caller gets the error
+    return keeping
   }
 
   async #savePart(id: string, tree: KeyTree, part: number): Promise<void> {
