@@ -14,8 +14,9 @@ export function snapshotsWithKeys(snapshots: MachineSnapshots, keys: Pick<NodeKe
         count++
         return onPage(page)
       })
-      const keyPages = keys.pages()
+      let keyPages: readonly Bytes[]
       try {
+        keyPages = keys.pages()
         for (const page of keyPages) await onPage(page)
       } catch (error) {
         await taken.release()
