@@ -1,8 +1,8 @@
-import { link, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { link, mkdtemp, open, readdir, readFile, rm, writeFile, type FileHandle } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { keyFolder, type KeyStore } from '@synod/events'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 
 async function temporaryFolder(): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), 'synod-keys-'))
@@ -45,4 +45,20 @@ test('previous content is overwritten on the disk', async () => {
     await rm(seen)
   }
   await store.remove('a')
+})
+
+test('previous content is overwritten completely, even if the disk takes only a part of a write', async () => {
+  const folder = await temporaryFolder()
+  const store = keyFolder(folder)
+  await store.save('a', Buffer.from('secret'))
+  await link(join(folder, 'a.keys'), `${folder}-seen`)
+  await using seen = await open(`${folder}-seen`)
+  const handles = Object.getPrototypeOf(seen) as { write: (this: FileHandle, bytes: Buffer) => Promise<unknown> }
+  const { write } = handles
+  const partial = vi.spyOn(handles, 'write').mockImplementation(function (this: FileHandle, bytes) {
+    return write.call(this, bytes.subarray(0, 8))
+  })
+  onTestFinished(() => partial.mockRestore())
+  await store.remove('a')
+  expect(await seen.readFile()).toEqual(Buffer.alloc(32 + 6))
 })

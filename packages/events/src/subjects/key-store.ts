@@ -101,7 +101,7 @@ async function replace(path: string, change: () => Promise<void>, folder: string
   await change()
   await syncFolder(folder)
   if (previous === undefined) return
-  await previous.write(Buffer.alloc((await previous.stat()).size), 0, null, 0)
+  await previous.writeFile(Buffer.alloc((await previous.stat()).size))
   await previous.datasync()
 }
 
