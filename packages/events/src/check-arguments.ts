@@ -40,15 +40,11 @@ export function checkExpected(expected: Expected): void {
   throw invalid(`expected must be any, noStream, streamExists or a revision (an integer from 0 to 2^53 - 1), not ${describe(expected)}`)
 }
 
-/**
- * Validates a string and returns its length in bytes. For a short string that cannot exceed the limit, skips counting
- * the bytes and returns the number of characters instead. Refuses lone surrogates, because they cannot be encoded as
- * UTF-8.
- */
+/** Validates a string and returns its length in bytes. Refuses lone surrogates, which cannot be encoded as UTF-8. */
 export function checkText(what: string, text: string, bytesMax: number): number {
   if (typeof text !== 'string') throw invalid(`${what} must be a string, not ${describe(text)}`)
   if (!text.isWellFormed()) throw invalid(`${what} must be well-formed Unicode`)
-  const bytes = text.length <= 64 && text.length * 3 <= bytesMax ? text.length : Buffer.byteLength(text)
+  const bytes = Buffer.byteLength(text)
   if (bytes > bytesMax) throw tooLarge(`bytes of ${what}`, bytes, bytesMax)
   return bytes
 }

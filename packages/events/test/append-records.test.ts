@@ -105,6 +105,12 @@ describe('a request beyond a limit is refused, and its records are not changed',
     const records = [record({ type, tags, data })]
     await store.append({ writes: [{ stream: 'x'.repeat(512), records }] })
   })
+
+  test('short types and tags count towards the size of an event with their bytes, not their characters', async () => {
+    const { store } = await openNode()
+    const records = [record({ type: 'ä', tags: ['ö'], data: new Uint8Array(eventLimits.eventBytesMax - 3).fill(0x31) })]
+    expect(await refusal(store.append({ writes: [{ stream: 's', records }] }))).toMatchObject({ code: 'too_large' })
+  })
 })
 
 test.each<[string, (bytes: Uint8Array) => Uint8Array]>([
