@@ -114,6 +114,18 @@ test('people have the rights of their group, by keys that the node fetches', asy
   provider.closeAllConnections()
 })
 
+test.each([
+  ['has too many bytes', '山'.repeat(100), '山'.repeat(81)],
+  ['has a character that lies across the limit', `${'a'.repeat(127)}${'😀'.repeat(40)}`, `${'a'.repeat(127)}${'😀'.repeat(29)}`],
+])('the principal is shortened to what the log accepts if the name of the person %s', async (_, sub, kept) => {
+  const path = join(folder, 'people.json')
+  writeFileSync(path, JSON.stringify({ jwt: { ...jwt, claim: 'groups' }, names }))
+  const access = new AccessFile({ path, cluster: '', passes: { holderOf: () => Promise.resolve(undefined) }, warn: () => undefined })
+  onTestFinished(() => access.close())
+  const authorization = `Bearer ${await token({ sub, groups: ['developers'] })}`
+  expect((await access.identify({ headers: { authorization }, socket: new Socket() })).name).toBe(`developers/${kept}`)
+})
+
 test('a token is refused if its provider is removed while the keys are being fetched', async () => {
   const fetching = Promise.withResolvers<ServerResponse>()
   const provider = createServer((_request, response) => fetching.resolve(response.setHeader('connection', 'close')))

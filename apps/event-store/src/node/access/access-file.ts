@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs'
 import type { IncomingMessage } from 'node:http'
 import { dirname } from 'node:path'
+import { principalBytesMax } from '@synod/log'
 import { SeldomWarning } from '@synod/transport'
 import { z } from 'zod'
 import { ConfigError } from '../../config/config-error.ts'
@@ -70,8 +71,6 @@ export interface AccessFileOptions {
 
 /** Other nodes have no rights. They only need to be recognised, so that they can ask for the state of this node. */
 const ofNodes = rightsShape.parse({})
-/** The maximum length of a person's name in a principal. */
-const personLengthMax = 128
 
 export class AccessFile implements Access {
   readonly #with: AccessFileOptions
@@ -137,7 +136,7 @@ export class AccessFile implements Access {
     // A concurrent request may have verified the same token in the meantime.
     const verified = this.#expiring.get(hash)
     if (verified !== undefined) return verified
-    const caller = first.as(person === undefined ? first.name : `${first.name}/${person.slice(0, personLengthMax)}`)
+    const caller = first.as(person === undefined ? first.name : toPrincipal(`${first.name}/${person}`))
     this.#expiring.add(hash, caller, expiresAt, () => this.#firstOf(names) === first)
     return caller
   }
@@ -238,4 +237,10 @@ export function inFileOrder<Entry>(names: Readonly<Record<string, Entry>>, text:
   const { value } = membersOfObject(Buffer.from(text)).findLast((member) => keyOf(member) === 'names')!
   const listed = membersOfObject(value).map(keyOf)
   return new Map(listed.filter((name) => Object.hasOwn(names, name)).map((name) => [name, names[name]!]))
+}
+
+/** Returns as many whole characters of the text as the log accepts in a principal. */
+function toPrincipal(text: string): string {
+  const { read } = new TextEncoder().encodeInto(text, new Uint8Array(principalBytesMax))
+  return text.slice(0, read).toWellFormed()
 }
