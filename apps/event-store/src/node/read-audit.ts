@@ -40,7 +40,7 @@ export async function readAudit(log: Pick<OrderedLog<unknown>, 'entries' | 'stat
     const found = requested.filter(({ action, names }) =>
       stream === undefined ? action !== 'append' : names.includes(stream) && !action.endsWith('Group'),
     )
-    changes.push(...found.toReversed())
+    for (const change of found.toReversed()) changes.push(change)
     from = first
   }
   return { changes, from, isReclaimed: false }
