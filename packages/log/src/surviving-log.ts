@@ -57,14 +57,14 @@ export async function readSurvivingLog(options: SurvivingLogOptions): Promise<Su
   const decided = applied - epochRecord.base
   const header = stored.find(({ index }) => index === decided)?.header
   const above = new Map([...states].map(([node, state]) => [node, state.stored.filter(({ index }) => index >= decided)]))
-  const held: (HeldEntry | undefined)[] = []
+  const held: HeldEntry[] = []
   for (let index = own.applied - epochRecord.base + 1; index <= decided; index++) held.push({ node: furthest, index })
-  held.push(...rules.mayBeChosen({ voters, decided: { index: decided, ...(header !== undefined && { header }) }, stored: above }))
+  const chosen = rules.mayBeChosen({ voters, decided: { index: decided, ...(header !== undefined && { header }) }, stored: above })
   const pages = new HeldPages(options)
   const slots: SurvivingLog['slots'][number][] = []
   const hashes = new Map([[own.applied, own.hash]])
   let size = 0
-  for (const place of held) {
+  for (const place of [...held, ...chosen]) {
     const slot = own.applied + slots.length + 1
     const found = place && (await pages.read(place))
     // A seal that may have been chosen is replaced with a no-op, unless a survivor has applied it. The forced end of

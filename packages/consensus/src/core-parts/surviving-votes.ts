@@ -25,7 +25,8 @@ export function survivingVotes(choose: (votes: SlotVotes, survivors: Survivors) 
     mayBeChosen(survivors) {
       const { index: decided } = survivors.decided
       const slots = votesByIndex(survivors)
-      const chosen: (HeldEntry | undefined)[] = Array.from({ length: Math.max(0, ...slots.keys()) - decided }, () => undefined)
+      const last = [...slots.keys()].at(-1) ?? decided
+      const chosen: (HeldEntry | undefined)[] = Array.from({ length: last - decided }, () => undefined)
       const others: HeldEntry[] = []
       for (const [index, votes] of slots) {
         const [first, ...rest] = choose(votes, survivors).map((node) => ({ node, index }))
