@@ -106,7 +106,7 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
       position,
       lag: Math.max(0, head - position),
       active: Number(this.#isActive),
-      live: Number(state?.isLive ?? false),
+      live: Number(states.find(({ isLive }) => isLive)?.version === version),
       failures: this.#work.failures,
     }
   }

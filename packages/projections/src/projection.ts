@@ -64,7 +64,7 @@ export interface ProjectionProgress {
   readonly lag: number
   /** 1 if this instance is the one that writes, otherwise 0. */
   readonly active: number
-  /** 1 if readers use this version, and 0 while it is being built. */
+  /** 1 if readers use this version. 0 while it is being built, and after a newer version has replaced it. */
   readonly live: number
   /** How many times this instance has failed and restarted. */
   readonly failures: number

@@ -155,6 +155,7 @@ test('a new version is built beside the old one, and replaces it when it has cau
   gate.resolve()
   await expect.poll(() => next.table()).toBe(`${options.name}_v2`)
   expect(await old.table()).toBe(`${options.name}_v2`)
+  expect([await old.progress(), await next.progress()]).toMatchObject([{ live: 0 }, { live: 1 }])
   await old.waitFor(await book(options.stream, 5))
   expect(await amounts(await next.table())).toEqual([100, 200, 300, 400, 500])
 })
