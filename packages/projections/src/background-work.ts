@@ -15,7 +15,7 @@ export class BackgroundWork {
   readonly #what: string
   readonly #work: Work
   readonly #onError: (error: Error) => void
-  #running: { readonly controller: AbortController; readonly ended: Promise<void> } | undefined
+  #lastRun: { readonly controller: AbortController; readonly ended: Promise<void> } | undefined
   /** How many times the work has failed since this object was created. */
   failures = 0
 
@@ -28,19 +28,17 @@ export class BackgroundWork {
     this.#onError = onError
   }
 
-  /** Starts the work. Has no effect if it is already running. */
+  /** Starts the work. Has no effect if it is already running. If it is stopping, it starts again when it has ended. */
   start(): void {
-    if (this.#running !== undefined) return
+    if (this.#lastRun?.controller.signal.aborted === false) return
     const controller = new AbortController()
-    this.#running = { controller, ended: this.#run(controller.signal) }
+    this.#lastRun = { controller, ended: Promise.allSettled([this.#lastRun?.ended]).then(() => this.#run(controller.signal)) }
   }
 
   /** Resolves when the work has ended. */
   async stop(): Promise<void> {
-    const running = this.#running
-    running?.controller.abort()
-    await running?.ended
-    if (this.#running === running) this.#running = undefined
+    this.#lastRun?.controller.abort()
+    await this.#lastRun?.ended
   }
 
   /** Never rejects, unless `onError` throws. */

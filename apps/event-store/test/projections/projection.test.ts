@@ -107,6 +107,29 @@ test('one instance is active, and another one takes over when it stops', async (
   expect(await amounts(await instances.all[0]!.table())).toEqual([1, 2, 3])
 })
 
+test('a projection that is started while it is stopping runs again, after its transaction has ended', async () => {
+  const options = booked({ leaseMs: 60_000 })
+  const [begun, gate] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
+  await using projection = project({
+    ...options,
+    async handle(event, target) {
+      begun.resolve()
+      await gate.promise
+      await options.handle(event, target)
+    },
+  })
+  projection.start()
+  await book(options.stream, 1)
+  await begun.promise
+  const stopping = projection.stop()
+  projection.start()
+  gate.resolve()
+  await stopping
+  await book(options.stream, 2)
+  await expect.poll(async () => amounts(await projection.table())).toEqual([1, 2])
+  expect(await projection.progress()).toMatchObject({ active: 1, failures: 0 })
+})
+
 test('an event that cannot be handled is tried again, and those before it are saved', async () => {
   const errors: string[] = []
   let isBroken = true
