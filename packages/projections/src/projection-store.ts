@@ -37,9 +37,9 @@ export interface ProjectionLease<Db> {
   readonly start: SavedPosition
   /**
    * Runs `write`, saves the position and renews the lease, all in one transaction. If `hasCaughtUp` is true, readers
-   * use this version from now on, unless another live version is further ahead. If `save` rejects, the transaction was
-   * rolled back, with one exception: if COMMIT got no answer, for example because the connection was lost, the
-   * transaction may have been committed.
+   * use this version from now on, unless another live version is further ahead in the same log. (A checkpoint names its
+   * log after the `@`.) If `save` rejects, the transaction was rolled back, with one exception: if COMMIT got no
+   * answer, for example because the connection was lost, the transaction may have been committed.
    * @throws LeaseLostError, and whatever `write` throws
    */
   save(next: SavedPosition, hasCaughtUp: boolean, write: (db: Db) => Promise<void>): Promise<void>

@@ -146,7 +146,7 @@ class SqlLease<Db> implements ProjectionLease<Db> {
     const isLive = await this.#client.transaction(async (db) => {
       await this.#update(db, ['position = $5', 'checkpoint = $6'], [position, checkpoint ?? null])
       await write(db)
-      return this.#isLive || (hasCaughtUp && (await this.#replace(db, position)))
+      return this.#isLive || (hasCaughtUp && (await this.#replace(db, position, checkpoint)))
     })
     this.#position = position
     this.#isLive = isLive
@@ -163,15 +163,15 @@ class SqlLease<Db> implements ProjectionLease<Db> {
   }
 
   /**
-   * Makes this version live, unless a version that is already live has reached a later position. The first statement
-   * locks the live versions until the transaction ends. Without that lock, one of them could advance in the meantime. A
-   * reader could then see an event in that version, and a moment later not find it in this one.
+   * Makes this version live, unless a version that is already live has reached a later position in the same log. The
+   * first statement locks the live versions until the transaction ends. Without that lock, one of them could advance in
+   * the meantime. A reader could then see an event in that version, and a moment later not find it in this one.
    */
-  async #replace(db: Db, position: bigint): Promise<boolean> {
+  async #replace(db: Db, position: bigint, checkpoint: string | undefined): Promise<boolean> {
     const { name, version } = this.#options
-    const lockLive = `update ${table} set is_live = 1 where name = $1 and is_live = 1 returning position`
+    const lockLive = `update ${table} set is_live = 1 where name = $1 and is_live = 1 returning position, checkpoint`
     const live = await this.#client.query(db, lockLive, [name])
-    if (live.some((row) => toPosition(row) > position)) return false
+    if (live.some((row) => toPosition(row) > position && logOf(row.checkpoint) === logOf(checkpoint))) return false
     await this.#client.query(db, `update ${table} set is_live = 1 where name = $1 and version = $2`, [name, version])
     return true
   }
@@ -195,6 +195,11 @@ class SqlLease<Db> implements ProjectionLease<Db> {
  */
 function pauseLimit({ limitPause }: SqlDialect, milliseconds: number): string {
   return limitPause?.(milliseconds) ?? 'version'
+}
+
+/** Returns the identity of the log in a checkpoint such as `17@5ca1`. A restored cluster has a new one. */
+function logOf(checkpoint: unknown): string | undefined {
+  return /@(\w+)/.exec(String(checkpoint))?.[1]
 }
 
 /** Database clients return large integers as a string, a number or a bigint. */

@@ -21,6 +21,8 @@ export interface SoloNode extends AsyncDisposable {
 }
 
 interface SoloOptions {
+  /** The id of the cluster. Nodes with different ids have logs with different identities. */
+  readonly cluster?: string
   readonly limits?: Partial<HttpLimits>
   /** With certificates, the node uses HTTPS. */
   readonly certificates?: Credentials
@@ -36,6 +38,7 @@ const accessCluster = '5e'.repeat(16)
 const noPasses = { holderOf: () => Promise.resolve(undefined) }
 
 export async function openSoloNode({
+  cluster = '7c1e94b0d25f4a6f8e03b9a17d64c258',
   limits = {},
   certificates,
   clientCertificates,
@@ -45,7 +48,7 @@ export async function openSoloNode({
   const disk = `connection ${process.pid} ${++nodes}`
   const config = nodeConfigSchema.parse({
     id: 'n1',
-    cluster: '7c1e94b0d25f4a6f8e03b9a17d64c258',
+    cluster,
     peers: { n1: { address: disk, url: 'http://127.0.0.1:1', incarnation: 'e86a30d7195b4c0fa2f8c35b6e9d1740' } },
     http: { port: 1 },
     journal: 'none',

@@ -183,6 +183,21 @@ test('a new version is built beside the old one, and replaces it when it has cau
   expect(await amounts(await next.table())).toEqual([100, 200, 300, 400, 500])
 })
 
+test('a new version replaces one that is further ahead in another log', async () => {
+  const options = booked()
+  await using old = project(options)
+  old.start()
+  await old.waitFor(await book(options.stream, 1, 2, 3))
+  await old.stop()
+  await using otherNode = await openSoloNode({ cluster: 'd40b7f92c6e1483a95f0e27b8c1a6d35' })
+  await using other = connect<Booked>({ nodes: [otherNode.url] })
+  await other.append(options.stream, { type: 'Booked', data: { amount: 9 } })
+  await using next = project({ ...options, client: other, version: 2 })
+  next.start()
+  await expect.poll(() => next.table()).toBe(`${options.name}_v2`)
+  expect(await amounts(await next.table())).toEqual([9])
+})
+
 test('a projection that is behind handles many events in one transaction', async () => {
   const options = booked()
   const count = 400

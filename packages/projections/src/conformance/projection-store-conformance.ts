@@ -125,6 +125,13 @@ export function projectionStoreConformance<Db>(suite: ProjectionStoreConformance
       expect(created).toEqual(['seats_v2'])
     })
 
+    it('does not let a version wait for one that is further ahead in another log', async () => {
+      await save(await acquire(), 9n)
+      const next = await acquire({ version: 2, create: () => undefined })
+      await next.save({ position: 2n, checkpoint: '2@other' }, true, async () => undefined)
+      expect((await database.store().versions('seats'))[0]).toEqual({ version: 2, position: 2n, isLive: true })
+    })
+
     it('registers no version whose tables cannot be created', async () => {
       const refused = database.store().acquire({
         ...options,
