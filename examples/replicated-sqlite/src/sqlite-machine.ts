@@ -95,7 +95,9 @@ export class SqliteMachine implements StateMachine<Answer> {
       refuseText(sql)
       const statement = this.#writer.prepare(sql)
       if (sql.slice(statement.sourceSQL.length).trim() !== '') throw new Error('send one statement at a time')
-      const rows = [...statement.iterate(...parameters).take(rowsMax + 1)]
+      // `using` resets the statement even if a row cannot be read. An unfinished statement would make the commit fail.
+      using iterator = statement.iterate(...parameters)
+      const rows = [...iterator.take(rowsMax + 1)]
       if (rows.length > rowsMax) throw new Error(`a statement that is executed everywhere returns at most ${rowsMax} rows: use a query`)
       return { rows }
     } catch (error) {

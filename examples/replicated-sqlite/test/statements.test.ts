@@ -82,6 +82,7 @@ it.each([
   ['INSERT INTO refused VALUES (zeroblob(100000000))', /too big/],
   ['INSERT INTO refused VALUES (randomblob(1000000000))', /too big/],
   [`SELECT value FROM json_each('[${'1,'.repeat(1000)}1]')`, /at most 1000 rows/],
+  ['INSERT INTO refused VALUES (9007199254740993) RETURNING value', /too large/],
   ['INSERT INTO refused VALUES (?, 1)', /2 values/],
   ['INSERT INTO absent VALUES (1)', /no such table/],
   ['', /./],
