@@ -53,7 +53,9 @@ const refusedFunctions = /^(changes|total_changes|last_insert_rowid|load_extensi
  * SQLite's authorizer callback. It is called for each action of a statement, with the names of the objects that the
  * action uses.
  */
-export function authorize(action: number, one: string | null, two: string | null): number {
+export function authorize(action: number, one: string | null, two: string | null, schema: string | null): number {
+  // A name such as `temp.mine` also makes something temporary. Creating it inserts a row into that schema.
+  if (action === constants.SQLITE_INSERT && schema === 'temp') return constants.SQLITE_DENY
   const names = action === constants.SQLITE_FUNCTION ? refusedFunctions : /^(synod_applied|dbstat)$/i
   const isRefused = refusedActions.includes(action) || names.test(one ?? '') || names.test(two ?? '')
   return isRefused ? constants.SQLITE_DENY : constants.SQLITE_OK
