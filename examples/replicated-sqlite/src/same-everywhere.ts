@@ -62,6 +62,15 @@ export function authorize(action: number, one: string | null, two: string | null
 }
 
 /**
+ * The authorizer for queries. All queries share a connection, so one that began a transaction or created a temporary
+ * table would change what the later ones see.
+ */
+export function authorizeQuery(action: number, _one: unknown, _two: unknown, schema: string | null): number {
+  const isRefused = schema === 'temp' || (refusedActions.includes(action) && action !== constants.SQLITE_RECURSIVE)
+  return isRefused ? constants.SQLITE_DENY : constants.SQLITE_OK
+}
+
+/**
  * Checks the text of a statement for problems that `authorize` cannot see. This check may also refuse harmless
  * statements, but it refuses the same ones on every node.
  */

@@ -6,7 +6,7 @@ import { open, rm } from 'node:fs/promises'
 import { backup, DatabaseSync, type SQLOutputValue } from 'node:sqlite'
 import { fileSnapshots, type Envelope, type MachineSnapshots, type Slot, type StateMachine } from '@synod/log'
 import { decodeCommand, type Command, type Value } from './command.ts'
-import { authorize, refuseText, replaceFunctions, valueBytesMax } from './same-everywhere.ts'
+import { authorize, authorizeQuery, refuseText, replaceFunctions, valueBytesMax } from './same-everywhere.ts'
 
 export type Row = Readonly<Record<string, SQLOutputValue>>
 
@@ -51,6 +51,7 @@ export class SqliteMachine implements StateMachine<Answer> {
     this.#writer.exec(create)
     replaceFunctions(this.#writer, () => this.#command)
     this.#reader = new DatabaseSync(this.#file, { readOnly: true })
+    this.#reader.setAuthorizer(authorizeQuery)
     return (this.#slot = lastSlot(this.#writer))
   }
 

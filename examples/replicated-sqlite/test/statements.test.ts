@@ -115,3 +115,15 @@ it('takes parameters, changes the schema, and returns rows', async () => {
   expect(() => n3.queryLocal('DELETE FROM cities')).toThrow(/readonly/)
   expect((await everywhere('SELECT * FROM cities')).length).toBe(1)
 })
+
+it.each(['BEGIN', 'SAVEPOINT mine', 'CREATE TEMP TABLE fresh (x)', 'CREATE TABLE temp.fresh (x)'])(
+  'the query %s does not make later queries stale',
+  async (sql) => {
+    const [n1] = nodes as [ReplicatedDatabase]
+    await n1.execute('CREATE TABLE IF NOT EXISTS fresh (x)')
+    await n1.query(sql).catch(() => undefined)
+    const before = await n1.query('SELECT * FROM fresh')
+    await n1.execute('INSERT INTO fresh VALUES (1)')
+    expect(await everywhere('SELECT * FROM fresh')).toHaveLength(before.length + 1)
+  },
+)
