@@ -87,15 +87,16 @@ export class FollowUps {
         await this.#hide(open)
       }
       if (!hasCaughtUp) continue
-      await this.#appendAll(open)
+      await this.#appendAll(open, signal)
       succeeded()
     }
   }
 
-  /** Appends all follow-ups that are due. A failure to append one does not stop the others. */
-  async #appendAll(open: OpenFollowUps): Promise<void> {
+  /** Appends all follow-ups that are due, until the signal aborts. A failure to append one does not stop the others. */
+  async #appendAll(open: OpenFollowUps, signal: AbortSignal): Promise<void> {
     const failures: unknown[] = []
     for (const followUp of open.due(Date.now())) {
+      if (signal.aborted) return
       try {
         await handleEvent(this.#stream, followUp.scheduled, () => withMetadata(causeOf(followUp), () => this.#append(followUp)))
         open.done(followUp.scheduled.id)

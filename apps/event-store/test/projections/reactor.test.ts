@@ -1,6 +1,6 @@
 /** Runs reactors against a real node in this process. */
 import { randomUUID } from 'node:crypto'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { connect, type Client } from '@synod/client'
 import { followUpEvents, react, type ReactorOptions } from '@synod/projections'
 import { z } from 'zod'
@@ -170,4 +170,32 @@ test('a follow-up with bytes is refused, because a Buffer would be appended as a
   await client.append(`${options.name}-1`, placed(1))
   await expect.poll(() => errors.length).toBe(2)
   expect(errors).toMatchObject([{ code: 'invalid_argument' }, { code: 'invalid_argument' }])
+})
+
+/** Leaves follow-ups as an earlier process would have. Each one has its due time as its amount. */
+async function leaveFollowUps(writer: Client, name: string, dueTimes: readonly number[]): Promise<void> {
+  const events = dueTimes.map((amount) => ({
+    type: 'FollowUpScheduled',
+    data: { due: new Date(amount).toISOString(), stream: `${name}-1`, event: { type: 'PaymentOverdue', data: { amount } } },
+  }))
+  await writer.append(`follow-ups-${name}`, events)
+}
+
+async function overdueAmounts(reader: Client<OrderEvent>, name: string): Promise<readonly number[]> {
+  return (await reader.query({ categories: [name] })).events.map(({ data }) => data.amount)
+}
+
+test('a reactor that is stopped does not first append all follow-ups that are due', async () => {
+  await using own = connect<OrderEvent>({ nodes: [node.url] })
+  const options = orders(() => undefined, { client: own })
+  await leaveFollowUps(client as unknown as Client, options.name, [1, 2, 3])
+  const reactor = react(options)
+  const stopped = Promise.withResolvers<void>()
+  vi.spyOn(own, 'append').mockImplementation((...request) => {
+    stopped.resolve(reactor.stop())
+    return client.append(...request)
+  })
+  reactor.start()
+  await stopped.promise
+  expect(await overdueAmounts(client, options.name)).toEqual([1])
 })
