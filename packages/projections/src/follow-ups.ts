@@ -193,7 +193,7 @@ class OpenFollowUps {
   }
 
   due(now: number): readonly FollowUp[] {
-    return [...this.#followUps.values()].filter(({ due }) => due <= now)
+    return [...this.#followUps.values()].filter(({ due }) => due <= now).toSorted((one, other) => one.due - other.due)
   }
 }
 

@@ -115,7 +115,7 @@ test('a running reactor does not append a follow-up whose subject was forgotten'
       for (const name of stream === 'visit-1' ? ['fay', 'gus'] : []) {
         await followUp('greeted', { type: 'CustomerRegistered', data: { name, email: `${name}@example.com` }, subject: name }, { at })
       }
-      await followUp(`after-${stream}`, { type: 'CustomerForgotten', data: {} }, { after: 0 })
+      await followUp(`after-${stream}`, { type: 'CustomerForgotten', data: {} }, { at: new Date() })
     },
   })
   /** Returns when the reactor has read all follow-ups that were scheduled so far, and appended those that are due. */

@@ -199,3 +199,12 @@ test('a reactor that is stopped does not first append all follow-ups that are du
   await stopped.promise
   expect(await overdueAmounts(client, options.name)).toEqual([1])
 })
+
+test('follow-ups that became due while no instance was running are appended in the order of their times', async () => {
+  const options = orders(() => undefined)
+  await leaveFollowUps(client as unknown as Client, options.name, [3, 1, 2])
+  await using reactor = react(options)
+  reactor.start()
+  await expect.poll(() => overdueAmounts(client, options.name)).toHaveLength(3)
+  expect(await overdueAmounts(client, options.name)).toEqual([1, 2, 3])
+})
