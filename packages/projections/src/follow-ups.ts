@@ -7,6 +7,7 @@ import {
   ConditionFailedError,
   EventHiddenError,
   EventIdConflictError,
+  ForbiddenError,
   handleEvent,
   InvalidArgumentError,
   StreamTombstonedError,
@@ -142,7 +143,13 @@ export class FollowUps {
 
   async #hide(open: OpenFollowUps): Promise<void> {
     const truncateBefore = open.keptFrom
-    if (truncateBefore - open.first >= hiddenMin) await this.#client.setStreamMetadata(this.#stream, { truncateBefore })
+    if (truncateBefore - open.first < hiddenMin) return
+    try {
+      await this.#client.setStreamMetadata(this.#stream, { truncateBefore })
+    } catch (error) {
+      // Hiding only saves space, so follow-ups also work for a client without the right to manage the stream.
+      if (!(error instanceof ForbiddenError)) throw error
+    }
   }
 }
 

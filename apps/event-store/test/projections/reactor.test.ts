@@ -1,9 +1,13 @@
 /** Runs reactors against a real node in this process. */
 import { randomUUID } from 'node:crypto'
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { connect, type Client } from '@synod/client'
 import { followUpEvents, react, type ReactorOptions } from '@synod/projections'
 import { z } from 'zod'
+import { hashOfToken } from '../../src/node/access/token.ts'
 import { openSoloNode, type SoloNode } from '../connection/solo-node.ts'
 
 type OrderEvent =
@@ -207,4 +211,29 @@ test('follow-ups that became due while no instance was running are appended in t
   reactor.start()
   await expect.poll(() => overdueAmounts(client, options.name)).toHaveLength(3)
   expect(await overdueAmounts(client, options.name)).toEqual([1, 2, 3])
+})
+
+test('follow-ups are still appended if the client may not hide the old ones', async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-reactor-'))
+  const accessFile = join(folder.path, 'access.json')
+  const rights = { tokens: [hashOfToken('of-orders')], read: [''], append: [''], groups: [''] }
+  writeFileSync(accessFile, JSON.stringify({ names: { orders: rights } }))
+  await using guarded = await openSoloNode({ accessFile })
+  await using own = connect<OrderEvent>({ nodes: [guarded.url], token: 'of-orders' })
+  const writer = own as unknown as Client
+  const errors: string[] = []
+  const options = orders(() => undefined, { client: own, onError: ({ message }) => void errors.push(message) })
+  const notes = Array.from({ length: 1000 }, () => ({ type: 'FollowUpAppended', data: { followUp: randomUUID() } }))
+  await writer.append(`follow-ups-${options.name}`, notes)
+  await leaveFollowUps(writer, options.name, [1])
+  await using reactor = react(options)
+  vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 31 * 24 * 60 * 60 * 1000 })
+  try {
+    reactor.start()
+    await expect.poll(async () => [...errors, ...(await overdueAmounts(own, options.name))]).not.toEqual([])
+  } finally {
+    vi.useRealTimers()
+  }
+  expect(errors).toEqual([])
+  expect(await overdueAmounts(own, options.name)).toEqual([1])
 })
