@@ -134,7 +134,10 @@ export class FollowUps {
     }
   }
 
-  /** The subject may have been forgotten since this instance read the event, so the event is read again. */
+  /**
+   * The subject may have been forgotten since this instance read the event, so the event is read again. An append
+   * cannot have a condition on this, so a short gap remains (docs/personal-data.md).
+   */
   async #isForgotten({ subject, revision }: FollowUp['scheduled']): Promise<boolean> {
     if (subject === undefined) return false
     for await (const event of this.#client.readStream(this.#stream, { from: revision, limit: 1 })) return event.forgotten === true
