@@ -9,14 +9,16 @@ import { addProduct } from './products/add-product.ts'
 import { readProducts } from './products/product-list.ts'
 import type { ShopEvent } from './shop-event.ts'
 
-const amount = Type.Integer({ minimum: 1 })
+// The list of products must be able to store every event. Otherwise, it would retry that event forever.
+const amount = Type.Integer({ minimum: 1, maximum: 2 ** 31 - 1 })
+const productParams = Type.Object({ product: Type.String({ pattern: '^[^\\u0000]+$' }) })
 
 /** The shop's HTTP routes. All requests are safe to repeat. */
 export function routes(client: Client<ShopEvent>, pool: Pool, products: Projection): FastifyPluginAsyncTypebox {
   return async (app) => {
     const productBody = Type.Object({ cents: amount, stock: amount })
-    app.put('/products/:product', { schema: { params: Type.Object({ product: Type.String() }), body: productBody } }, async (request) => {
-      const product = { ...request.params, ...request.body }
+    app.put('/products/:product', { schema: { params: productParams, body: productBody } }, async (request) => {
+      const product = { ...request.body, ...request.params }
       return answer(await client.decide(`product-${product.product}`, addProduct(product)))
     })
 
@@ -38,7 +40,7 @@ export function routes(client: Client<ShopEvent>, pool: Pool, products: Projecti
       voucher: Type.Optional(Type.String()),
     })
     app.put('/orders/:order', { schema: { params: orderParams, body: orderBody } }, async (request) => {
-      const order = { ...request.params, ...request.body }
+      const order = { ...request.body, ...request.params }
       return answer(await client.decide(eventsAround(order), placeOrder(order)))
     })
 

@@ -34,10 +34,28 @@ it('refuses a body that is not an order', async () => {
   expect(await ask('PUT', '/orders/1', { customer: 'ada@example.com', product: 'tea', quantity: 0 })).toMatchObject({ status: 400 })
 })
 
+it('stores no product that the list cannot hold', async () => {
+  expect(await ask('PUT', '/products/house', { cents: 2 ** 31, stock: 1 })).toMatchObject({ status: 400 })
+  expect(await ask('PUT', '/products/a%00b', { cents: 1, stock: 1 })).toMatchObject({ status: 400 })
+})
+
+it('takes the name of a product or an order from the path, whatever the body says', async () => {
+  await ask('PUT', '/products/milk', { cents: 90, stock: 2, product: null })
+  await ask('PUT', '/orders/7', { customer: 'ada@example.com', product: 'milk', quantity: 1, order: '8' })
+  const { body } = await ask('DELETE', '/orders/7')
+  expect(body).toHaveProperty('position')
+  const list = await ask('GET', `/products?after=${(body as { position: number }).position}`)
+  expect(list.body).toContainEqual({ product: 'milk', cents: 90, stock: 2 })
+})
+
 let turn = 0
 
 /** Asks the instances in turn, like a load balancer. */
-async function ask(method: 'GET' | 'PUT', url: string, payload?: object): Promise<{ readonly status: number; readonly body: unknown }> {
+async function ask(
+  method: 'GET' | 'PUT' | 'DELETE',
+  url: string,
+  payload?: object,
+): Promise<{ readonly status: number; readonly body: unknown }> {
   const response = await shops[turn++ % 2]!.inject({ method, url, ...(payload && { payload }) } satisfies InjectOptions)
   return { status: response.statusCode, body: response.json() }
 }
