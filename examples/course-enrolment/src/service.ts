@@ -30,7 +30,8 @@ export async function startService({ nodes, database, port, send, onFailure }: S
   const catalogue = new Catalogue(database)
   const ending = new AbortController()
   const caughtUp = Promise.withResolvers<void>()
-  const work = Promise.all([catalogue.follow(client, ending.signal, caughtUp.resolve), sendLetters(client, ending.signal, send)])
+  const tasks = [catalogue.follow(client, ending.signal, caughtUp.resolve), sendLetters(client, ending.signal, send)]
+  const work = Promise.all(tasks)
   const server = httpService(client, catalogue)
   const stop = async (): Promise<void> => {
     if (server.listening) {
@@ -39,7 +40,7 @@ export async function startService({ nodes, database, port, send, onFailure }: S
       await once(server, 'close')
     }
     ending.abort()
-    await work.catch(() => {}) // any failure has already been reported
+    await Promise.allSettled(tasks) // any failure has already been reported
     catalogue.close()
     await client.close()
   }

@@ -1,4 +1,6 @@
 /** Tests the whole service, with its HTTP API, its catalogue and its letters, on an event store in memory. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { connect } from '@synod/client'
 import { startMemoryNode } from '@synod/testing'
 import { expect, it, vi } from 'vitest'
 import type { Letter } from '../src/letters.ts'
@@ -21,4 +23,19 @@ it('gives a seat, shows it in the list, and sends a letter', async () => {
   })
   await service.stop()
   expect(onFailure).not.toHaveBeenCalled()
+})
+
+it('finishes the letter that it is sending before it stops, so that the letter is not sent again', async () => {
+  await using store = await startMemoryNode()
+  const sending = Promise.withResolvers<void>()
+  const send = async (): Promise<void> => {
+    sending.resolve()
+    await sleep(200)
+  }
+  const service = await startService({ nodes: store.urls, database: ':memory:', port: 0, send, onFailure: () => undefined })
+  await using client = connect({ nodes: store.urls })
+  await client.append('course-logic', { type: 'StudentEnrolled', data: { course: 'logic', student: 'ada' } })
+  await sending.promise
+  await service.stop()
+  await expect.poll(() => client.groups.get('letters')).toMatchObject({ lag: 0n })
 })
