@@ -217,9 +217,10 @@ export class EventFeed {
       if (!(error instanceof StreamNotFoundError)) throw error
     } finally {
       this.#isReading = false
+      // The next read continues below `searchedDownTo`, even after a failure.
+      events.addOlder(found)
     }
     events.isComplete = read < limited.limit && !isPageFull()
-    events.addOlder(found)
   }
 
   #matches({ data, metadata }: StoredEvent): boolean {
