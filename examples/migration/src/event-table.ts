@@ -5,8 +5,8 @@ import { metadataWith, type OldStore } from './copy-events.ts'
 export interface EventTable {
   readonly name: string
   /**
-   * Selects the columns `position`, `id`, `stream`, `type`, `data`, `metadata` and `time`. `position` is a number that
-   * grows with each insert. `id` is a UUID, or null.
+   * Selects the columns `position`, `id`, `stream`, `type`, `data`, `metadata` and `time`. `position` is a number, 0
+   * or more, that grows with each insert. `id` is a UUID, or null.
    */
   readonly query: string
 }
@@ -36,7 +36,7 @@ interface Row {
 const pageRows = 1000
 
 export function tableStore(database: Client, { name, query }: EventTable): OldStore {
-  return async function* (after = '0') {
+  return async function* (after = '-1') {
     let from = after
     const end = await endOf(database, name, query)
     for (;;) {
