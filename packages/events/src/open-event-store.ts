@@ -47,7 +47,7 @@ export interface OpenedEventStore extends EventStore {
  * must close it afterwards, which also closes the machine.
  */
 export function openEventStore(options: OpenEventStoreOptions): OpenedEventStore {
-  const { log, machine, now = Date.now, drawId = drawUuid, node = '' } = options
+  const { log, machine, now = () => Date.now(), drawId = drawUuid, node = '' } = options
   const limits = machine.index.limits.effective({ ...eventLimits, ...options.limits })
   const reader = new EventReader(machine.index, log)
   const proposing = new StoreProposing(log)

@@ -40,6 +40,18 @@ test('the clock can be set, because only the dates of events depend on it', asyn
   }
 })
 
+test('the clock can also be set after the node has started', async () => {
+  await using client = await memoryClient()
+  const now = new Date('2031-02-03T04:05:06Z')
+  vi.useFakeTimers({ toFake: ['Date'], now })
+  try {
+    await client.append('later', { type: 'T', data: 1 })
+  } finally {
+    vi.useRealTimers()
+  }
+  expect((await client.query({ prefixes: ['later'] })).events).toMatchObject([{ recordedAt: now }])
+})
+
 test('an invalid option leaves no node running', async () => {
   const servers = (): number => process.getActiveResourcesInfo().filter((resource) => resource === 'TCPServerWrap').length
   // A server that an earlier test has closed is still listed until the next turn of the event loop.
