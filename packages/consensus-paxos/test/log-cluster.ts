@@ -20,6 +20,7 @@ import {
 import { MemoryDisk, memoryLogStore, type MemoryDiskCopy } from '@synod/log/memory'
 import { pause, type Scheduler } from '@synod/scheduler'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
+import { TransportError, type Transport } from '@synod/transport'
 import { Faults, memoryNetwork } from '@synod/transport/memory'
 import { ListMachine, type Flushed } from './list-machine.ts'
 
@@ -66,6 +67,8 @@ export class LogCluster {
   readonly loadMs = new Map<string, number>()
   /** The highest version of a command that each node knows after its next start. Defaults to 1. */
   readonly commandVersions = new Map<string, number>()
+  /** The addresses that the transports refuse. */
+  readonly invalidAddresses = new Set<string>()
   /** The warnings that the nodes have given to their operator. */
   readonly warnings: string[] = []
   readonly #network = memoryNetwork({ scheduler: this.scheduler, faults: this.faults })
@@ -140,7 +143,7 @@ export class LogCluster {
       cluster,
       peers: knows,
       addresses: new Map(knows.map((node) => [node, node])),
-      transport: this.#network.transport(id, knows),
+      transport: this.#transportOf(id, knows),
       loadLoglet: async (name, options) => {
         if (this.loadMs.has(id)) await pause(this.scheduler, this.loadMs.get(id)!)
         if (name === 'paxos') return Promise.resolve(hostProtocol(protocol({ mode: options })))
@@ -290,6 +293,17 @@ export class LogCluster {
   #emptyDisks(incarnation: string | undefined): Disks {
     const { pieceBytes } = this.#options
     return { log: new MemoryDisk(pieceBytes === undefined ? {} : { pieceBytes }), machine: { slot: 0, list: [] }, incarnation }
+  }
+
+  #transportOf(id: string, knows: readonly string[]): Transport {
+    const transport = this.#network.transport(id, knows)
+    const connect = transport.connect.bind(transport)
+    transport.connect = (peer, addresses) => {
+      if (addresses.every((address) => this.invalidAddresses.has(address)))
+        throw new TransportError('invalid_options', `the address of ${peer} is invalid`)
+      connect(peer, addresses)
+    }
+    return transport
   }
 
   #clockOf(id: string): Scheduler {

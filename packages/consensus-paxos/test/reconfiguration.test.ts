@@ -217,6 +217,19 @@ describe('changing the members', () => {
     expect(await cluster.propose(one!, 'on')).toMatchObject({ fate: 'answered' })
   })
 
+  test('a member does not record an invalid address for itself', async () => {
+    await open()
+    await cluster.startEmpty('n4')
+    await change('n1', { kind: 'add', node: 'n4', address: 'n4', url: 'http://n4' })
+    await cluster.until(() => cluster.node('n4').log.status().state === 'serving')
+    cluster.invalidAddresses.add('no port')
+    const moved = cluster.node('n4').log.reconfigure({ kind: 'add', node: 'n4', address: 'no port', url: 'http://n4' })
+    const refusal = await cluster.wait(moved).catch((error: unknown) => error)
+    expect(cluster.members.flatMap((id) => cluster.node(id).failures)).toEqual([])
+    expect(refusal).toMatchObject({ code: 'invalid_options' })
+    expect(cluster.node('n4').log.configuration()).toMatchObject({ epoch: 2 })
+  })
+
   test('a removed node does not count towards a quorum, and reports that it was removed', async () => {
     await open()
     await change('n1', { kind: 'remove', node: 'n3' })

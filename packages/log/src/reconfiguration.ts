@@ -26,7 +26,7 @@ interface ReconfigurationOptions extends Omit<ForcedEndOptions, 'provide'> {
   readonly loadLoglet: (protocol: string, protocolOptions: string) => Promise<LogletFactory>
   /**
    * Connects to a node that is about to be added. Only the given address is tried. This verifies the address, which the
-   * other members will use too.
+   * other members will use too. For this node itself, only the form of the address is checked.
    */
   readonly connect: (node: NodeId, address: string) => void
   /** Connects to every member at its known addresses. */
@@ -172,12 +172,12 @@ export class Reconfiguration {
     const { node } = change
     const former = epochs.running.record.configuration.voters.find((voter) => voter.node === node)
     const place = change.kind === 'add' && { address: change.address, url: change.url }
+    if (change.kind === 'add') connect(node, change.address)
     // The node to admit may be this node itself. Since this node is serving, it is already a voter, unless it has just
     // been removed.
     if (node === self && former !== undefined) return { ...former, ...place }
     if (node === self) throw new LogError('unavailable', `${self} was removed: send the request to a member`)
-    if (change.kind === 'add') connect(node, change.address)
-    else if (former === undefined) throw new LogError('refused', `${node} is not a member: add it with its address`)
+    if (change.kind === 'replace' && former === undefined) throw new LogError('refused', `${node} is not a member: add it with its address`)
     const question = encode(configurationShape, epochs.chain.first.configuration)
     for (let said = `${node} has not answered yet`; ; await pause(scheduler, pauseMs * 2)) {
       if (signal?.aborted === true) throw new LogError('unavailable', said)

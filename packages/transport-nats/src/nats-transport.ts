@@ -102,7 +102,7 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
    */
   protected parseAddress(peer: NodeId, text: string): string {
     const { subject } = parseAddress(peer, text)
-    if (subject === this.#subject) throw sharedSubject(this.self, peer, text)
+    if (subject === this.#subject && peer !== this.self) throw sharedSubject(this.self, peer, text)
     for (const [other, link] of this.links) if (other !== peer && link.subject === subject) throw sharedSubject(other, peer, text)
     return subject
   }

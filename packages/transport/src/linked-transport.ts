@@ -104,8 +104,9 @@ export abstract class LinkedTransport<A, L extends Link<A>, C extends { framesRe
   }
 
   connect(peer: NodeId, texts: readonly string[]): void {
-    if (this.isClosed || checkNodeId(peer) === this.self) return
-    const addresses = this.#usableAddresses(peer, texts)
+    if (this.isClosed) return
+    const addresses = this.#usableAddresses(checkNodeId(peer), texts)
+    if (peer === this.self) return
     const former = this.links.get(peer)
     if (former?.readdress(addresses) === true) return
     this.#link(peer, addresses)

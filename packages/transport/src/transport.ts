@@ -15,7 +15,7 @@ export interface Transport {
    * Makes a node a peer, or replaces the addresses of a peer. The peer listens at one of these addresses. They are
    * tried in turn, starting with the first, and an outdated address is not an error. An existing link to any of the
    * addresses is kept. Calling this for the node itself has no effect, so callers can pass all members. Throws a
-   * TransportError `invalid_options` if none of the addresses is valid.
+   * TransportError `invalid_options` if none of the addresses is valid, even for the node itself.
    */
   connect(peer: NodeId, addresses: readonly string[]): void
   /**

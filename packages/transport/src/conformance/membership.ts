@@ -143,7 +143,7 @@ export function membershipCases(subject: TransportConformance): void {
       async ({ address }) => {
         cluster = await Cluster.create(subject, ['n1', 'n2'])
         const [n1, n2] = [await cluster.open('n1'), await cluster.open('n2')]
-        for (const peer of ['n2', 'n3'])
+        for (const peer of ['n1', 'n2', 'n3'])
           expect(() => n1.connect(peer, [address])).toThrow(expect.objectContaining({ name: 'TransportError', code: 'invalid_options' }))
         expect(() => n1.send('n3', numberedFrame(1, 10))).toThrow(unknownPeer)
         await cluster.connect(n1, 'n2', new Inbox(n2))
