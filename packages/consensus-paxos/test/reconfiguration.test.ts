@@ -230,6 +230,21 @@ describe('changing the members', () => {
     expect(cluster.node('n4').log.configuration()).toMatchObject({ epoch: 2 })
   })
 
+  test('an address in the log that the transport refuses stops no node', async () => {
+    await open()
+    await cluster.startEmpty('n4')
+    await change('n1', { kind: 'add', node: 'n4', address: 'n4', url: 'http://n4' })
+    await cluster.converge()
+    await cluster.crash('n4')
+    // For example, the cluster has moved to another transport, which has another form of addresses.
+    cluster.invalidAddresses.add('n4')
+    await cluster.crash('n3')
+    await cluster.wait(cluster.start('n3', ['n1', 'n2', 'n3']))
+    expect(await change('n1', to('basic'))).toMatchObject({ epoch: 3 })
+    expect(await change('n3', { kind: 'remove', node: 'n4' })).toMatchObject({ epoch: 4 })
+    expect(cluster.warnings).toContain('n3 cannot connect to n4: the address of n4 is invalid. Correct the peers in the config of n3')
+  })
+
   test('a removed node does not count towards a quorum, and reports that it was removed', async () => {
     await open()
     await change('n1', { kind: 'remove', node: 'n3' })

@@ -1,4 +1,5 @@
 import type { Bytes } from '@synod/codec'
+import { TransportError } from '@synod/transport'
 import type { Voter } from './configuration.ts'
 import { FrameRouter } from './frame-router.ts'
 import { LogExchange } from './log-exchange.ts'
@@ -53,13 +54,20 @@ export function openLogPeers(
  * either address may be out of date, so the transport tries both.
  */
 export function connectNodes(
-  { self, transport, addresses }: Pick<CompleteOptions<unknown>, 'self' | 'transport' | 'addresses'>,
+  { self, transport, addresses, warn }: Pick<CompleteOptions<unknown>, 'self' | 'transport' | 'addresses' | 'warn'>,
   network: PeerNetwork,
   nodes: readonly Pick<Voter, 'node' | 'address'>[],
 ): void {
   for (const { node, address } of nodes) {
     const candidates = new Set([addresses?.get(node), address].filter((known) => known !== undefined))
-    if (node !== self && candidates.size > 0) transport.connect(node, [...candidates])
+    try {
+      if (node !== self && candidates.size > 0) transport.connect(node, [...candidates])
+    } catch (error) {
+      // An address stays in the log for ever, even if another node has taken it over, or if it belongs to a transport
+      // that is no longer used. If it stopped this node, it would do so again after each restart.
+      if (!(error instanceof TransportError && error.code === 'invalid_options')) throw error
+      warn?.(`${self} cannot connect to ${node}: ${error.message}. Correct the peers in the config of ${self}`)
+    }
     network.admit(node)
   }
 }
