@@ -245,6 +245,18 @@ describe('changing the members', () => {
     expect(cluster.warnings).toContain('n3 cannot connect to n4: the address of n4 is invalid. Correct the peers in the config of n3')
   })
 
+  test('a node that is removed while it prepares a change gives up on that change', async () => {
+    await open()
+    cluster.loadMs.set('n3', 500)
+    const changed = cluster.node('n3').log.reconfigure({ kind: 'remove', node: 'n2' })
+    changed.catch(() => undefined)
+    await change('n1', { kind: 'remove', node: 'n3' })
+    await expect(cluster.wait(changed)).rejects.toMatchObject({
+      code: 'unavailable',
+      message: expect.stringMatching(/n3 was removed/) as string,
+    })
+  })
+
   test('a removed node does not count towards a quorum, and reports that it was removed', async () => {
     await open()
     await change('n1', { kind: 'remove', node: 'n3' })

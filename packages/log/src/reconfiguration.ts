@@ -64,7 +64,7 @@ export class Reconfiguration {
    */
   async apply(change: Change, signal?: AbortSignal): Promise<Configuration> {
     if (change.kind === 'force') return this.#forcedEnd.apply(change, signal)
-    const { epochs } = this.#options
+    const { self, epochs } = this.#options
     let admitted: Voter | undefined
     for (;;) {
       refuseAborted(signal)
@@ -86,6 +86,7 @@ export class Reconfiguration {
         await this.#options.read(signal)
         return epochs.running.record.configuration
       }
+      if (configuration.voters.every(({ node }) => node !== self)) throw removed(self)
       await this.#seal({ ...next, epoch: configuration.epoch + 1 }, change)
     }
   }
@@ -176,7 +177,7 @@ export class Reconfiguration {
     // The node to admit may be this node itself. Since this node is serving, it is already a voter, unless it has just
     // been removed.
     if (node === self && former !== undefined) return { ...former, ...place }
-    if (node === self) throw new LogError('unavailable', `${self} was removed: send the request to a member`)
+    if (node === self) throw removed(self)
     if (change.kind === 'replace' && former === undefined) throw new LogError('refused', `${node} is not a member: add it with its address`)
     const question = encode(configurationShape, epochs.chain.first.configuration)
     for (let said = `${node} has not answered yet`; ; await pause(scheduler, pauseMs * 2)) {
@@ -249,6 +250,10 @@ function wanted(
 
 function refuseAborted(signal: AbortSignal | undefined): void {
   if (signal?.aborted === true) throw notDone()
+}
+
+function removed(self: NodeId): LogError {
+  return new LogError('unavailable', `${self} was removed: send the request to a member`)
 }
 
 function notDone(): LogError {
