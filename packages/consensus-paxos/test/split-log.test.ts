@@ -68,6 +68,17 @@ test('if two nodes were forced together, the majority names a command for each o
   expect(status('n3').split).toMatch(/stop n1 and n2, and start each .* \(synod members replace n1; synod members replace n2\)/)
 })
 
+test('a change that waits for a node of the other branch ends when the log is closed', async () => {
+  await forceTheOneThatWasCutOff()
+  cluster.faults.heal()
+  await bothSidesTell()
+  const { log } = cluster.node('n2')
+  const replaced = log.reconfigure({ kind: 'replace', node: 'n1' })
+  replaced.catch(() => undefined)
+  await cluster.wait(log.close())
+  await expect(cluster.wait(replaced, 1000)).rejects.toMatchObject({ code: 'unavailable' })
+})
+
 test('if the forced node comes back with an empty store, it learns what the majority has', async () => {
   await forceTheOneThatWasCutOff()
   cluster.faults.heal()

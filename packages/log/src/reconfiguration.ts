@@ -169,7 +169,7 @@ export class Reconfiguration {
 
   /** Asks the node to catch up as a learner, and resolves when it has applied nearly every slot. */
   async #admit(change: Extract<Change, { kind: 'add' | 'replace' }>, signal: AbortSignal | undefined): Promise<Voter> {
-    const { self, epochs, exchange, scheduler, connect, applied } = this.#options
+    const { self, epochs, exchange, scheduler, connect, applied, hasEnded } = this.#options
     const { node } = change
     const former = epochs.running.record.configuration.voters.find((voter) => voter.node === node)
     const place = change.kind === 'add' && { address: change.address, url: change.url }
@@ -181,7 +181,7 @@ export class Reconfiguration {
     if (change.kind === 'replace' && former === undefined) throw new LogError('refused', `${node} is not a member: add it with its address`)
     const question = encode(configurationShape, epochs.chain.first.configuration)
     for (let said = `${node} has not answered yet`; ; await pause(scheduler, pauseMs * 2)) {
-      if (signal?.aborted === true) throw new LogError('unavailable', said)
+      if (signal?.aborted === true || hasEnded()) throw new LogError('unavailable', said)
       if (epochs.split?.members.includes(node) === true) {
         said = `${node} has accepted different events since an epoch was ended by force: stop it, give it an empty database, and start it`
         continue
