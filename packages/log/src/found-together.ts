@@ -8,7 +8,7 @@
  * member still has the store of an earlier cluster. A member that has lost its store can never regain its vote through
  * founding, because the founding record names the incarnation of the lost store.
  */
-import { decode, encode, hex, list, record, type Bytes, type NodeId } from '@synod/codec'
+import { decode, encode, hex, list, record, unlessMalformed, type Bytes, type NodeId } from '@synod/codec'
 import { pause, type Scheduler } from '@synod/scheduler'
 import { configurationShape, type Configuration, type Voter } from './configuration.ts'
 import { answerMs, type LogExchange, type Topic } from './log-exchange.ts'
@@ -79,7 +79,9 @@ async function founders(options: FoundTogetherOptions): Promise<readonly Voter[]
   const question = encode(planShape, plan)
   for (; ; await pause(scheduler, pauseMs)) {
     const answers = await Promise.all(others.map(async (node) => ({ node, answer: await ask(options, node, 'found', question) })))
-    const found = answers.flatMap(({ node, answer }) => (answer === undefined ? [] : [{ node, ...decode(founderShape, answer) }]))
+    const found = answers.flatMap(
+      ({ node, answer }) => (answer && unlessMalformed(() => [{ node, ...decode(founderShape, answer) }])) ?? [],
+    )
     if (found.length === others.length) return found
   }
 }

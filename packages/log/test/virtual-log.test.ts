@@ -1,4 +1,4 @@
-import { encodeEntry, firstFormats, openVirtualLog, type EntryId, type Envelope, type MachinePeers, type OrderedLog } from '@synod/log'
+import { encodeEntry, firstFormats, openVirtualLog, PeerNetwork, type EntryId, type Envelope, type MachinePeers, type OrderedLog } from '@synod/log'
 import { memoryLogStore } from '@synod/log/memory'
 import { systemScheduler } from '@synod/scheduler'
 import { memoryNetwork } from '@synod/transport/memory'
@@ -251,6 +251,42 @@ describe('the log', () => {
     }
     machines[0]!.answer(() => Promise.reject(new Error(`x${'😀'.repeat(1000)}`)))
     await expect(machines[1]!.ask('n1', new Uint8Array(0), 3000)).rejects.toMatchObject({ code: 'refused' })
+  })
+
+  it('asks again if it cannot read the answer of another founder', async () => {
+    const network = memoryNetwork()
+    const peers = ['n1', 'n2']
+    const other = new PeerNetwork({
+      transport: network.transport('n2', peers),
+      self: 'n2',
+      incarnation: 'ee'.repeat(16),
+      boot: 1,
+      nonce: 1,
+      identity: undefined,
+      configuration: { epoch: 0, voters: [] },
+    })
+    other.admit('n1')
+    let questions = 0
+    // The answer has the id of the question and is no refusal, but its body is empty.
+    other.on(1, (from, question) => {
+      questions++
+      other.send(from, 2, [question.subarray(0, 8), Uint8Array.of(1)])
+    })
+    const failures: Error[] = []
+    const log = await openVirtualLog({
+      self: 'n1',
+      peers,
+      cluster: genesis.configuration.cluster,
+      founding: { protocol: 'sequencer', protocolOptions: '{}' },
+      store: memoryLogStore(),
+      machine: new ListMachine(emptyDisks().list),
+      transport: network.transport('n1', peers),
+      loadLoglet: async () => new Sequencer().factory(),
+      onFailure: (error) => failures.push(error),
+    })
+    open.push(log)
+    await expect.poll(() => questions + failures.length).toBeGreaterThan(1)
+    expect(failures).toEqual([])
   })
 
   it('takes no part with an empty store, and says why', async () => {
