@@ -43,6 +43,18 @@ test('a node stays in an epoch even if it hears of a later one while it starts',
   expect(await cluster.propose('n1', 'on')).toMatchObject({ fate: 'answered' })
 })
 
+test('a node ignores frames of an earlier epoch from a node that only its transport knows', async () => {
+  await cluster.crash('n3')
+  await cluster.change('n1', { kind: 'remove', node: 'n3' })
+  await cluster.converge()
+  await cluster.crash('n1')
+  await cluster.wait(cluster.start('n1', ['n1', 'n2']))
+  cluster.node('n1').transport.connect('n3', ['n3'])
+  await cluster.wait(cluster.start('n3'))
+  await cluster.scheduler.run(5000)
+  expect(await cluster.propose('n1', 'on')).toMatchObject({ fate: 'answered' })
+})
+
 test('a node that was told of an epoch that does not exist still follows the others into the real one', async () => {
   await cluster.crash('n3')
   await cluster.change('n1', { kind: 'switch', protocol: 'paxos', protocolOptions: 'basic' })

@@ -37,6 +37,7 @@ interface Disks {
 
 export interface LogNode {
   readonly log: OrderedLog<number>
+  readonly transport: Transport
   readonly list: readonly string[]
   readonly failures: readonly Error[]
 }
@@ -136,6 +137,7 @@ export class LogCluster {
     const configuration: Configuration = { cluster, epoch: 1, protocol: 'paxos', protocolOptions: mode, voters }
     if (incarnation !== undefined && founders.includes(id)) await store.writeGenesis({ node: id, incarnation, configuration })
     const machine = new ListMachine(flushed, this.commandVersions.get(id))
+    const transport = this.#transportOf(id, knows)
     const failures: Error[] = []
     const log = await openVirtualLog<number>({
       self: id,
@@ -143,7 +145,7 @@ export class LogCluster {
       cluster,
       peers: knows,
       addresses: new Map(knows.map((node) => [node, node])),
-      transport: this.#transportOf(id, knows),
+      transport,
       loadLoglet: async (name, options) => {
         if (this.loadMs.has(id)) await pause(this.scheduler, this.loadMs.get(id)!)
         if (name === 'paxos') return Promise.resolve(hostProtocol(protocol({ mode: options })))
@@ -166,7 +168,7 @@ export class LogCluster {
         else failures.push(error)
       },
     })
-    this.#nodes.set(id, { log, list: machine.list, failures })
+    this.#nodes.set(id, { log, transport, list: machine.list, failures })
   }
 
   /** Adds a node that belongs to no cluster yet, but knows the founding members of this cluster. */

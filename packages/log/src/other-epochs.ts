@@ -126,7 +126,9 @@ export class OtherEpochs {
   }
 
   #onOtherEpoch(from: NodeId, epoch: Epoch): void {
-    const { scheduler, exchange, chain } = this.#options
+    const { scheduler, exchange, chain, peers } = this.#options
+    // The transport may know more nodes than the log, which cannot send them anything.
+    if (!peers().includes(from)) return
     const current = chain().current.configuration.epoch
     if (epoch >= current) {
       if (!this.#apart.has(from)) this.#ask(from)
