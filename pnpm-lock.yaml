@@ -408,9 +408,6 @@ importers:
         specifier: 8.23.1
         version: 8.23.1
     devDependencies:
-      '@synod/local-servers':
-        specifier: workspace:*
-        version: link:../../packages/local-servers
       '@synod/tsconfig':
         specifier: workspace:*
         version: link:../../tooling/tsconfig

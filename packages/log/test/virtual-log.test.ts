@@ -1,4 +1,13 @@
-import { encodeEntry, firstFormats, openVirtualLog, PeerNetwork, type EntryId, type Envelope, type MachinePeers, type OrderedLog } from '@synod/log'
+import {
+  encodeEntry,
+  firstFormats,
+  openVirtualLog,
+  PeerNetwork,
+  type EntryId,
+  type Envelope,
+  type MachinePeers,
+  type OrderedLog,
+} from '@synod/log'
 import { memoryLogStore } from '@synod/log/memory'
 import { systemScheduler } from '@synod/scheduler'
 import { memoryNetwork } from '@synod/transport/memory'

@@ -20,6 +20,8 @@ test('a table is copied in order and with its ids, also while it grows', { timeo
   await database.connect()
   const [table] = blocksOf('docs/migrating-from-postgres.md').filter(({ language }) => language === 'sql')
   await database.query(table?.code ?? '')
+  // In some tables, the first position is 0.
+  await database.query('ALTER SEQUENCE events_position_seq MINVALUE 0 RESTART WITH 0')
   const insert = `INSERT INTO events (stream, revision, type, data)
     SELECT 'order-' || n % 7, n / 7, 'Counted', jsonb_build_object('n', n) FROM generate_series($1::int, $2::int) AS n`
   await database.query(insert, [0, 1999])

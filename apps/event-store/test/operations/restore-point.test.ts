@@ -193,7 +193,8 @@ test('an interrupted restore is continued only with the same events', async () =
     const { snapshots } = createEventMachine({ readSide, keys: memoryKeyStore(to.keys) })
     const machine = isInterrupted ? { ...snapshots, restore: () => Promise.reject(new Error('power cut')) } : snapshots
     const store = memoryLogStore(to.disk)
-    await restoreBackup({ folder, point, genesis: soloGenesis, store, machine }).finally(() => store.close())
+    await using _closing = { [Symbol.asyncDispose]: () => store.close() }
+    await restoreBackup({ folder, point, genesis: soloGenesis, store, machine })
   }
   await expect(run(earlier, true)).rejects.toThrow('power cut')
   // The store already has the seal of the earlier backup, in a slot in which the later backup has a command.
