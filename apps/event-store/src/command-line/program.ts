@@ -1,4 +1,5 @@
 /** Defines all commands. The code of a command is loaded only when it is used. */
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { Argument, Command, CommanderError, Option } from 'commander'
 import { exitCodes } from '../exit-codes.ts'
 import type { InitOptions } from './init.ts'
@@ -28,6 +29,12 @@ import type { SubscribeCommandOptions } from './subscribe.ts'
 
 /** Runs the command line and sets the exit code. */
 export async function runProgram(): Promise<void> {
+  // A command runs to its end even if the reader of its output has gone away (`synod start | head -1`). The commands
+  // that talk to a cluster stop early in that case, and exit on their own (run-command.ts).
+  let outputError: NodeJS.ErrnoException | undefined
+  process.stdout.on('error', (error) => (outputError ??= error))
+  // If standard error has no reader, messages are lost, but the exit code still reports the failure.
+  process.stderr.on('error', () => undefined)
   try {
     await createProgram().parseAsync()
   } catch (error) {
@@ -35,6 +42,10 @@ export async function runProgram(): Promise<void> {
     // Commander has already printed the message. Asking for help is not an error.
     process.exitCode = error.exitCode === 0 ? exitCodes.ok : exitCodes.usage
   }
+  await nextTurn() // the error of the last write arrives a moment later
+  if (outputError === undefined || outputError.code === 'EPIPE') return
+  process.stderr.write(`error: the output cannot be written: ${outputError.message}\n`)
+  process.exitCode ||= exitCodes.failure
 }
 
 export function createProgram(): Command {

@@ -51,8 +51,6 @@ export async function runCommand(options: ClusterOptions, work: (run: CommandRun
   }
   for (const name of signals) process.on(name, onSignal)
   const output = new Output(process.stdout, (error) => ending.abort(toOutputError(error)))
-  // If standard error has no reader, messages are lost, but the exit code still reports the failure.
-  process.stderr.on('error', () => undefined)
   const isJson = options.json === true
   const note = (text: string): void => {
     if (!isJson) process.stderr.write(`${styleText('dim', text, { stream: process.stderr })}\n`)

@@ -29,9 +29,6 @@ const transports: Readonly<Record<string, string>> = { tcp: '@synod/transport-tc
 
 /** Runs until a signal arrives, or no node is left. Returns the exit code. */
 export async function start(options: StartCommandOptions): Promise<number> {
-  // Ignore write errors, so that the cluster keeps running if the reader of these streams goes away
-  // (`start | head -1`).
-  for (const stream of [process.stdout, process.stderr]) stream.on('error', () => {})
   const report = (message: string): void => void process.stderr.write(`${message}\n`)
   if (options.paxos !== undefined && options.consensus !== undefined && options.consensus !== paxosPackage) {
     report(`error: --paxos applies to ${paxosPackage}, not to ${options.consensus}: leave out one of the two options`)

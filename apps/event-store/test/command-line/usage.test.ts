@@ -1,12 +1,12 @@
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Command } from 'commander'
 import { describe, expect, test } from 'vitest'
 import { createProgram } from '../../src/command-line/program.ts'
 import { runSynodHere } from './run-synod-here.ts'
-import { runSynod, SynodProcess } from './run-synod.ts'
+import { main, runSynod, SynodProcess } from './run-synod.ts'
 
 const nowhere = ['http://127.0.0.1:9']
 
@@ -134,6 +134,19 @@ test('Ctrl-C removes the folder into which an archive is being unpacked', async 
   await ended
   expect(child.signalCode).toBe('SIGINT')
   expect(unpacked()).toEqual([])
+})
+
+test.for([['completion', 'bash'], ['--help']])('%s succeeds if the reader of its output has gone away', async (given) => {
+  const { child, ended } = new SynodProcess(given, {})
+  child.stdout.destroy()
+  expect(await ended).toEqual({ code: 0, out: '', err: '' })
+})
+
+test.skipIf(!existsSync('/dev/full'))('a command that needs no cluster fails if its output cannot be written', () => {
+  const { status, stderr } = spawnSync('bash', ['-c', '"$0" "$1" completion bash > /dev/full', process.execPath, main], {
+    encoding: 'utf8',
+  })
+  expect({ status, stderr }).toEqual({ status: 1, stderr: expect.stringMatching(/^error: the output cannot be written: ENOSPC.*\n$/) })
 })
 
 test('a command that waits says why', async () => {
