@@ -1,12 +1,12 @@
 /** The commands that create and change the access file, which says who may do what. They need no running node. */
 import { resolve } from 'node:path'
 import { counted } from '../counted.ts'
-import { exitCodes } from '../exit-codes.ts'
 import { everything } from '../node/access/rights.ts'
 import { createToken, hashOfToken } from '../node/access/token.ts'
 import { AccessDocument, findAccessFile, lockAccessFile, usualName, type Entry } from './access-document.ts'
 import { InputError } from './command-errors.ts'
 import { printable } from './printable.ts'
+import { runLocalCommand } from './run-command.ts'
 
 export interface AccessOptions {
   readonly config: string
@@ -58,19 +58,19 @@ export function revoke(name: string, options: RevokeOptions): Promise<number> {
 }
 
 export function list(options: AccessOptions): Promise<number> {
-  return reporting(() => {
+  return runLocalCommand(() => {
     const { names } = new AccessDocument(findAccessFile(options.config).path)
     for (const [name, { tokens = [], ...rights }] of names) {
       const given = Object.entries(rights).map(([right, value]) => `${right} ${JSON.stringify(value)}`)
       const text = `${name}  ${counted(tokens.length, 'token')}  ${given.join('  ')}`
       process.stdout.write(`${options.json === true ? JSON.stringify({ name, ...rights, tokens: tokens.length }) : printable(text)}\n`)
     }
-  })
+  }, options.json)
 }
 
 /** Changes the access file. If `change` returns a token, prints the token, and nothing else, on standard output. */
 function changing({ config }: AccessOptions, change: (document: AccessDocument) => string | undefined): Promise<number> {
-  return reporting(async () => {
+  return runLocalCommand(async () => {
     const { path, isUsed, others } = findAccessFile(config)
     using _lock = await lockAccessFile(path)
     const document = new AccessDocument(path)
@@ -102,14 +102,4 @@ function entryOf({ names, path }: AccessDocument, name: string): Entry {
   if (entry !== undefined) return entry
   const known = [...names.keys()].join(', ')
   throw new InputError(`${path} has no name ${JSON.stringify(name)}${known && `, only ${known}`}: create it with "synod access grant"`)
-}
-
-async function reporting(work: () => void | Promise<void>): Promise<number> {
-  try {
-    await work()
-    return exitCodes.ok
-  } catch (error) {
-    process.stderr.write(`error: ${(error as Error).message}\n`)
-    return exitCodes.failure
-  }
 }

@@ -4,7 +4,7 @@
  */
 import { readClusterConfig } from '../config/read-node-config.ts'
 import { certificateFolder } from '../config/open-certificates.ts'
-import { exitCodes } from '../exit-codes.ts'
+import { runLocalCommand } from './run-command.ts'
 
 export interface CertificateOptions {
   readonly config: string
@@ -50,12 +50,8 @@ function hostsOf(url: string | undefined): readonly string[] {
   return [...new Set([...(host === undefined ? [] : [host]), 'localhost', '127.0.0.1'])]
 }
 
-async function printing(work: () => AsyncIterable<string>): Promise<number> {
-  try {
+function printing(work: () => AsyncIterable<string>): Promise<number> {
+  return runLocalCommand(async () => {
     for await (const line of work()) process.stdout.write(`${line}\n`)
-    return exitCodes.ok
-  } catch (error) {
-    process.stderr.write(`error: ${(error as Error).message}\n`)
-    return exitCodes.failure
-  }
+  })
 }

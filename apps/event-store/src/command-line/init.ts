@@ -5,7 +5,7 @@ import { initStore } from '../node/found-store.ts'
 import type { NodeConfig } from '../config/node-config.ts'
 import { drawId } from '../config/drawn-id.ts'
 import { readNodeConfig } from '../config/read-node-config.ts'
-import { exitCodes } from '../exit-codes.ts'
+import { runLocalCommand } from './run-command.ts'
 
 export interface InitOptions {
   readonly config: string
@@ -29,13 +29,13 @@ export function init(options: InitOptions): Promise<number> {
  * store has been founded, and returns the command to run on the other nodes. `drawCluster` returns the id of a new
  * cluster.
  */
-export async function found(
+export function found(
   { config: configFile, new: isNew = false }: InitOptions,
   command: () => string,
   write: Found,
   drawCluster: () => string | Promise<string> = drawId,
 ): Promise<number> {
-  try {
+  return runLocalCommand(async () => {
     const { id, cluster, peers } = await (isNew
       ? foundNewCluster(configFile, await drawCluster(), write)
       : foundFrom(configFile, configFile, write))
@@ -45,11 +45,7 @@ export async function found(
       process.stdout.write(
         `${configFile} has the new ids: copy "cluster" and "peers" to the config of ${others.join(', ')}, and run "synod ${command()}" there\n`,
       )
-    return exitCodes.ok
-  } catch (error) {
-    process.stderr.write(`error: ${(error as Error).message}\n`)
-    return exitCodes.failure
-  }
+  })
 }
 
 async function foundFrom(file: string, configFile: string, write: Found): Promise<NodeConfig> {

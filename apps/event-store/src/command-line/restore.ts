@@ -8,8 +8,10 @@ import { exitCodes } from '../exit-codes.ts'
 import { askNode } from '../node/ask-node.ts'
 import { restoreStore } from '../node/compose-node.ts'
 import { withBackups } from './backup-archive.ts'
+import { InputError } from './command-errors.ts'
 import { found, type Found, type InitOptions } from './init.ts'
 import { ProgressBar } from './progress-bar.ts'
+import { runLocalCommand } from './run-command.ts'
 
 export interface RestoreOptions extends InitOptions {
   /** The file name of a backup. Default: the newest. */
@@ -23,13 +25,8 @@ export interface RestoreOptions extends InitOptions {
  * The command `restore`. Like `init`, it founds the store of one node, but it also fills the store with the events of a
  * backup. If the command is interrupted, run it again to continue.
  */
-export async function restore(path: string, options: RestoreOptions): Promise<number> {
-  try {
-    return await withBackups(path, (folder) => restoreFrom(folder, path, options))
-  } catch (error) {
-    process.stderr.write(`error: ${(error as Error).message}\n`)
-    return exitCodes.failure
-  }
+export function restore(path: string, options: RestoreOptions): Promise<number> {
+  return runLocalCommand(() => withBackups(path, (folder) => restoreFrom(folder, path, options)))
 }
 
 async function restoreFrom(
@@ -39,10 +36,7 @@ async function restoreFrom(
 ): Promise<number> {
   const backups = await folder.backups()
   const backup = named === undefined ? backups.at(-1) : backups.find(({ file }) => file === named)
-  if (backup === undefined) {
-    process.stderr.write(`error: there is no backup ${named ?? ''} in ${path}${list(backups)}\n`)
-    return exitCodes.failure
-  }
+  if (backup === undefined) throw new InputError(`there is no backup ${named ?? ''} in ${path}${list(backups)}`)
   process.stderr.write(`restoring ${backup.file}\n`)
   const until = untilOf(toPosition, toTime)
   let last = 0

@@ -90,6 +90,16 @@ export async function runCommand(options: ClusterOptions, work: (run: CommandRun
   return exitCode
 }
 
+/** Like `runCommand`, for a command that needs no cluster. Any error is reported without a stack trace. */
+export async function runLocalCommand(work: () => number | void | Promise<number | void>, isJson = false): Promise<number> {
+  try {
+    return (await work()) ?? exitCodes.ok
+  } catch (error) {
+    reportError(error instanceof CommandError ? error : new CommandError('failure', exitCodes.failure, (error as Error).message), isJson)
+    return exitCodes.failure
+  }
+}
+
 /** Reports an error on standard error. */
 export function reportError(error: unknown, isJson: boolean): void {
   // Print nothing if the output was closed or the command was interrupted. The exit code is enough.

@@ -2,24 +2,18 @@ import { readSnapshotHeader } from '@synod/events'
 import { SnapshotError, verifyBackup, type Backup, type BackupFolder } from '@synod/log'
 import { exitCodes } from '../exit-codes.ts'
 import { withBackups } from './backup-archive.ts'
+import { InputError } from './command-errors.ts'
 import { ProgressBar } from './progress-bar.ts'
+import { runLocalCommand } from './run-command.ts'
 
 /** The command `verify`. It needs no cluster. The exit code is 1 if a backup is damaged, or if there is none. */
-export async function verify(path: string, { json: isJson = false }: { readonly json?: boolean }): Promise<number> {
-  try {
-    return await withBackups(path, (folder) => verifyAll(folder, path, isJson))
-  } catch (error) {
-    process.stderr.write(`error: ${(error as Error).message}\n`)
-    return exitCodes.failure
-  }
+export function verify(path: string, { json: isJson = false }: { readonly json?: boolean }): Promise<number> {
+  return runLocalCommand(() => withBackups(path, (folder) => verifyAll(folder, path, isJson)), isJson)
 }
 
 async function verifyAll(folder: BackupFolder, path: string, isJson: boolean): Promise<number> {
   const backups = await folder.backups()
-  if (backups.length === 0) {
-    process.stderr.write(`error: there is no backup in ${path}: take one with "synod backup ${path}"\n`)
-    return exitCodes.failure
-  }
+  if (backups.length === 0) throw new InputError(`there is no backup in ${path}: take one with "synod backup ${path}"`)
   let isDamaged = false
   for (const backup of backups) {
     const { position, damage } = await look(folder, backup)

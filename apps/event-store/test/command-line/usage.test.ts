@@ -149,6 +149,15 @@ test.skipIf(!existsSync('/dev/full'))('a command that needs no cluster fails if 
   expect({ status, stderr }).toEqual({ status: 1, stderr: expect.stringMatching(/^error: the output cannot be written: ENOSPC.*\n$/) })
 })
 
+test.for([
+  { given: ['verify', '/nowhere'], code: 'invalid_input', message: /there is no backup in \/nowhere/ },
+  { given: ['access', 'list', '--config', '/nowhere/node.json'], code: 'failure', message: /cannot be read/ },
+])('$given.0 prints its error as JSON with --json', async ({ given, code, message }) => {
+  const { err, ...rest } = await runSynodHere([...given, '--json'], nowhere)
+  expect(JSON.parse(err)).toEqual({ kind: 'error', code, message: expect.stringMatching(message), exitCode: 1 })
+  expect(rest).toEqual({ code: 1, out: '' })
+})
+
 test('a command that waits says why', async () => {
   const { err } = await runSynod(['read', '--timeout', '4'], nowhere)
   expect(err).toMatch(/no answer yet from http:\/\/127\.0\.0\.1:9.*still trying/)
