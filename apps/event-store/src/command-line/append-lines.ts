@@ -5,8 +5,6 @@
  * nothing twice.
  */
 import { randomUUID } from 'node:crypto'
-import { open } from 'node:fs/promises'
-import { resolve } from 'node:path'
 import type { Appended } from '@synod/client'
 import { exitCodes } from '../exit-codes.ts'
 import { AppendProgress } from './append-progress.ts'
@@ -14,7 +12,7 @@ import { AppendReport } from './append-report.ts'
 import { InputError } from './command-errors.ts'
 import { exitCodeOf } from './describe-error.ts'
 import { LineError, parseEventLine, type EventLine } from './event-line.ts'
-import { inputLines, type InputLine } from './input.ts'
+import { inputLines, openInput, type Input, type InputLine } from './input.ts'
 import { toJsonText } from './json-text.ts'
 import { LineAppender } from './line-appender.ts'
 import { runCommand, type ClusterOptions, type CommandRun } from './run-command.ts'
@@ -33,13 +31,6 @@ const endMilliseconds = 3000
 
 export function appendLines(options: AppendLinesOptions): Promise<number> {
   return runCommand(options, (run) => new LinesRun(options, run).run())
-}
-
-interface Input {
-  readonly chunks: AsyncIterable<Uint8Array>
-  readonly bytes: number | undefined
-  /** The path of the file. Undefined for standard input, and for anything else that is not a regular file. */
-  readonly path: string | undefined
 }
 
 class LinesRun {
@@ -71,7 +62,7 @@ class LinesRun {
   async run(): Promise<number> {
     const { signal } = this.#run
     const { json, source: given, skip } = this.#options
-    const input = await openInput(this.#options.fromFile)
+    const input = openInput(this.#options.fromFile ?? '-')
     const source = given ?? input.path ?? randomUUID()
     const isSourceGiven = given !== undefined || input.path !== undefined
     const report = (this.#report = new AppendReport({ source, isSourceGiven, skip, head: await this.#head() }))
@@ -183,23 +174,5 @@ class LinesRun {
 
   #showProgress(): void {
     this.#progress?.update(this.#report?.answered ?? 0, this.#bytesRead, (performance.now() - this.#startedAt) / 1000)
-  }
-}
-
-async function openInput(fromFile: string | undefined): Promise<Input> {
-  if (fromFile === undefined || fromFile === '-') return { chunks: process.stdin, bytes: undefined, path: undefined }
-  const path = resolve(fromFile)
-  try {
-    const handle = await open(path)
-    const stat = await handle.stat()
-    if (stat.isDirectory()) {
-      await handle.close()
-      throw new Error('it is a folder')
-    }
-    const chunks = handle.createReadStream()
-    // A named pipe has a path too, but the path does not identify its content.
-    return stat.isFile() ? { chunks, bytes: stat.size, path } : { chunks, bytes: undefined, path: undefined }
-  } catch (error) {
-    throw new InputError(`${fromFile} cannot be read: ${(error as Error).message}`)
   }
 }

@@ -1,5 +1,7 @@
-import { readFile, stat } from 'node:fs/promises'
-import { addAbortSignal } from 'node:stream'
+import { constants, createReadStream, openSync, statSync } from 'node:fs'
+import { Socket } from 'node:net'
+import { resolve } from 'node:path'
+import { addAbortSignal, type Readable } from 'node:stream'
 import { InputError } from './command-errors.ts'
 
 /**
@@ -18,38 +20,50 @@ export async function readInputText(file: string, signal: AbortSignal, bytesMax 
 }
 
 /** Reads a whole file, or standard input for `-`, as bytes that need not be text. @throws InputError */
-export function readInputBytes(file: string, signal: AbortSignal, bytesMax: number): Promise<Uint8Array> {
-  return file === '-' ? readStandardInput(signal, bytesMax) : readWholeFile(file, bytesMax)
-}
-
-async function readStandardInput(signal: AbortSignal, bytesMax: number): Promise<Uint8Array> {
-  const chunks: Uint8Array[] = []
+export async function readInputBytes(file: string, signal: AbortSignal, bytesMax: number): Promise<Uint8Array> {
+  const { chunks } = openInput(file)
+  const parts: Uint8Array[] = []
   let bytes = 0
   try {
-    for await (const chunk of addAbortSignal(signal, process.stdin) as AsyncIterable<Uint8Array>) {
+    for await (const chunk of addAbortSignal(signal, chunks) as AsyncIterable<Uint8Array>) {
       bytes += chunk.length
-      if (bytes > bytesMax) throw tooLong('-', bytesMax)
-      chunks.push(chunk)
+      if (bytes > bytesMax) break
+      parts.push(chunk)
     }
   } catch (error) {
     signal.throwIfAborted()
-    throw error
+    throw unreadable(file, error)
   }
-  return Buffer.concat(chunks)
+  if (bytes > bytesMax) throw new InputError(`${nameOf(file)} has more than ${bytesMax} bytes`)
+  return Buffer.concat(parts)
 }
 
-async function readWholeFile(file: string, bytesMax: number): Promise<Uint8Array> {
+export interface Input {
+  readonly chunks: Readable
+  /** The size of the input. Only a regular file has one. */
+  readonly bytes?: number
+  /** The absolute path. Only a regular file has one, because the path of a pipe does not identify its content. */
+  readonly path?: string
+}
+
+/** Opens a file, a named pipe, or standard input for `-`. @throws InputError */
+export function openInput(file: string): Input {
+  if (file === '-') return { chunks: process.stdin }
   try {
-    const { size } = await stat(file)
-    if (size <= bytesMax) return await readFile(file)
+    const stat = statSync(file)
+    if (stat.isDirectory()) throw new Error('it is a folder')
+    // A pipe is read as a socket. A file stream would block a thread while the pipe is quiet, and the process cannot
+    // exit until that thread is done.
+    if (stat.isFIFO()) return { chunks: new Socket({ fd: openSync(file, constants.O_RDONLY | constants.O_NONBLOCK), writable: false }) }
+    const chunks = createReadStream(file, { fd: openSync(file, 'r') })
+    return stat.isFile() ? { chunks, bytes: stat.size, path: resolve(file) } : { chunks }
   } catch (error) {
-    throw new InputError(`${file} cannot be read: ${(error as Error).message}`)
+    throw unreadable(file, error)
   }
-  throw tooLong(file, bytesMax)
 }
 
-function tooLong(file: string, bytesMax: number): InputError {
-  return new InputError(`${nameOf(file)} has more than ${bytesMax} bytes`)
+function unreadable(file: string, error: unknown): InputError {
+  return new InputError(`${nameOf(file)} cannot be read: ${(error as Error).message}`)
 }
 
 function nameOf(file: string): string {

@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { open } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -180,6 +181,16 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
     const appending = started(['append'])
     onTestFinished(() => void appending.child.kill('SIGKILL'))
     appending.child.stdin.write('{"stream":"open","type":"T","data":1,"expected":7}\n')
+    expect(await appending.ended).toMatchObject({ code: 3, err: expect.stringContaining('line 1: ') })
+  })
+
+  test('a refused line ends append, even if its named pipe stays open', { timeout: 30_000 }, async ({ onTestFinished }) => {
+    const pipe = join(folder, 'lines.pipe')
+    spawnSync('mkfifo', [pipe])
+    const appending = started(['append', '--from-file', pipe])
+    onTestFinished(() => void appending.child.kill('SIGKILL'))
+    await using writer = await open(pipe, 'w')
+    await writer.write('{"stream":"open","type":"T","data":1,"expected":7}\n')
     expect(await appending.ended).toMatchObject({ code: 3, err: expect.stringContaining('line 1: ') })
   })
 

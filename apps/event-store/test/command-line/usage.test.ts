@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { open } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Command } from 'commander'
@@ -123,6 +124,24 @@ test.for([['append', 's', 'T', '-'], ['append-writes']])(
     expect(await ended).toEqual({ code: 130, out: '', err: '' })
   },
 )
+
+test('a signal ends append-writes while it reads a named pipe', { timeout: 30_000 }, async ({ onTestFinished }) => {
+  const folder = mkdtempSync(join(tmpdir(), 'synod-pipe-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const pipe = join(folder, 'writes.pipe')
+  spawnSync('mkfifo', [pipe])
+  const { child, ended } = new SynodProcess(['append-writes', pipe], { SYNOD_NODES: nowhere.join() })
+  onTestFinished(() => void child.kill('SIGKILL'))
+  // Opening completes only once the command has opened the other end.
+  await using _writer = await open(pipe, 'w')
+  child.kill('SIGINT')
+  expect(await ended).toEqual({ code: 130, out: '', err: '' })
+})
+
+test('an input without an end is refused', async () => {
+  const { code, err } = await runSynodHere(['append-writes', '/dev/zero'], nowhere)
+  expect({ code, err }).toEqual({ code: 1, err: 'error: /dev/zero has more than 67108864 bytes\n' })
+})
 
 test('Ctrl-C removes the folder into which an archive is being unpacked', async ({ onTestFinished }) => {
   const folder = mkdtempSync(join(tmpdir(), 'synod-unpacking-'))
