@@ -9,6 +9,7 @@ import type { Bytes } from '@synod/codec'
 import { backupOf, BackupFolder, pagePath, type Backup, type BackupTarget, type PageDigest } from '@synod/log'
 import { extract, Pack, WriteEntry } from 'tar'
 import { InputError } from './command-errors.ts'
+import { openInput } from './input.ts'
 
 /** The path argument that means standard input or standard output. */
 export const standardStream = '-'
@@ -55,13 +56,12 @@ export class BackupArchive implements BackupTarget {
 }
 
 /**
- * Calls `use` with the backups at a path. An archive, from a file or standard input, is first unpacked into a temporary
- * folder. The archive may be compressed.
+ * Calls `use` with the backups at a path. An archive, from a file, a pipe or standard input, is first unpacked into a
+ * temporary folder. The archive may be compressed.
  */
 export async function withBackups<T>(path: string, use: (folder: BackupFolder) => Promise<T>): Promise<T> {
-  const isStream = path === standardStream
   // A path that does not exist is treated as a folder without backups.
-  if (!isStream && (await stat(path).catch(() => undefined))?.isFile() !== true) return use(new BackupFolder(path))
+  if (path !== standardStream && (await stat(path).catch(() => undefined))?.isDirectory() !== false) return use(new BackupFolder(path))
   // The folder holds a copy of all events, so it must not outlive an interrupted command. The handler runs only once,
   // so the signal that it sends again ends the process.
   const onSignal = (name: NodeJS.Signals): void => {
@@ -74,8 +74,8 @@ export async function withBackups<T>(path: string, use: (folder: BackupFolder) =
   for (const name of signals) process.once(name, onSignal)
   const cwd = mkdtempSync(join(tmpdir(), 'synod-backup-'))
   try {
-    const options = { cwd, strict: true, preserveOwner: false, noMtime: true }
-    await extract(isStream ? { ...options, input: process.stdin } : { ...options, file: path })
+    // The name of the file is only needed to recognise Brotli.
+    await extract({ input: openInput(path).chunks, file: path, cwd, strict: true, preserveOwner: false, noMtime: true })
     const folder = new BackupFolder(cwd)
     if ((await folder.backups()).length === 0) throw new InputError('there is no complete backup in the file: was it cut off?')
     return await use(folder)

@@ -265,6 +265,13 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
 
   testStreamCommands({ folder, url: () => cluster.url('n1'), synod, started })
 
+  test('verify reads an archive from a pipe', () => {
+    const env = { ...process.env, SYNOD_NODES: cluster.urls.join(',') }
+    const piped = '"$0" "$1" verify <("$0" "$1" backup - | gzip)'
+    const { status, stdout } = spawnSync('bash', ['-c', piped, process.execPath, main], { env, encoding: 'utf8' })
+    expect({ status, stdout }).toEqual({ status: 0, stdout: expect.stringContaining('is complete') })
+  })
+
   test('compare continues after a page that large events have ended early', async () => {
     const line = `${JSON.stringify({ stream: 'heavy', type: 'T', data: 'x'.repeat(1_000_000) })}\n`
     const { lastPosition } = jsonLines((await synod(['append', '--json'], line.repeat(10))).out).at(-1) ?? {}
