@@ -82,8 +82,8 @@ export interface InputLine {
   readonly problem?: string
 }
 
-/** The maximum length of a line. It is enough for an event of 1 MiB in which every character is escaped. */
-const lineBytesMax = 8 * 1024 * 1024
+/** The maximum length of a line. It is enough for the largest possible event (8 MiB) in base64. */
+const lineBytesMax = 16 * 1024 * 1024
 const lineFeed = 0x0a
 const utf8 = new TextDecoder('utf-8', { fatal: true })
 

@@ -265,6 +265,15 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
 
   testStreamCommands({ folder, url: () => cluster.url('n1'), synod, started })
 
+  test('an event of nearly the largest possible size can be read and appended again', async ({ onTestFinished }) => {
+    expect(await synod(['limits', 'set', 'eventBytesMax=8388608'])).toMatchObject({ code: 0 })
+    onTestFinished(async () => void (await synod(['limits', 'reset'])))
+    expect(await synod(['append', 'film', 'T', '-', '--content-type', 'video/mp4'], 'x'.repeat(8_380_000))).toMatchObject({ code: 0 })
+    const { out } = await synod(['read', 'film', '--json'])
+    expect(await synod(['append'], out.replace('"film"', '"remake"'))).toMatchObject({ code: 0, err: '' })
+    expect((await synod(['read', 'remake'])).out).toContain('video/mp4 (8380000 bytes)')
+  })
+
   test('verify reads an archive from a pipe', () => {
     const env = { ...process.env, SYNOD_NODES: cluster.urls.join(',') }
     const piped = '"$0" "$1" verify <("$0" "$1" backup - | gzip)'

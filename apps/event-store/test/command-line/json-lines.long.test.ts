@@ -135,7 +135,7 @@ describe('JSON lines', { timeout: 120_000 }, () => {
       // one.
       [`{"stream":"keep","type":"${'x'.repeat(300)}","data":1}`, /type/],
       [`{"stream":"keep","type":"T","data":1,"tags":["${'x'.repeat(300)}"]}`, /tag/],
-      [`"${'x'.repeat(9 * 1024 * 1024)}"`, /at most 8388608 are allowed/],
+      [`"${'x'.repeat(17 * 1024 * 1024)}"`, /at most 16777216 are allowed/],
     ]
     const good = (data: number): string => JSON.stringify({ stream: 'keep', type: 'T', data })
     const input = bad.flatMap(([line], index) => [good(index), line]).join('\n')
