@@ -6,7 +6,7 @@
  */
 import { spawn, type ChildProcess } from 'node:child_process'
 import { closeSync, existsSync, openSync, renameSync, statSync } from 'node:fs'
-import { constants, setPriority } from 'node:os'
+import { constants, getPriority, setPriority } from 'node:os'
 import { extname, join } from 'node:path'
 import { startPostgres, type PostgresServer } from '@synod/local-servers'
 import { configVariables } from '../config/read-node-config.ts'
@@ -215,11 +215,13 @@ const sameForAll = new Set(['SYNOD_TRANSPORT_OPTIONS', 'SYNOD_TRACING_URL'])
 
 /** Gives Postgres a lower CPU priority than the nodes, because an append is answered before Postgres has it. */
 function lowerPriority({ pid }: PostgresServer): void {
+  const { PRIORITY_BELOW_NORMAL, PRIORITY_LOW } = constants.priority
   try {
-    setPriority(pid, constants.priority.PRIORITY_BELOW_NORMAL)
+    // The nodes inherit the priority of this process, which may run under `nice`.
+    setPriority(pid, Math.min(getPriority() + PRIORITY_BELOW_NORMAL, PRIORITY_LOW))
   } catch {
-    // The system refuses if the priority is already lower, or if this is root in a container, where Postgres belongs to
-    // another user. The cluster works all the same.
+    // The system refuses if this is root in a container, where Postgres belongs to another user. The cluster works all
+    // the same.
   }
 }
 
