@@ -2,7 +2,7 @@
  * The token that a command uses to authenticate to the nodes. The token is never passed as an argument, because other
  * users of the machine can see the arguments of all processes.
  */
-import { readFile } from 'node:fs/promises'
+import { readFile, stat } from 'node:fs/promises'
 import { UnauthenticatedError } from '@synod/client'
 import { z } from 'zod'
 import { exitCodes } from '../exit-codes.ts'
@@ -28,7 +28,7 @@ export class Credentials {
 
   constructor({ tokenFile }: CredentialOptions, environment: NodeJS.ProcessEnv = process.env) {
     const given = environment.SYNOD_TOKEN ?? ''
-    if (tokenFile !== undefined) this.token = () => readToken(tokenFile)
+    if (tokenFile !== undefined) this.token = tokenReader(tokenFile)
     else if (given !== '') this.token = async () => checkToken(given, 'SYNOD_TOKEN')
   }
 
@@ -55,6 +55,17 @@ export class Credentials {
         ? 'the nodes require authentication: put your token into the environment variable SYNOD_TOKEN, or name its file with --token-file'
         : `the nodes do not accept your token: correct SYNOD_TOKEN or --token-file (${why})`
     return new CommandError('unauthenticated', exitCodes.noPermission, what)
+  }
+}
+
+/** A pipe can be read only once, so its token is kept. */
+function tokenReader(path: string): () => Promise<string> {
+  let kept: string | undefined
+  return async () => {
+    if (kept !== undefined) return kept
+    const token = await readToken(path)
+    if ((await stat(path).catch(() => undefined))?.isFile() === false) kept = token
+    return token
   }
 }
 

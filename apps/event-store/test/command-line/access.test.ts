@@ -1,10 +1,12 @@
+import { execFile } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { grant, revoke } from '../../src/command-line/access.ts'
 import { openSoloNode, type SoloNode } from '../connection/solo-node.ts'
-import { jsonLines, SynodProcess, type SynodResult } from './run-synod.ts'
+import { jsonLines, main, SynodProcess, type SynodResult } from './run-synod.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-access-command-'))
 const config = join(folder, 'node.json')
@@ -74,6 +76,12 @@ test('every command needs the token, from the environment or a file', async () =
     code: 77,
     err: expect.stringContaining('orders may not append to stream "invoice-1"'),
   })
+})
+
+test('the token file may be a pipe, which can be read only once', () => {
+  const piped = '"$0" "$1" members --nodes "$2" --token-file <(echo "$3")'
+  const running = promisify(execFile)('bash', ['-c', piped, process.execPath, main, node.url, orders])
+  return expect(running).resolves.toMatchObject({ stderr: '' })
 })
 
 test('the audit shows who asked for what', async () => {
