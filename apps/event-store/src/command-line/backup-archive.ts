@@ -1,7 +1,7 @@
 /** A backup as a single byte stream: a tar archive of the files that a backup folder would contain. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { rm, stat } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
+import { constants, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Writable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
@@ -69,6 +69,8 @@ export async function withBackups<T>(path: string, use: (folder: BackupFolder) =
       rmSync(cwd, { recursive: true, force: true, maxRetries: 5 })
     } finally {
       process.kill(process.pid, name)
+      // Process 1 of a container ignores that signal.
+      process.exit(128 + constants.signals[name])
     }
   }
   for (const name of signals) process.once(name, onSignal)

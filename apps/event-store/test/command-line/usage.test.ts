@@ -155,6 +155,21 @@ test('Ctrl-C removes the folder into which an archive is being unpacked', async 
   expect(unpacked()).toEqual([])
 })
 
+test(
+  'Ctrl-C ends verify even as process 1 of a container, where a signal without a handler is ignored',
+  { timeout: 60_000 },
+  async ({ onTestFinished }) => {
+    const folder = mkdtempSync(join(tmpdir(), 'synod-unpacking-'))
+    onTestFinished(() => rmSync(folder, { recursive: true }))
+    const NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --import=data:text/javascript,${encodeURIComponent('process.kill = () => true')}`
+    const { child } = new SynodProcess(['verify', '-'], { TMPDIR: folder, NODE_OPTIONS })
+    onTestFinished(() => void child.kill('SIGKILL'))
+    await expect.poll(() => readdirSync(folder).join()).toContain('synod-backup-')
+    child.kill('SIGINT')
+    await expect.poll(() => child.exitCode).toBe(130)
+  },
+)
+
 test.for([['completion', 'bash'], ['--help']])('%s succeeds if the reader of its output has gone away', async (given) => {
   const { child, ended } = new SynodProcess(given, {})
   child.stdout.destroy()
