@@ -5,7 +5,7 @@ import { EventStoreError, type GroupMessage } from '@synod/events'
 import type { ClientMessage, NodeMessage } from '@synod/client-protocol'
 import { type ScriptedStore, serve, stored, type Served } from '../http/served.ts'
 import { FrameClient } from './frame-client.ts'
-import { append, subscribe, untilAborted } from './records.ts'
+import { append, read, subscribe, untilAborted } from './records.ts'
 
 let served: Served
 let client: FrameClient
@@ -179,4 +179,24 @@ test('when a node stops, its consumers are told to use another one', async () =>
   expect(own.store.groups.consumers[0]?.signal?.reason).toBeInstanceOf(EventStoreError)
   expect(await consumer.closed).toMatchObject({ code: 1001 })
   await closing
+})
+
+test('a consumer that fails while it waits for room is not given the room that another one frees', async () => {
+  await using own = await serve({ connectionSendBytesMax: 65_536 })
+  const failures: (() => void)[] = []
+  own.store.groups.onConsume = async function* (_, { room }) {
+    // The first consumer gets all the room of the connection, so the second one has to wait.
+    void room?.()
+    yield { kind: 'assigned', generation: 1, partitions: [] }
+    await new Promise<void>((resolve) => failures.unshift(resolve))
+    throw new EventStoreError('group_not_found', 'it was deleted')
+  }
+  await using one = await FrameClient.connect(own.port)
+  one.send(consume(1), consume(2))
+  await expect.poll(() => failures.length).toBe(2)
+  for (const fail of failures) fail()
+  await one.next('refused')
+  await one.next('refused')
+  one.send(read(3))
+  await one.next('page')
 })

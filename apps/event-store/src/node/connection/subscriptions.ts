@@ -119,6 +119,8 @@ abstract class Feed implements OpenRequest {
     } catch (error) {
       why = error
     }
+    // A consumer may still be waiting for room. Room that it got from now on would never be given back.
+    this.end()
     this.room.release()
     if (requests.close(this.#request, this)) refuse(this.#request, why)
   }
