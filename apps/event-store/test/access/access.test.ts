@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { unauthenticatedCode } from '@synod/client-protocol'
-import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { AccessFile } from '../../src/node/access/access-file.ts'
 import { Caller } from '../../src/node/access/caller.ts'
 import { permittedStore } from '../../src/node/access/permitted-store.ts'
@@ -112,4 +112,15 @@ test.each(['consume', 'parked'])('the events that a group hands out by %s count 
   const { groups } = permittedStore(store, new Caller({ name: 'mailer', rights: everything, bytesPerSecond: 1000 }))
   await (how === 'parked' ? groups.parked('g', { limit: 1 }) : Array.fromAsync(groups.consume('g', {}).messages()))
   await expect(groups.get('g')).rejects.toMatchObject({ code: 'busy' })
+})
+
+test('the time before events were sent does not pay for them, if the allowance was already full', () => {
+  vi.useFakeTimers({ toFake: ['performance'] })
+  onTestFinished(() => void vi.useRealTimers())
+  const caller = new Caller({ name: 'mailer', rights: everything, bytesPerSecond: 1000 })
+  vi.advanceTimersByTime(3_600_000)
+  caller.charge([storedWith(Buffer.alloc(10_000, '1'))])
+  expect(() => caller.spend(0)).toThrow('has reached its limit')
+  vi.advanceTimersByTime(10_000)
+  expect(() => caller.spend(0)).not.toThrow()
 })

@@ -20,9 +20,7 @@ export class Allowance {
    */
   take(amount: number): boolean {
     if (!this.isLimited) return true
-    const now = performance.now()
-    this.#left = Math.min(this.#perSecond, this.#left + ((now - this.#at) / 1000) * this.#perSecond)
-    this.#at = now
+    this.#refill()
     if (this.#left <= 0) return false
     this.#left -= amount
     return true
@@ -30,6 +28,14 @@ export class Allowance {
 
   /** Takes `amount` from the allowance, even if nothing is left. */
   owe(amount: number): void {
-    if (this.isLimited) this.#left -= amount
+    if (!this.isLimited) return
+    this.#refill()
+    this.#left -= amount
+  }
+
+  #refill(): void {
+    const now = performance.now()
+    this.#left = Math.min(this.#perSecond, this.#left + ((now - this.#at) / 1000) * this.#perSecond)
+    this.#at = now
   }
 }
