@@ -283,7 +283,9 @@ function exitCodeOf(error: Error): number {
     return exitCodes.nodeRefused
   }
   const { code } = error as NodeJS.ErrnoException
-  return error instanceof ServerError || code === 'EADDRINUSE' || code === 'EACCES' ? exitCodes.failure : exitCodes.nodeFailed
+  // A transport reports the system's error as the cause of its own.
+  const cannotListen = [error, error.cause].some((one) => (one as NodeJS.ErrnoException | undefined)?.syscall === 'listen')
+  return error instanceof ServerError || cannotListen || code === 'EACCES' ? exitCodes.failure : exitCodes.nodeFailed
 }
 
 function explain(error: Error, config: NodeConfig): Error {

@@ -1,11 +1,11 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempDisposableSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { mkdtempDisposableSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { reservePortBlock } from '@synod/local-servers'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { LocalCluster } from '../fixtures/local-cluster.ts'
 import { append, readEverywhere, requireAcknowledged, type Acknowledged } from './client.ts'
 
@@ -59,6 +59,34 @@ describe('the command line', { timeout: 60_000 }, () => {
     expect(code).toBe(78)
     const init = await run(['init', '--config', join(data, 'nope.json')])
     expect(init.code).toBe(1)
+  })
+
+  test.each(['http', 'peers'])('a node that cannot listen at its address in %s exits with 1', async (where) => {
+    using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-listen-'))
+    await using taken = createServer().listen({ port: 0, host: '127.0.0.1' })
+    await once(taken, 'listening')
+    const address = `127.0.0.1:${(taken.address() as { port: number }).port}`
+    const block = await reservePortBlock()
+    onTestFinished(() => block.release())
+    const adapters = join(import.meta.dirname, '../fixtures/memory-adapters.ts')
+    const config = {
+      id: 'n1',
+      cluster: '7c1e94b0d25f4a6f8e03b9a17d64c258',
+      peers: { n1: { address, url: 'http://127.0.0.1:1', incarnation: 'e86a30d7195b4c0fa2f8c35b6e9d1740' } },
+      // No machine has this address, because it is reserved for documentation.
+      http: { host: where === 'http' ? '192.0.2.77' : '127.0.0.1', port: block.port },
+      operating: { port: block.port + 1 },
+      insecure: true,
+      journal: 'none',
+      consensus: { package: '@synod/consensus-paxos', options: {} },
+      transport: { package: '@synod/transport-tcp' },
+      store: { package: adapters, options: { disk: 'n1' } },
+      readSide: { package: adapters },
+    }
+    writeFileSync(join(folder.path, 'node.json'), JSON.stringify(config))
+    const { code, err } = await run(['node', '--config', join(folder.path, 'node.json')])
+    expect(err).toContain(where === 'http' ? 'EADDRNOTAVAIL' : `cannot listen on ${address}`)
+    expect(code).toBe(1)
   })
 
   test('a missing package is refused before the cluster is founded', async () => {
