@@ -55,13 +55,13 @@ interface Reading {
    * Where the read starts, inclusive. This is a revision if a stream is named, and a position otherwise. If absent, the
    * read starts at the beginning, or at the end when reading backward.
    */
-  readonly from?: number
+  readonly from?: number | undefined
   readonly direction: Direction
   /** The maximum number of events to return. For a `query`, only the events that pass the filter count. */
   readonly limit: number
   readonly consistency: Consistency
   /** The node waits until it has applied this position. */
-  readonly atLeast?: number
+  readonly atLeast?: number | undefined
 }
 
 export type ClientMessage =
@@ -82,11 +82,11 @@ export type ClientMessage =
    * Reads a stream, or all streams if none is named. Answered by `page`, which may hold fewer events than `limit`; only
    * an empty page means the end.
    */
-  | ({ readonly kind: 'read'; readonly stream?: string } & Reading)
+  | ({ readonly kind: 'read'; readonly stream?: string | undefined } & Reading)
   | {
       readonly kind: 'subscribe'
       readonly request: RequestNumber
-      readonly stream?: string
+      readonly stream?: string | undefined
       readonly start: Start
       /** How many bytes of records the node may send before it gets more `credit`. */
       readonly creditBytes: number
@@ -110,7 +110,7 @@ export type ClientMessage =
       readonly request: RequestNumber
       readonly group: string
       /** The consumer's name in the group's status. If absent, the node chooses one. */
-      readonly consumer?: string
+      readonly consumer?: string | undefined
       readonly creditBytes: number
     }
   /**

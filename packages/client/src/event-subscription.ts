@@ -55,7 +55,7 @@ export class EventSubscription extends LongRequest<StoredRecord | Note, Subscrip
         ? first
         : { kind: 'afterPosition', position: this.#received, ...(this.#log !== '' && { log: this.#log }) }
     if (filter !== undefined) return { kind: 'subscribeFiltered', request, filter: this.#codec.upcasting.widen(filter), start, creditBytes }
-    return { kind: 'subscribe', request, ...(stream !== undefined && { stream }), start, creditBytes }
+    return { kind: 'subscribe', request, stream, start, creditBytes }
   }
 
   protected onMessage(answer: AnswerMessage): void {

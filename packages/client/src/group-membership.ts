@@ -103,7 +103,7 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
 
   protected message(request: number, creditBytes: number): ClientMessage {
     const { group, consumer } = this.#options
-    return { kind: 'consume', request, group, ...(consumer !== undefined && { consumer }), creditBytes }
+    return { kind: 'consume', request, group, consumer, creditBytes }
   }
 
   protected onMessage(answer: AnswerMessage): void {

@@ -21,7 +21,7 @@ export interface PageQuery {
 export interface Page {
   readonly events: readonly StoredRecord[]
   /**
-   * For a filtered read: the position that the node has scanned to. This page and the earlier ones cover all events up
+   * If the node had to search: the position that it has scanned to. This page and the earlier ones cover all events up
    * to that position.
    */
   readonly considered: number | undefined
@@ -41,16 +41,9 @@ export class PageRequest extends PendingRequest<Page> {
   }
 
   message(request: number): ClientMessage {
-    const { stream, filter, from, direction, consistency, atLeast } = this.#query
-    const range = {
-      request,
-      ...(from !== undefined && { from }),
-      direction,
-      limit: this.#limit,
-      consistency,
-      ...(atLeast !== undefined && { atLeast }),
-    }
-    return filter === undefined ? { kind: 'read', ...(stream !== undefined && { stream }), ...range } : { kind: 'query', filter, ...range }
+    const { filter } = this.#query
+    const range = { ...this.#query, request, limit: this.#limit }
+    return filter === undefined ? { ...range, kind: 'read' } : { ...range, kind: 'query', filter }
   }
 
   timeoutError(why: string): ClientError {
@@ -75,9 +68,13 @@ export class PageRequest extends PendingRequest<Page> {
   }
 
   #pageOf(answer: AnswerMessage): Page | undefined {
-    const isFiltered = this.#query.filter !== undefined
-    if (answer.kind === 'page' && !isFiltered) return { events: answer.events, considered: undefined, isEnd: answer.events.length === 0 }
-    if (answer.kind === 'queryPage' && isFiltered) return answer
-    return undefined
+    if (answer.kind === 'refused') {
+      // If the client may read only some streams, the node searches past the others, and may run out of time. Asking
+      // for the same page again would end at the same place.
+      const found = /"considered":(\d+)/.exec(answer.details)
+      return found ? { events: [], considered: Number(found[1]), isEnd: false } : undefined
+    }
+    if (this.#query.filter !== undefined) return answer.kind === 'queryPage' ? answer : undefined
+    return answer.kind === 'page' ? { events: answer.events, considered: undefined, isEnd: answer.events.length === 0 } : undefined
   }
 }

@@ -71,6 +71,22 @@ describe('reading', { concurrent: true }, () => {
     expect(nodes[0].messages('read').map(({ limit }) => limit)).toEqual(expect.arrayContaining([256, 128, 64]))
   })
 
+  it.for([
+    { direction: 'forward', considered: 7, positions: [8n, 9n, 10n] },
+    { direction: 'backward', considered: 4, positions: [3n, 2n, 1n] },
+  ] as const)('continues $direction where a search past the events of others ran out of time', async (asked, { world }) => {
+    const nodes = await world.nodes(1)
+    fill(nodes[0], 'a', 10)
+    const { direction, considered, positions } = asked
+    nodes[0].intercept = (message, connection) => {
+      if (message.kind !== 'read' || message.from !== undefined) return false
+      connection.refuse(message.request, 'unavailable', JSON.stringify({ considered }))
+      return true
+    }
+    const events = await all(world.client(nodes).readAll({ direction }))
+    expect(events.map(({ position }) => position)).toEqual(positions)
+  })
+
   it('reads locally from a node that does not serve', async ({ world }) => {
     const nodes = await world.nodes(1)
     fill(nodes[0], 'a', 1)
