@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { constants, getPriority } from 'node:os'
+import { getPriority } from 'node:os'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
 import { isAlive } from '@synod/local-servers'
@@ -13,8 +13,7 @@ test('while `start` waits for a node that hangs, it says which one', { timeout: 
   process.kill(hung, 'SIGCONT')
 })
 
-test('a node has a higher priority than its Postgres', { timeout: 120_000 }, async ({ skip }) => {
-  skip(getPriority() === constants.priority.PRIORITY_LOW, 'there is no lower priority than that of this test')
+test('a node has a higher priority than its Postgres', { timeout: 120_000 }, async () => {
   await using cluster = await startCluster({ nodes: 1 })
   const pidIn = (file: string): number => Number.parseInt(readFileSync(join(cluster.data, 'n1', file), 'utf8'))
   expect(getPriority(pidIn('node.lock'))).toBeLessThan(getPriority(pidIn('postgres/postmaster.pid')))
