@@ -424,6 +424,23 @@ describe('a consumer', () => {
     await reader.end()
   })
 
+  test('gets the replayed events of a partition that has stopped, because only they can make room', async () => {
+    const { store } = await open({ partitions: 1, attemptsMax: 1, parkedMax: 1 })
+    await append(store, 'a', 'b')
+    const reader = new Reader(store)
+    for (const { position } of await reader.events(2)) reader.consumer.reject(reader.generation, position, 'retry')
+    const why = (): Promise<string | undefined> => store.groups.get('g').then((status) => status.why)
+    await expect.poll(why).toMatch(/^position 2 has to be parked/)
+    await store.groups.replay('g', {})
+    // The partition stops again before the consumer has taken the replayed event.
+    await expect.poll(why).toMatch(/^position 2 has to be parked/)
+    const replayed = await reader.event()
+    expect(named(replayed)).toBe('a@0 #1')
+    reader.acknowledge(replayed)
+    await expect.poll(() => store.groups.get('g')).toMatchObject({ lag: 0, parked: 1 })
+    await reader.end()
+  })
+
   test.each(['unknown', 'stopped'])('parks the events of a key in order, even if the first report is %s', async (outcome) => {
     const { store, log } = await open({ partitions: 1, parkedMax: 1 })
     await append(store, 'a')

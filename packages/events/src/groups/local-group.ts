@@ -75,7 +75,7 @@ export class LocalGroup implements FeedSet {
         const { event, attempts } = next
         bytes += event.record.length
         if (!consumer.hasWindow || (events.length > 0 && bytes > bytesMax)) return events
-        feed.deliver()
+        feed.deliver(next)
         consumer.inFlight.set(event.position, { feed, at: now, begunAt: undefined })
         events.push({ ...event, partition: feed.partition, attempt: attempts + 1 })
       }

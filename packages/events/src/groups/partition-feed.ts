@@ -117,7 +117,7 @@ export class PartitionFeed {
   }
 
   get hasReady(): boolean {
-    return this.#ready.length > 0 && !this.isStopped
+    return this.peek() !== undefined
   }
 
   /** The oldest event that is not settled. */
@@ -189,15 +189,18 @@ export class PartitionFeed {
     else if (position !== undefined) this.#pending.acknowledged.add(position)
   }
 
-  /** Takes the next event that is ready for delivery, marks it as `atConsumer`, and returns it. */
-  deliver(): HeldEvent | undefined {
-    const held = this.isStopped ? undefined : this.#ready.shift()
-    if (held !== undefined) held.stage = 'atConsumer'
-    return held
+  /** Called when the event that `peek` has returned is given to the consumer. */
+  deliver(held: HeldEvent): void {
+    this.#unready(held)
+    held.stage = 'atConsumer'
   }
 
+  /**
+   * Returns the next event that is ready for delivery. A stopped partition still delivers replayed events, because they
+   * count towards `parkedMax` until they are settled.
+   */
   peek(): HeldEvent | undefined {
-    return this.isStopped ? undefined : this.#ready[0]
+    return this.isStopped ? this.#ready.find(({ reopened }) => reopened !== undefined) : this.#ready[0]
   }
 
   /** Yields the location (stream, revision and position) of every unsettled event and every parked event. */
