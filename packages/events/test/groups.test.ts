@@ -308,6 +308,18 @@ describe('a consumer', () => {
     await reader.end()
   })
 
+  test('is notified that an event is settled if it parks the event after the deadline', async () => {
+    const { store } = await open({ partitions: 1, ackDeadlineMs: 1 })
+    await append(store, 'a')
+    const reader = new Reader(store)
+    await reader.event()
+    await expect.poll(() => store.groups.get('g')).toMatchObject({ partitions: [{ oldest: { attempts: 1 } }] })
+    reader.consumer.reject(reader.generation, 1, 'park', 'too late')
+    await reader.until('settled', 1)
+    expect(await store.groups.parked('g', { limit: 9 })).toMatchObject([{ attempts: 1, reason: 'too late' }])
+    await reader.end()
+  })
+
   test('gets unanswered events again, however many others it answers', async () => {
     const { store } = await open({ ackDeadlineMs: 40 })
     await append(store, 'a')

@@ -30,6 +30,8 @@ export interface HeldEvent {
   stage: 'waiting' | 'atConsumer' | 'failing'
   /** How many deliveries have failed. */
   attempts: number
+  /** True if the event is `failing` because its consumer rejected it or was late, not by the feed's own decision. */
+  isRejected: boolean
 }
 
 /** How many events and bytes one partition may hold on this node. */
@@ -237,7 +239,9 @@ export class PartitionFeed {
   reject(position: number, parks: boolean, reason: string): boolean {
     const held = this.#held.get(position)
     if (held === undefined) return false
-    const attempt = held.stage === 'atConsumer' ? held.attempts + 1 : (this.#pending.failures.get(position)?.attempt ?? held.attempts)
+    // If the rejection comes after the deadline, `attempts` may already include this attempt.
+    const attempt = held.stage === 'atConsumer' || held.isRejected ? held.attempts + 1 : held.attempts
+    held.isRejected = true
     this.#withdraw(held)
     this.#fail(held, attempt, parks, reason)
     return true
@@ -273,7 +277,7 @@ export class PartitionFeed {
       // Skip the event if it was acknowledged, or rejected again, while the report was in flight.
       if (held === undefined || this.#pending.failures.has(failure.position)) continue
       if (!this.view.isOpen(failure.position)) {
-        if (failure.attempt > held.attempts) settled.push(failure.position)
+        if (held.isRejected) settled.push(failure.position)
         this.#drop(held)
         this.#parkFollowers(held.key)
       } else if (failure.parks || failure.attempt >= this.#group.definition.attemptsMax) this.#stopped.set(failure.position, failure)
@@ -307,8 +311,7 @@ export class PartitionFeed {
     for (const [position, failure] of this.#stopped) {
       const held = this.#held.get(position)!
       // An event no longer has to follow a parked event that has been hidden or acknowledged in the meantime.
-      if (failure.reason !== 'follows' || failure.attempt > held.attempts || this.#follows(held))
-        this.#pending.failures.set(position, failure)
+      if (failure.reason !== 'follows' || held.isRejected || this.#follows(held)) this.#pending.failures.set(position, failure)
       else if (this.#keys.get(held.key)?.[0] === held) this.#offer(held)
       else held.stage = 'waiting'
     }
@@ -320,8 +323,8 @@ export class PartitionFeed {
    * log yet.
    */
   unsettled(): readonly number[] {
-    const said = [...this.#pending.failures.values()].filter(({ attempt, position }) => attempt > (this.#held.get(position)?.attempts ?? 0))
-    return [...this.#pending.acknowledged, ...said.map(({ position }) => position)]
+    const rejected = [...this.#pending.failures.keys()].filter((position) => this.#held.get(position)?.isRejected === true)
+    return [...this.#pending.acknowledged, ...rejected]
   }
 
   /** Returns the positions of the acknowledgements and failures in the report that is currently being proposed. */
@@ -333,7 +336,7 @@ export class PartitionFeed {
   #take(event: RecordedEvent, key: string): void {
     const { position } = event
     const attempts = this.view.attempts.get(position) ?? 0
-    const held: HeldEvent = { event, key, reopened: this.view.reopened.get(position), stage: 'waiting', attempts }
+    const held: HeldEvent = { event, key, reopened: this.view.reopened.get(position), stage: 'waiting', attempts, isRejected: false }
     this.#held.set(position, held)
     this.#bytes += event.record.length
     const queue = this.#keys.get(key)
@@ -347,6 +350,7 @@ export class PartitionFeed {
   #offer(held: HeldEvent): void {
     const { position } = held.event
     held.attempts = this.view.attempts.get(position) ?? 0
+    held.isRejected = false
     if (held.attempts >= this.#group.definition.attemptsMax) return this.#park(held, `delivered ${held.attempts} times`)
     held.stage = 'waiting'
     let at = this.#ready.length
