@@ -156,6 +156,12 @@ describe('a group', () => {
     })
   })
 
+  test('has the defaults for settings that are undefined', async () => {
+    const { store } = await openNode()
+    const unset = { ackDeadlineMs: undefined, attemptsMax: undefined, parkedMax: undefined } as unknown as GroupDefinition
+    expect((await store.groups.put('g', unset)).definition).toMatchObject({ ackDeadlineMs: 30_000, attemptsMax: 10, parkedMax: 1000 })
+  })
+
   test.each<[GroupDefinition]>([
     [{ filter: { prefixes: ['a'] } }],
     [{ from: 2 }],

@@ -16,11 +16,9 @@ export interface DefinitionParts {
 
 type Fixed = Pick<Required<GroupDefinition>, 'filter' | 'from' | 'partitionBy' | 'partitions'>
 
-const definitionDefaults = { partitions: 64, ackDeadlineMs: 30_000, attemptsMax: 10, parkedMax: 1000 } as const
-
 export function definitionParts(definition: GroupDefinition): DefinitionParts {
-  const { filter = {}, from = 1, partitionBy = 'stream', partitions = definitionDefaults.partitions } = definition
-  const { ackDeadlineMs, attemptsMax, parkedMax } = { ...definitionDefaults, ...definition }
+  const { filter = {}, from = 1, partitionBy = 'stream', partitions = 64 } = definition
+  const { ackDeadlineMs = 30_000, attemptsMax = 10, parkedMax = 1000 } = definition
   const by = partitionBy === 'stream' ? partitionBy : { tagPrefix: partitionBy.tagPrefix }
   const fixed: Fixed = { filter: plain(filter), from: from === 0 ? 1 : from, partitionBy: by, partitions }
   return { fixed: JSON.stringify(fixed), ackDeadlineMs, attemptsMax, parkedMax }
