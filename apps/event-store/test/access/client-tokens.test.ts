@@ -57,6 +57,21 @@ test('appends, subscriptions and consumers continue when the token is replaced',
   await Promise.allSettled([subscribing, consuming])
 })
 
+test('a handler that is running when the token is replaced has not failed an attempt', async () => {
+  await client.append('order-2', { type: 'Added', data: 1 })
+  await client.groups.put('orders-once', { filter: { prefixes: ['order-2'] }, partitions: 1, attemptsMax: 1 })
+  const deliveries = client.groups.consume('orders-once')[Symbol.asyncIterator]()
+  await deliveries.next()
+  await expect.poll(async () => (await client.groups.get('orders-once')).why ?? '').toMatch(/handler started/)
+  token = 'third'
+  allow(token)
+  await expect.poll(() => client.status().counters.connectionsLost).toBe(2)
+  await expect.poll(async () => (await client.groups.get('orders-once')).generation).toBeGreaterThan(1)
+  expect(await client.groups.get('orders-once')).toMatchObject({ parked: 0 })
+  expect((await deliveries.next()).value).toMatchObject({ attempt: 1 })
+  await deliveries.return?.()
+})
+
 test('an operation without its right fails at once, and says which right is missing', async () => {
   const refused = client.append('invoice-1', { type: 'Added', data: 1 })
   await expect(refused).rejects.toThrow(ForbiddenError)
@@ -67,7 +82,7 @@ test('an operation without its right fails at once, and says which right is miss
 
 test('a client whose token was revoked is told so', async () => {
   allow()
-  await vi.waitFor(() => expect(client.status().counters.connectionsLost).toBe(2), 20_000)
+  await vi.waitFor(() => expect(client.status().counters.connectionsLost).toBe(3), 20_000)
   await expect(client.append('order-1', { type: 'Added', data: 3 })).rejects.toThrow(UnauthenticatedError)
   await expect(client.streamInfo('order-1')).rejects.toThrow(/this node does not know the token.*pass connect\(\) a valid one/)
 })

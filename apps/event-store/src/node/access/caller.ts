@@ -1,5 +1,5 @@
 /** A caller represents the sender of a request, together with that sender's rights. */
-import type { RecordedEvent } from '@synod/events'
+import { EventStoreError, type RecordedEvent } from '@synod/events'
 import { busy, HttpError } from '../http/http-error.ts'
 import { Allowance } from './allowance.ts'
 import { covers, type Rights } from './rights.ts'
@@ -62,7 +62,8 @@ export class Caller {
   }
 
   end(): void {
-    this.#controller.abort()
+    // Only the consumers of groups use the reason. Without it, their running handlers would count as failed attempts.
+    this.#controller.abort(new EventStoreError('unavailable', 'the rights or the token of this client have changed or expired'))
   }
 
   /** @throws HttpError 403 `forbidden` */
