@@ -442,6 +442,19 @@ describe('a consumer', () => {
     await reader.end()
   })
 
+  test('still reports why it has stopped if parkedMax is raised by too little', async () => {
+    const { store } = await open({ partitions: 1, parkedMax: 1 })
+    await append(store, 'a', 'a', 'a')
+    const reader = new Reader(store)
+    await reader.event()
+    reader.consumer.reject(reader.generation, 1, 'park')
+    const why = async (): Promise<string | undefined> => (await store.groups.get('g')).why
+    await expect.poll(why).toMatch(/^position 2 has to be parked/)
+    await store.groups.put('g', { partitions: 1, parkedMax: 2 })
+    await expect.poll(why).toMatch(/^position 3 has to be parked/)
+    await reader.end()
+  })
+
   test('gets the replayed events of a partition that has stopped, because only they can make room', async () => {
     const { store } = await open({ partitions: 1, attemptsMax: 1, parkedMax: 1 })
     await append(store, 'a', 'b')

@@ -229,8 +229,10 @@ export class GroupDispatcher implements EventSource {
     if (this.#view === undefined) return
     if (view.generation !== this.#local?.generation) this.#begin(view)
     this.#tellAssigned(view)
-    for (const feed of this.#local?.feeds.values() ?? [])
-      if (feed.isStopped && view.setAside < view.definition.parkedMax) this.#resume(feed)
+    // The replicated state only knows of one event at which a partition has stopped. Once that event is settled, the
+    // others are reported again even if there is no room. Otherwise the status would not say why the partition waits.
+    const hasRoom = view.setAside < view.definition.parkedMax
+    for (const feed of this.#local?.feeds.values() ?? []) if (feed.isStopped && (hasRoom || feed.view.stoppedAt === 0)) this.#resume(feed)
     this.#deadlines.update()
     this.#pump()
   }

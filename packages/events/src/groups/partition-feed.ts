@@ -306,7 +306,7 @@ export class PartitionFeed {
     }
   }
 
-  /** Called when the group has room for more parked events again. */
+  /** Tries again to park the events for which the group had no room. */
   resume(): void {
     for (const [position, failure] of this.#stopped) {
       const held = this.#held.get(position)!
