@@ -91,6 +91,11 @@ class Reader {
 
 const named = ({ stream, revision, attempt }: GroupEvent): string => `${stream}@${revision} #${attempt}`
 
+function isSettlement({ body }: Envelope): boolean {
+  const [groupKind] = encodeGroupCommand({ kind: 'delete', group: 'g' })
+  return body[0] === groupKind && readGroupCommand(new ByteReader(body.subarray(1))).kind === 'settle'
+}
+
 describe('a group', () => {
   test('counts a position that is acknowledged twice only once', async () => {
     const { store } = await open({ partitions: 1 })
@@ -472,6 +477,29 @@ describe('a consumer', () => {
     await reader.end()
   })
 
+  test('parks a replayed event again without waiting for room, even if attemptsMax is lowered during its report', async () => {
+    const { store, log } = await open({ partitions: 1, parkedMax: 1 })
+    await append(store, 'a')
+    const reader = new Reader(store)
+    await reader.event()
+    reader.consumer.reject(reader.generation, 1, 'park')
+    await reader.until('settled', 1)
+    await store.groups.replay('g', {})
+    await append(store, 'b')
+    await reader.events(2)
+    reader.consumer.reject(reader.generation, 2, 'park')
+    await expect.poll(async () => (await store.groups.get('g')).why).toMatch(/^position 2 has to be parked/)
+    const propose = log.propose.bind(log)
+    log.propose = async (command) => {
+      const outcome = await propose(command)
+      if (isSettlement(command)) await store.groups.put('g', { partitions: 1, parkedMax: 1, attemptsMax: 1 })
+      return outcome
+    }
+    reader.consumer.reject(reader.generation, 1, 'retry')
+    await expect.poll(() => store.groups.get('g')).toMatchObject({ parked: 1 })
+    await reader.end()
+  })
+
   test.each(['unknown', 'stopped'])('parks the events of a key in order, even if the first report is %s', async (outcome) => {
     const { store, log } = await open({ partitions: 1, parkedMax: 1 })
     await append(store, 'a')
@@ -481,10 +509,6 @@ describe('a consumer', () => {
     await reader.until('settled', 1)
     const propose = log.propose.bind(log)
     const makeRoom = (): Promise<unknown> => store.groups.put('g', { partitions: 1, parkedMax: 2 })
-    const isSettlement = ({ body }: Envelope): boolean => {
-      const [groupKind] = encodeGroupCommand({ kind: 'delete', group: 'g' })
-      return body[0] === groupKind && readGroupCommand(new ByteReader(body.subarray(1))).kind === 'settle'
-    }
     // Event 3 is read while event 2 is being reported. Room for one of them appears just before the next report.
     let reports = 0
     log.propose = async (command) => {

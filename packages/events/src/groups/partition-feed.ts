@@ -280,7 +280,11 @@ export class PartitionFeed {
         if (held.isRejected) settled.push(failure.position)
         this.#drop(held)
         this.#parkFollowers(held.key)
-      } else if (failure.parks || failure.attempt >= this.#group.definition.attemptsMax) this.#stopped.set(failure.position, failure)
+        continue
+      }
+      // `attemptsMax` may have been lowered since the report was applied. A replayed event never has to wait for room.
+      const isDue = failure.parks || failure.attempt >= this.#group.definition.attemptsMax
+      if (isDue && held.reopened === undefined) this.#stopped.set(failure.position, failure)
       else this.#offer(held)
     }
     // An event must not be parked while an earlier one with its key waits for room. A replay would deliver it first.
