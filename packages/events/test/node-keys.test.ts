@@ -150,6 +150,30 @@ test('a node with a slow disk saves a tree only once, so that a forgotten key do
   expect([b.keys.key('customer-7', 0), savesAtOnce]).toEqual([undefined, 1])
 })
 
+test('a key that was forgotten while the tree was being saved is gone, even if no peer answers', async () => {
+  const members = new Members()
+  const disk = memoryKeyStore()
+  const [begun, slow] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
+  const save: KeyStore['save'] = async (name, content) => {
+    begun.resolve()
+    await slow.promise
+    return disk.save(name, content)
+  }
+  const [a, b] = [await members.open('a'), await members.open('b', { ...disk, save })]
+  const offered = a.keys.offer(['a', 'b'])
+  await begun.promise
+  const tree = await a.keys.offer(['a'])
+  a.isDown = true
+  // Node b has stopped waiting for the tree, and continues to apply the log.
+  b.keys.use(tree)
+  b.forgotten.set('customer-7', { count: 1 })
+  b.keys.forget('customer-7', 0)
+  slow.resolve()
+  await offered
+  await b.keys.close()
+  expect([b.keys.key('customer-7', 0), b.keys.key('customer-8', 0)?.length]).toEqual([undefined, 32])
+})
+
 test('forgotten subjects take no memory for their keys', async () => {
   setFlagsFromString('--expose-gc')
   const usedBytes = (): number => {

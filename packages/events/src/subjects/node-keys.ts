@@ -259,6 +259,8 @@ export class NodeKeys {
       // Save the trunk last. Until the trunk is on disk, the saved tree counts as incomplete.
       for (const part of [...tree.parts.keys()].toSorted((one, other) => other - one)) await this.#savePart(id, tree, part)
       this.#trees.set(id, tree)
+      // Subjects may have been forgotten while this node did not have the tree.
+      if (this.#used === id) this.use(id)
     })
     this.#keeping = keeping.catch(() => {}) // the caller gets the error
     return keeping
@@ -282,7 +284,6 @@ export class NodeKeys {
       for (const node of this.#peers?.nodes() ?? []) {
         try {
           await this.#keep(id, await this.#ask(node, id))
-          if (this.#used === id) this.use(id)
           return
         } catch (error) {
           if ((error as LogError).code === 'closed') return
