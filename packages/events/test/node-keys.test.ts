@@ -86,6 +86,22 @@ test('a node that has lost its keys gets those of the others, without the forgot
   expect(again.keys.key('customer-7000', 0)).toEqual(a.keys.key('customer-7000', 0))
 })
 
+test('a forgotten key leaves the disk if the node crashed after saving its part and before saving the trunk', async () => {
+  const disk = new Map<string, Bytes>()
+  const a = await new Members().open('a', keyStoreOf(disk))
+  const tree = await a.keys.offer(['a'])
+  a.keys.use(tree)
+  const oldTrunk = disk.get(`${tree}-0`)!
+  a.keys.forget('customer-7', 0)
+  await a.keys.close()
+  const crashed = new Map([...disk, [`${tree}-0`, oldTrunk]])
+  const again = await new Members().open('a', keyStoreOf(crashed))
+  again.forgotten.set('customer-7', { count: 1 })
+  again.keys.use(tree)
+  await again.keys.close()
+  expect(crashed).toEqual(disk)
+})
+
 test('keys from a node that lags behind are forgotten again', async () => {
   const members = new Members()
   const a = await members.open('a')

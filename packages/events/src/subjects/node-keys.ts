@@ -104,9 +104,13 @@ export class NodeKeys {
       parts.set(tree, [...(parts.get(tree) ?? []), [Number(part), nodes]])
     }
     for (const [id, own] of parts) {
-      const tree = own.some(([part]) => part === 0) ? new KeyTree(own) : undefined
+      const trunk = own.find(([part]) => part === 0)?.[1]
+      const tree = trunk && new KeyTree(own)
       // Keep only complete trees. A tree with a missing part is fetched again.
-      if (tree?.isWhole === true) this.#trees.set(id, tree)
+      if (trunk === undefined || tree?.isWhole !== true) continue
+      // If the node crashed between saving a part and saving the trunk, the trunk on disk still has forgotten keys.
+      if (Buffer.compare(trunk.subarray(), tree.parts.get(0)!.subarray()) !== 0) await this.#savePart(id, tree, 0)
+      this.#trees.set(id, tree)
     }
     this.#isLoaded = true
     if (used === undefined) return
