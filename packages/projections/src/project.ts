@@ -78,11 +78,12 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
       const saved = Promise.withResolvers<void>()
       this.#onSaved.add(saved.resolve)
       try {
-        const reached = (await this.#live())?.position ?? 0n
+        const { version, position: reached } = (await this.#live()) ?? { version: this.#options.version, position: 0n }
         if (reached >= position) return
         // While no new event passes the filter, the projection saves its position only occasionally. Do not wait for
-        // the next save: return now if none of the events from `reached + 1` to `position` passes the filter.
-        if (reached > seen && !(await this.#hasMatch(reached + 1n, position, signal))) return
+        // the next save: return now if none of the events from `reached + 1` to `position` passes the filter. This
+        // is not possible while another version is live, because that version may have another filter.
+        if (version === this.#options.version && reached > seen && !(await this.#hasMatch(reached + 1n, position, signal))) return
         seen = reached
         await Promise.race([saved.promise, sleep(pause, undefined, { signal })]).catch((error: unknown) => {
           throw signal.aborted ? signal.reason : error

@@ -183,6 +183,17 @@ test('a new version is built beside the old one, and replaces it when it has cau
   expect(await amounts(await next.table())).toEqual([100, 200, 300, 400, 500])
 })
 
+test('a new version with another filter waits for the live version to handle the events that it selects', async () => {
+  const options = booked()
+  const position = await book(options.stream, 1)
+  // The live version reaches the position at the third look.
+  let polls = 0
+  const versions = async () => [{ version: 1, isLive: true, position: ++polls < 3 ? 0n : position }]
+  const next = project({ ...options, version: 2, filter: { categories: ['none'] }, store: { acquire: async () => undefined, versions } })
+  await next.waitFor(position)
+  expect(polls).toBe(3)
+})
+
 test('a new version replaces one that is further ahead in another log', async () => {
   const options = booked()
   await using old = project(options)
