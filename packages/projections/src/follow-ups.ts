@@ -129,7 +129,8 @@ export class FollowUps {
     try {
       await append([{ stream, events: { id, ...event } }, note])
     } catch (error) {
-      if (!(error instanceof StreamTombstonedError)) throw error
+      // If the stream is gone, or already has an event with the follow-up's id, only the note is left to append.
+      if (!(error instanceof StreamTombstonedError || error instanceof EventIdConflictError)) throw error
       await append([note])
     }
   }
@@ -225,7 +226,7 @@ async function unlessDone(appending: Promise<unknown>): Promise<void> {
   try {
     await appending
   } catch (error) {
-    const isDone = error instanceof ConditionFailedError || error instanceof EventHiddenError || error instanceof EventIdConflictError
+    const isDone = error instanceof ConditionFailedError || error instanceof EventHiddenError
     if (!isDone) throw error
   }
 }

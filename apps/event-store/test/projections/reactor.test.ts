@@ -127,6 +127,17 @@ test('a follow-up is appended once, when it is due, even if the handler is calle
   expect(overdue[0]!.recordedAt.getTime() - order!.recordedAt.getTime()).toBeGreaterThanOrEqual(700)
 })
 
+test('a follow-up whose id is already in its stream is noted as appended', async () => {
+  const overdue = { type: 'PaymentOverdue', data: { amount: 1 }, id: randomUUID() } as const
+  const options = orders(({ stream }, { followUp }) => followUp(stream, overdue, { after: 0 }))
+  await client.append(`${options.name}-1`, [overdue, placed(2)])
+  await using reactor = react(options)
+  reactor.start()
+  const types = async () => (await client.query({ prefixes: [`follow-ups-${options.name}`] })).events.map(({ type }) => String(type))
+  await expect.poll(types).toEqual(['FollowUpScheduled', 'FollowUpAppended'])
+  expect(await overdueAmounts(client, options.name)).toEqual([1, 2])
+})
+
 test('a client with schemas can schedule follow-ups', async () => {
   const amount = z.object({ amount: z.number() })
   await using checked = connect({ nodes: [node.url], events: { ...followUpEvents, OrderPlaced: amount, PaymentOverdue: amount } })
