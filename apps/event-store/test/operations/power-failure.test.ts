@@ -180,6 +180,13 @@ describe('a backup', () => {
     expect.soft(next).toEqual({ name: expect.stringMatching(/^pages/), atRisk: [] })
     expect(disk.atRisk()).toEqual([])
   })
+
+  test('deletes old backups although another program has left a file among the pages', async () => {
+    await append()
+    await take(disk.path())
+    writeFileSync(disk.path('pages/.DS_Store'), '')
+    expect(await take(disk.path(), 1)).toMatchObject({ deleted: 1 })
+  })
 })
 
 describe('a node', () => {

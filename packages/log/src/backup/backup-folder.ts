@@ -115,7 +115,8 @@ export class BackupFolder {
       for (const { sha256 } of pagesOf(await this.manifest(backup))) needed.add(bytesToHex(sha256))
     let pages = 0
     const folder = join(this.path, 'pages')
-    for (const part of await readdir(folder)) {
+    // Other programs may have left files here, such as `.DS_Store`.
+    for (const part of (await readdir(folder)).filter((name) => /^[0-9a-f]{2}$/.test(name))) {
       const unneeded = (await readdir(join(folder, part))).filter((page) => !needed.has(page))
       for (const page of unneeded) await rm(join(folder, part, page))
       // A page may hold the keys of personal data that has been forgotten since, so it must not come back.
