@@ -35,7 +35,7 @@ export async function backUp({ path, keep, ...options }: BackUpOptions): Promise
   const lock = lockFolder(join(path, 'lock'))
   try {
     const taken = await takeMeasured({ ...options, folder })
-    return { ...taken, deleted: keep === undefined ? 0 : (await folder.keepNewest(keep)).backups }
+    return { ...taken, deleted: keep === undefined ? 0 : (await folder.keepNewest(keep, taken.file)).backups }
   } finally {
     lock.release()
   }

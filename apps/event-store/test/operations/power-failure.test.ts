@@ -117,11 +117,11 @@ describe('a backup', () => {
     await node.events.append({ writes: [{ stream: 'a', records: [record] }] })
   }
 
-  async function take(path: string, keep?: number): ReturnType<typeof backUp> {
+  async function take(path: string, keep?: number, takenAt = new Date(1000 * ++taken)): ReturnType<typeof backUp> {
     const source = node.source()
     const ask = async (request: Uint8Array): Promise<Uint8Array> => (await source.answer(request))!
     try {
-      return await backUp({ path, keep, ask, node: 'n1', now: () => new Date(1000 * ++taken) })
+      return await backUp({ path, keep, ask, node: 'n1', now: () => takenAt })
     } finally {
       await source.close()
     }
@@ -186,6 +186,14 @@ describe('a backup', () => {
     await take(disk.path())
     writeFileSync(disk.path('pages/.DS_Store'), '')
     expect(await take(disk.path(), 1)).toMatchObject({ deleted: 1 })
+  })
+
+  test('is kept when it has just been taken, even if an earlier one is dated in the future', async () => {
+    await append()
+    await take(disk.path(), undefined, new Date('2999-01-01'))
+    await append()
+    const { file } = await take(disk.path(), 1)
+    expect(fs.readdirSync(disk.path()).filter((name) => name.endsWith('.backup'))).toEqual([file])
   })
 })
 

@@ -102,10 +102,11 @@ export class BackupFolder {
 
   /**
    * Deletes all but the newest `count` backups. Also deletes the pages that are no longer needed. Returns how many
-   * backups and pages were deleted.
+   * backups and pages were deleted. `justTaken` names the file that counts as the newest, whatever the dates of the
+   * others are, because a clock may have been wrong.
    */
-  async keepNewest(count: number): Promise<{ readonly backups: number; readonly pages: number }> {
-    const all = await this.backups()
+  async keepNewest(count: number, justTaken: string): Promise<{ readonly backups: number; readonly pages: number }> {
+    const all = (await this.backups()).toSorted((one, other) => Number(one.file === justTaken) - Number(other.file === justTaken))
     const old = all.slice(0, Math.max(0, all.length - count))
     for (const { file } of old) await rm(join(this.path, file))
     // Sync before any page is deleted, or a power failure could bring back a manifest whose pages are gone.
