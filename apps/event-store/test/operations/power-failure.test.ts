@@ -13,6 +13,7 @@ import { journaledLogStore } from '@synod/log-journal'
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { CheckpointFile } from '../../src/command-line/checkpoint-file.ts'
 import { backUp } from '../../src/node/back-up.ts'
+import { ScheduledBackups } from '../../src/node/scheduled-backups.ts'
 import { SupervisedNats } from '../../src/supervisor/supervised-nats.ts'
 import { Supervisor } from '../../src/supervisor/supervisor.ts'
 import { runSynodHere } from '../command-line/run-synod-here.ts'
@@ -194,6 +195,27 @@ describe('a backup', () => {
     await append()
     const { file } = await take(disk.path(), 1)
     expect(fs.readdirSync(disk.path()).filter((name) => name.endsWith('.backup'))).toEqual([file])
+  })
+
+  test('is taken on schedule, even if an earlier one is dated in the future', async () => {
+    await append()
+    await take(disk.path(), undefined, new Date('2999-01-01'))
+    const source = node.source()
+    const events: string[] = []
+    const backups = new ScheduledBackups(
+      { folder: disk.path(), everyMinutes: 60, keep: 2, mebibytesPerSecondMax: 32 },
+      '/node.json',
+      { id: 'n1', answerSnapshot: (request) => source.answer(request) },
+      { event: (event) => void events.push(event) },
+      0,
+    )
+    try {
+      await expect.poll(() => events).toEqual(['backupTaken'])
+      await expect.poll(() => backups.status.ageSeconds).toBeGreaterThanOrEqual(0)
+    } finally {
+      await backups.stop()
+      await source.close()
+    }
   })
 })
 
