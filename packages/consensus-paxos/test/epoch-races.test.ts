@@ -95,10 +95,18 @@ test('a node that was down while all members in its config were replaced gets a 
   expect(cluster.node('n1').list).toEqual(cluster.node('n4').list)
 })
 
-test.each(['close', 'crash'] as const)('a change that waits for a quorum ends when the log closes: %s', async (end) => {
+test.each([
+  // A removal waits for the answers of the other members, and a new URL waits for its seal.
+  ['close', 'remove'],
+  ['crash', 'remove'],
+  ['close', 'add'],
+  ['crash', 'add'],
+] as const)('a change that waits for a quorum ends when the log closes: %s, %s', async (end, kind) => {
   cluster = await LogCluster.open()
   for (const id of ['n2', 'n3']) await cluster.crash(id)
-  const changed = cluster.node('n1').log.reconfigure({ kind: 'remove', node: 'n3' })
+  const changed = cluster
+    .node('n1')
+    .log.reconfigure(kind === 'remove' ? { kind, node: 'n3' } : { kind, node: 'n1', address: 'n1', url: 'http://n1' })
   changed.catch(() => undefined)
   await cluster.scheduler.run(100)
   if (end === 'crash') await cluster.crash('n1')

@@ -271,6 +271,26 @@ describe('changing the members', () => {
     await lost
   })
 
+  test.each(['crash', 'wipe'] as const)('a member is not removed if the others would have no quorum: %s', async (fault) => {
+    await open()
+    await cluster[fault]('n3')
+    await cluster.propose('n1', 'before')
+    const refusal = await cluster.wait(cluster.node('n1').log.reconfigure({ kind: 'remove', node: 'n2' })).catch((error: unknown) => error)
+    expect(cluster.node('n1').log.configuration()).toMatchObject({ epoch: 1 })
+    expect(refusal).toMatchObject({ code: 'unavailable', message: expect.stringMatching(/no quorum.*n3/) as string })
+    expect(await cluster.propose('n1', 'after')).toMatchObject({ fate: 'answered' })
+    expect(await change('n1', { kind: 'remove', node: 'n3' })).toMatchObject({ epoch: 2 })
+  })
+
+  test('a removal does not wait for a member that is down if the others are a quorum', async () => {
+    cluster = await LogCluster.openFive()
+    await cluster.until(() => cluster.members.every((id) => cluster.node(id).log.status().state === 'serving'))
+    const leader = cluster.node('n1').log.status().leader!
+    const [down, removed] = cluster.members.filter((id) => id !== leader)
+    await cluster.crash(down!)
+    expect(await cluster.wait(cluster.node(leader).log.reconfigure({ kind: 'remove', node: removed! }), 900)).toMatchObject({ epoch: 4 })
+  })
+
   test('the last member cannot be removed, and a stranger cannot be replaced', async () => {
     await open()
     await expect(cluster.wait(cluster.node('n1').log.reconfigure({ kind: 'replace', node: 'n9' }))).rejects.toMatchObject({

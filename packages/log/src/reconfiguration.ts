@@ -87,6 +87,7 @@ export class Reconfiguration {
         return epochs.running.record.configuration
       }
       if (configuration.voters.every(({ node }) => node !== self)) throw removed(self)
+      if (change.kind === 'remove') await this.#requireQuorum(next, change.node)
       await this.#seal({ ...next, epoch: configuration.epoch + 1 }, change)
     }
   }
@@ -103,6 +104,27 @@ export class Reconfiguration {
     )
     const common = commonFormats([known, ...answers.map((answer) => decode(formatsShape, answer))])
     return isKnown(common, formats) ? undefined : { ...configuration, formats: common }
+  }
+
+  /**
+   * Resolves as soon as a majority of the remaining voters is known to be serving. Otherwise, the next epoch could
+   * decide nothing, not even a change that adds the removed node again.
+   */
+  async #requireQuorum({ voters }: Configuration, leaving: NodeId): Promise<void> {
+    const { self, exchange } = this.#options
+    const silent = new Set(voters.map(({ node }) => node))
+    const answers = [...silent].map(async (node) => {
+      // Only a node that is serving answers this question, so a node that has lost its vote does not count.
+      if (node !== self) await exchange.ask(node, 'formats', new Uint8Array(0), answerMs)
+      silent.delete(node)
+      if (silent.size * 2 >= voters.length) throw notDone()
+    })
+    await Promise.any(answers).catch(() => {
+      throw new LogError(
+        'unavailable',
+        `without ${leaving}, the cluster would have no quorum: first start, replace or remove the members that are not serving (${[...silent].join(', ')})`,
+      )
+    })
   }
 
   async #seal(next: Configuration, change: Change): Promise<void> {
