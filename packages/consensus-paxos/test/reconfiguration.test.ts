@@ -230,6 +230,19 @@ describe('changing the members', () => {
     expect(cluster.node('n4').log.configuration()).toMatchObject({ epoch: 2 })
   })
 
+  test('a member does not record an address for itself at which it does not listen', async () => {
+    await open()
+    await cluster.startEmpty('n4')
+    await change('n1', { kind: 'add', node: 'n4', address: 'n4', url: 'http://n4' })
+    for (const node of ['n2', 'n3']) await change('n1', { kind: 'remove', node })
+    await cluster.converge()
+    const moved = cluster.node('n4').log.reconfigure({ kind: 'add', node: 'n4', address: 'nowhere', url: 'http://n4' })
+    const refusal = await cluster.wait(moved).catch((error: unknown) => error)
+    await cluster.scheduler.run(10_000)
+    expect(cluster.node('n1').log.status()).toMatchObject({ state: 'serving', epoch: 4 })
+    expect(refusal).toMatchObject({ code: 'refused', message: expect.stringMatching(/send the request to another member/) as string })
+  })
+
   test('an address in the log that the transport refuses stops no node', async () => {
     await open()
     await cluster.startEmpty('n4')

@@ -23,6 +23,8 @@ interface ReconfigurationOptions extends Omit<ForcedEndOptions, 'provide'> {
   /** The formats that this build knows. */
   readonly known: Formats
   readonly isServing: () => boolean
+  /** The addresses in this node's config. */
+  readonly addresses?: ReadonlyMap<NodeId, string>
   readonly loadLoglet: (protocol: string, protocolOptions: string) => Promise<LogletFactory>
   /**
    * Connects to a node that is about to be added. Only the given address is tried. This verifies the address, which the
@@ -191,15 +193,23 @@ export class Reconfiguration {
 
   /** Asks the node to catch up as a learner, and resolves when it has applied nearly every slot. */
   async #admit(change: Extract<Change, { kind: 'add' | 'replace' }>, signal: AbortSignal | undefined): Promise<Voter> {
-    const { self, epochs, exchange, scheduler, connect, applied, hasEnded } = this.#options
+    const { self, epochs, exchange, scheduler, connect, addresses, applied, hasEnded } = this.#options
     const { node } = change
     const former = epochs.running.record.configuration.voters.find((voter) => voter.node === node)
     const place = change.kind === 'add' && { address: change.address, url: change.url }
     if (change.kind === 'add') connect(node, change.address)
     // The node to admit may be this node itself. Since this node is serving, it is already a voter, unless it has just
     // been removed.
-    if (node === self && former !== undefined) return { ...former, ...place }
-    if (node === self) throw removed(self)
+    if (node === self) {
+      if (former === undefined) throw removed(self)
+      // This node cannot try its own address, and a wrong one would cut it off from the other members.
+      if (place && place.address !== former.address && place.address !== addresses?.get(self))
+        throw new LogError(
+          'refused',
+          `${place.address} is not the address of ${self} in its own config: correct the address, or send the request to another member, which can try it`,
+        )
+      return { ...former, ...place }
+    }
     if (change.kind === 'replace' && former === undefined) throw new LogError('refused', `${node} is not a member: add it with its address`)
     const question = encode(configurationShape, epochs.chain.first.configuration)
     for (let said = `${node} has not answered yet`; ; await pause(scheduler, pauseMs * 2)) {
