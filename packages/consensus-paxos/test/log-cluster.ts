@@ -66,6 +66,8 @@ export class LogCluster {
   readonly writeMs = new Map<string, number>()
   /** How long each node takes to load a consensus package. Defaults to 0. */
   readonly loadMs = new Map<string, number>()
+  /** The nodes that cannot load any consensus package. */
+  readonly withoutPackages = new Set<string>()
   /** The highest version of a command that each node knows after its next start. Defaults to 1. */
   readonly commandVersions = new Map<string, number>()
   /** The addresses that the transports refuse. */
@@ -148,6 +150,7 @@ export class LogCluster {
       transport,
       loadLoglet: async (name, options) => {
         if (this.loadMs.has(id)) await pause(this.scheduler, this.loadMs.get(id)!)
+        if (this.withoutPackages.has(id)) throw new Error(`no package ${name}`)
         if (name === 'paxos') return Promise.resolve(hostProtocol(protocol({ mode: options })))
         // Any two members are a quorum. So with more than three members, there are quorums without a common member.
         if (name === 'trio')

@@ -164,6 +164,20 @@ describe('changing the members', () => {
     await cluster.until(() => cluster.node('n3').log.status().state === 'serving')
   })
 
+  test('a node that cannot load the consensus package is not added', async () => {
+    await open()
+    for (const node of ['n2', 'n3']) await change('n1', { kind: 'remove', node })
+    cluster.withoutPackages.add('n4')
+    await cluster.startEmpty('n4')
+    const add: Change = { kind: 'add', node: 'n4', address: 'n4', url: 'http://n4' }
+    const refusal = await cluster.wait(cluster.node('n1').log.reconfigure(add)).catch((error: unknown) => error)
+    await cluster.scheduler.run(10_000)
+    expect(cluster.node('n1').log.status()).toMatchObject({ state: 'serving', epoch: 3 })
+    expect(refusal).toMatchObject({ code: 'refused', message: 'n4 says: no package paxos' })
+    cluster.withoutPackages.clear()
+    expect(await change('n1', add)).toMatchObject({ epoch: 4 })
+  })
+
   test('all three members are replaced by others, one after another', async () => {
     await open()
     let sequence = 0

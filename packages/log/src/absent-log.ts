@@ -16,7 +16,7 @@ import { founderShape, foundTogether, planShape, requireSamePlan, type Founding 
 import { openLogPeers } from './log-peers.ts'
 import type { LogExchange } from './log-exchange.ts'
 import { LogError, type LogSpace, type LogStatus, type OrderedLog, type Outcome } from './ordered-log.ts'
-import { encodeJoined } from './reconfiguration.ts'
+import { answerPrepare, encodeJoined } from './reconfiguration.ts'
 import type { Slot } from './slot.ts'
 import { drawIncarnation } from './incarnation.ts'
 import type { CompleteOptions } from './virtual-log-options.ts'
@@ -51,6 +51,7 @@ export class AbsentLog<O> implements OrderedLog<O> {
     const incarnation = drawIncarnation(self, cluster, boot, nonce)
     const { exchange } = openLogPeers(this.#options, undefined, incarnation, boot)
     this.#exchange = exchange
+    answerPrepare(exchange, this.#options.loadLoglet)
     let joining: Promise<void> | undefined
     let joined: Bytes | undefined
     exchange.answer('join', async (_, question) => {

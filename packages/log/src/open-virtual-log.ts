@@ -10,7 +10,7 @@ import { StoreError, type LogStore, type Recovered } from './log-store.ts'
 import { chainKey, installAtNextStart, logValue } from './log-values.ts'
 import { machinePeers } from './machine-peers.ts'
 import type { OrderedLog } from './ordered-log.ts'
-import { answerJoin } from './reconfiguration.ts'
+import { answerJoin, answerPrepare } from './reconfiguration.ts'
 import { divergence } from './divergence.ts'
 import { RepairingLogStore } from './repair/repairing-log-store.ts'
 import { SlotSource } from './repair/slot-source.ts'
@@ -52,6 +52,7 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
   const diverged = await divergence(options.store, found, options.keepsHistory === true)
   const peers = openLogPeers(options, clusterIdentity(genesis.configuration), genesis.incarnation, boot)
   answerJoin(peers.exchange, genesis, knownFormats(machine), () => 0)
+  answerPrepare(peers.exchange, options.loadLoglet)
   // This node may need a snapshot, and only members of the cluster send snapshots. The nodes listed in the config may
   // all have left the cluster by now. So also connect to the members that are recorded in this node's store.
   connectNodes(options, peers.network, savedChain(found)?.current.configuration.voters ?? [])

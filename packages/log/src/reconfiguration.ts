@@ -49,11 +49,6 @@ export class Reconfiguration {
   constructor(options: ReconfigurationOptions) {
     this.#options = options
     this.#forcedEnd = new ForcedEnd({ ...options, provide: (next, to) => this.#provide(next, to) })
-    options.exchange.answer('prepare', async (_, body) => {
-      const { protocol, protocolOptions } = decode(configurationShape, body)
-      await options.loadLoglet(protocol, protocolOptions)
-      return new Uint8Array(0)
-    })
     // Answer only while this node is serving, because the answer allows the cluster to raise its formats, which cannot
     // be undone. Until the node is serving, an operator may still need to roll it back to the previous build.
     options.exchange.answer('formats', () => (options.isServing() ? encode(formatsShape, options.known) : undefined))
@@ -219,7 +214,12 @@ export class Reconfiguration {
         continue
       }
       try {
-        const learner = decode(joinedShape, await exchange.ask(node, 'join', question, answerMs))
+        const [joined] = await Promise.all([
+          exchange.ask(node, 'join', question, answerMs),
+          // A new member that cannot load the protocol would make the quorum larger without ever voting.
+          former === undefined && exchange.ask(node, 'prepare', encode(configurationShape, epochs.running.record.configuration), answerMs),
+        ])
+        const learner = decode(joinedShape, joined)
         const { formats = firstFormats } = epochs.running.record.configuration
         if (!isKnown(formats, learner.formats))
           throw new LogError(
@@ -315,5 +315,14 @@ export function answerJoin(exchange: LogExchange, { incarnation, configuration }
   exchange.answer('join', (_, question) => {
     if (!bytesEqual(question, founding)) throw new LogError('refused', 'its store is not empty, and belongs to another cluster')
     return encodeJoined({ incarnation, applied: applied(), formats })
+  })
+}
+
+/** Answers the question whether this node can load the protocol of a configuration. If it cannot, it refuses. */
+export function answerPrepare(exchange: LogExchange, loadLoglet: ReconfigurationOptions['loadLoglet']): void {
+  exchange.answer('prepare', async (_, body) => {
+    const { protocol, protocolOptions } = decode(configurationShape, body)
+    await loadLoglet(protocol, protocolOptions)
+    return new Uint8Array(0)
   })
 }
