@@ -231,6 +231,25 @@ describe('changing the members', () => {
     expect(await cluster.propose(one!, 'on')).toMatchObject({ fate: 'answered' })
   })
 
+  test('a node that never answered is no longer a peer after the last request to add it has ended', async () => {
+    await open()
+    const send = (): void => cluster.transports.get('n1')!.send('n44', new Uint8Array(1))
+    const mistyped: Change = { kind: 'add', node: 'n44', address: 'n4', url: 'http://n4' }
+    const requests = [new AbortController(), new AbortController()].map((stop) => ({
+      stop,
+      changed: cluster.node('n1').log.reconfigure(mistyped, { signal: stop.signal }),
+    }))
+    for (const { stop, changed } of requests) {
+      await cluster.scheduler.run(1500)
+      expect(send).not.toThrow()
+      stop.abort()
+      await expect(cluster.wait(changed)).rejects.toMatchObject({ code: 'unavailable' })
+    }
+    expect(send).toThrow(/has no address here/)
+    await cluster.scheduler.run(10_000)
+    expect(cluster.warnings).toEqual([])
+  })
+
   test('a member does not record an invalid address for itself', async () => {
     await open()
     await cluster.startEmpty('n4')

@@ -115,6 +115,11 @@ export class PeerNetwork {
     if (!this.#peers.has(node)) this.#add(node, undefined)
   }
 
+  /** Undoes `admit`. */
+  dismiss(node: NodeId): void {
+    this.#peers.delete(node)
+  }
+
   get peers(): readonly NodeId[] {
     return [...this.#peers.keys()]
   }

@@ -33,6 +33,8 @@ interface ReconfigurationOptions extends Omit<ForcedEndOptions, 'provide'> {
   readonly connect: (node: NodeId, address: string) => void
   /** Connects to every member at its known addresses. */
   readonly connectMembers: () => void
+  /** Undoes `connect` if the node has never answered, and is neither a member nor in the config. */
+  readonly disconnectStranger: (node: NodeId) => void
 }
 
 const pauseMs = 50
@@ -45,6 +47,8 @@ const nearSlots = 64
 export class Reconfiguration {
   readonly #options: ReconfigurationOptions
   readonly #forcedEnd: ForcedEnd
+  /** The nodes that are being admitted, once for each request. */
+  readonly #admitting: NodeId[] = []
 
   constructor(options: ReconfigurationOptions) {
     this.#options = options
@@ -68,12 +72,19 @@ export class Reconfiguration {
       if (this.#options.hasEnded()) throw notDone()
       const { configuration } = epochs.running.record
       if ((change.kind === 'add' || change.kind === 'replace') && !configuration.voters.some((voter) => isSame(voter, admitted))) {
-        admitted = await this.#admit(change, signal).catch((error: unknown) => {
+        this.#admitting.push(change.node)
+        try {
+          admitted = await this.#admit(change, signal)
+        } catch (error) {
           // If the node is already a member, `connect` may have replaced its correct address with a wrong one. Restore
           // the correct address.
           this.#options.connectMembers()
           throw error
-        })
+        } finally {
+          this.#admitting.splice(this.#admitting.indexOf(change.node), 1)
+          // A mistyped node would otherwise be dialled until a restart, and a transport may reserve its address for it.
+          if (!this.#admitting.includes(change.node)) this.#options.disconnectStranger(change.node)
+        }
         // In the meantime, another node may have changed the configuration, and may even have made a later incarnation
         // of the new member a voter. If so, start over with the current configuration.
         if (epochs.running.record.configuration !== configuration) continue

@@ -152,6 +152,12 @@ export class VirtualLog<O> implements OrderedLog<O> {
         network.admit(node)
       },
       connectMembers: () => this.#connect(this.#epochs.running.record.configuration.voters),
+      disconnectStranger: (node) => {
+        const isMember = this.configuration().voters.some((voter) => voter.node === node)
+        if (isMember || options.peers.includes(node) || network.latestOpening(node) !== undefined) return
+        network.dismiss(node)
+        options.transport.disconnect(node)
+      },
       applied: () => state.slot,
       hash: () => state.hash,
       read: (signal) => this.#reads.read(signal),
