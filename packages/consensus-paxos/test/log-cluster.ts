@@ -61,7 +61,7 @@ export class LogCluster {
   readonly members: string[] = ['n1', 'n2', 'n3']
   readonly scheduler = new VirtualScheduler()
   /** Network faults. The `kind` by which a fault selects frames is the frame's epoch. */
-  readonly faults = new Faults({ kindOf: (frame) => `${new DataView(frame.buffer, frame.byteOffset).getUint32(epochAt)}` })
+  readonly faults = new Faults({ kindOf: (frame) => `${epochOf(frame)}` })
   /** How long a write takes at each node. Defaults to one millisecond. */
   readonly writeMs = new Map<string, number>()
   /** How long each node takes to load a consensus package. Defaults to 0. */
@@ -327,6 +327,10 @@ export class LogCluster {
 
 export function command(body: string, version = 1): Envelope {
   return { version, principal: '', body: new TextEncoder().encode(body), blobs: [] }
+}
+
+export function epochOf(frame: Uint8Array): number {
+  return new DataView(frame.buffer, frame.byteOffset).getUint32(epochAt)
 }
 
 function incarnationOf(id: string): string {

@@ -2,8 +2,8 @@
  * Tests with a node whose store was set back, so that it has forgotten its promises. The node learns the log, and gets
  * its vote back under a new incarnation, which has promised nothing.
  */
-import { afterEach, expect, test } from 'vitest'
-import { LogCluster } from './log-cluster.ts'
+import { afterEach, expect, test, vi } from 'vitest'
+import { epochOf, LogCluster } from './log-cluster.ts'
 
 let cluster: LogCluster
 
@@ -144,4 +144,34 @@ test('a member of a copy that has continued separately gives none of its history
   await append('n1', 13, 14)
   await cluster.until(() => cluster.node('n2').list.length === 14)
   for (const id of ['n1', 'n2']) expect(cluster.node(id).list).toEqual(numbers(14))
+})
+
+test('after a member with a different history gets its own disk back, the histories are no longer compared every second', async () => {
+  cluster = await LogCluster.open()
+  await append('n1', 1, 2)
+  await cluster.converge()
+  const disks = cluster.members.map((id) => ({ log: cluster.disks(id).log.copy(), machine: structuredClone(cluster.disks(id).machine) }))
+  await append('n1', 3, 4)
+  await cluster.converge()
+  const copies = await LogCluster.of(disks)
+  for (let sequence = 1; sequence <= 5; sequence++) await copies.propose('n1', `other ${sequence}`)
+  await copies.converge()
+  await copies.close()
+  for (const id of cluster.members) await cluster.crash(id)
+  const shelf = new LogCluster()
+  shelf.takeDisks('n3', cluster)
+  cluster.takeDisks('n3', copies)
+  for (const id of ['n2', 'n3']) await cluster.wait(cluster.start(id))
+  await cluster.until(() => cluster.warnings.some((warning) => warning.includes('n2 ignores n3 until')))
+  // The mistake is corrected before n2 has found out which history is right.
+  await cluster.crash('n3')
+  cluster.takeDisks('n3', shelf)
+  await cluster.wait(cluster.start('n3'))
+  await cluster.scheduler.run(10_000)
+  await cluster.wait(cluster.start('n1'))
+  await cluster.until(() => cluster.members.every((id) => cluster.node(id).log.status().state === 'serving'))
+  await cluster.scheduler.run(10_000)
+  const send = vi.spyOn(cluster.transports.get('n2')!, 'send')
+  await cluster.scheduler.run(20_000)
+  expect(send.mock.calls.filter(([, frame]) => epochOf(frame) === 0).length).toBe(0)
 })
