@@ -9,6 +9,8 @@ test('options are checked, by name', () => {
   expect(() => protocol({ windowMax: 0 })).toThrow('raft option windowMax must be a whole number of at least 1, not 0')
   expect(() => protocol({ mode: 'multi' })).toThrow('raft has no option "mode"')
   expect(() => protocol({ electionTimeoutMs: 200 })).toThrow('at least three times heartbeatMs')
+  expect(() => protocol({ heartbeatMs: 1, electionTimeoutMs: 59 })).toThrow('electionTimeoutMs (59) must be at least 60')
+  expect(() => protocol({ heartbeatMs: 1, electionTimeoutMs: 60 })).not.toThrow()
   expect(() => protocol([])).toThrow(RangeError)
   expect(protocol(undefined).capabilities.leader).toBe(true)
 })

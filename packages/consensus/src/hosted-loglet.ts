@@ -20,6 +20,7 @@ import {
 } from '@synod/log'
 import type { Bytes, NodeId } from '@synod/codec'
 import { CatchUp } from './catch-up.ts'
+import { tickMs } from './core-parts/core-settings.ts'
 import { Delivery } from './delivery.ts'
 import { EntryExchange } from './entry-exchange.ts'
 import { LetterCodec } from './letter-codec.ts'
@@ -27,7 +28,6 @@ import { Outbox } from './outbox.ts'
 import { decodeBatch } from './message-batch.ts'
 import type { Effect, Input, Protocol, ProtocolDefinition, Token } from './protocol.ts'
 
-const tickMs = 20
 const stepDownMs = 1000
 const messageChannel = 1
 

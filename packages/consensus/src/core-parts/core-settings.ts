@@ -43,6 +43,9 @@ export interface SlotSettings extends CoreSettings {
   readonly repairsMax: number
 }
 
+/** The interval at which the runtime tells a core the time. No timer of a core can fire more often than this. */
+export const tickMs = 20
+
 export const coreDefaults: CoreSettings = {
   heartbeatMs: 100,
   electionTimeoutMs: 800,
@@ -77,6 +80,10 @@ export function numericOptions<O extends CoreSettings & { readonly [name in keyo
   if (electionTimeoutMs < heartbeatMs * 3)
     throw new RangeError(
       `${core} option electionTimeoutMs (${electionTimeoutMs}) must be at least three times heartbeatMs (${heartbeatMs})`,
+    )
+  if (electionTimeoutMs < tickMs * 3)
+    throw new RangeError(
+      `${core} option electionTimeoutMs (${electionTimeoutMs}) must be at least ${tickMs * 3}, because heartbeats are at least ${tickMs} ms apart`,
     )
   return settings
 }
