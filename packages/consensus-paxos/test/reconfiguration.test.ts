@@ -328,6 +328,17 @@ describe('changing the members', () => {
     expect(await change('n1', { kind: 'remove', node: 'n3' })).toMatchObject({ epoch: 2 })
   })
 
+  test('a removal needs no quorum of the remaining members if the protocol needs none', async () => {
+    await open()
+    await change('n1', { kind: 'switch', protocol: 'external', protocolOptions: 'multi', acceptDurability: 'external' })
+    await cluster.crash('n3')
+    void cluster
+      .node('n1')
+      .log.reconfigure({ kind: 'remove', node: 'n2' })
+      .catch(() => undefined)
+    await cluster.until(() => cluster.node('n1').log.status().epoch === 3)
+  })
+
   test('a removal does not wait for a member that is down if the others are a quorum', async () => {
     cluster = await LogCluster.openFive()
     await cluster.until(() => cluster.members.every((id) => cluster.node(id).log.status().state === 'serving'))

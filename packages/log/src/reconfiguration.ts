@@ -118,8 +118,11 @@ export class Reconfiguration {
    * Resolves as soon as a majority of the remaining voters is known to be serving. Otherwise, the next epoch could
    * decide nothing, not even a change that adds the removed node again.
    */
-  async #requireQuorum({ voters }: Configuration, leaving: NodeId): Promise<void> {
+  async #requireQuorum(next: Configuration, leaving: NodeId): Promise<void> {
+    // With external durability, a minority of the nodes can continue, and must be able to remove the others.
+    if ((await this.#load(next)).capabilities.durability === 'external') return
     const { self, exchange } = this.#options
+    const { voters } = next
     const silent = new Set(voters.map(({ node }) => node))
     const answers = [...silent].map(async (node) => {
       // Only a node that is serving answers this question, so a node that has lost its vote does not count.
