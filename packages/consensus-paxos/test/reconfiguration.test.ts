@@ -71,6 +71,14 @@ describe('switching the protocol', () => {
     expect(await change('n1', to('multi'))).toMatchObject({ epoch: 1 })
   })
 
+  test('is not confirmed by a member that has lost its store, because that member could not vote', async () => {
+    await open()
+    await cluster.wipe('n2')
+    await cluster.scheduler.run(5000)
+    cluster.loadMs.set('n3', 60_000)
+    await expect(cluster.wait(cluster.node('n1').log.reconfigure(to('basic')))).rejects.toThrow('too few have answered')
+  })
+
   test('to a package that does not exist is refused, and changes nothing', async () => {
     await open()
     await expect(cluster.wait(cluster.node('n1').log.reconfigure({ kind: 'switch', protocol: 'raft' }))).rejects.toMatchObject({

@@ -51,7 +51,7 @@ export class AbsentLog<O> implements OrderedLog<O> {
     const incarnation = drawIncarnation(self, cluster, boot, nonce)
     const { exchange } = openLogPeers(this.#options, undefined, incarnation, boot)
     this.#exchange = exchange
-    answerPrepare(exchange, this.#options.loadLoglet)
+    answerPrepare(exchange, this.#options.loadLoglet, self)
     let joining: Promise<void> | undefined
     let joined: Bytes | undefined
     exchange.answer('join', async (_, question) => {

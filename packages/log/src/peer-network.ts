@@ -97,6 +97,7 @@ const defaultAssemblyBytesMax = 128 * 1024 * 1024
 export class PeerNetwork {
   readonly #options: PeerNetworkOptions
   readonly #peers = new Map<NodeId, Peer>()
+  readonly #dismissed = new Set<NodeId>()
   readonly #listeners = new Map<number, Listener>()
   readonly #dropped = new Map<string, number>()
   #messages = 0
@@ -115,9 +116,10 @@ export class PeerNetwork {
     if (!this.#peers.has(node)) this.#add(node, undefined)
   }
 
-  /** Undoes `admit`. */
+  /** Undoes `admit`. Later messages to the node are dropped, because their sender may have listed the peers earlier. */
   dismiss(node: NodeId): void {
     this.#peers.delete(node)
+    this.#dismissed.add(node)
   }
 
   get peers(): readonly NodeId[] {
@@ -142,10 +144,11 @@ export class PeerNetwork {
 
   /**
    * Sends a message without waiting. It may be lost. If `body` is a list of byte arrays, they are concatenated. Throws
-   * a LogError if the node is not a peer.
+   * a LogError if the node has never been a peer.
    */
   send(to: NodeId, channel: number, body: Bytes | readonly Bytes[]): void {
     const peer = this.#peers.get(to)
+    if (peer === undefined && this.#dismissed.has(to)) return
     if (peer === undefined) throw new LogError('invalid_configuration', `${to} is not a peer of ${this.#options.self}`)
     const pieces = body instanceof Uint8Array ? [body] : body
     const length = pieces.reduce((sum, piece) => sum + piece.length, 0)

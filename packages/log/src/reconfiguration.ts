@@ -332,10 +332,15 @@ export function answerJoin(exchange: LogExchange, { incarnation, configuration }
   })
 }
 
-/** Answers the question whether this node can load the protocol of a configuration. If it cannot, it refuses. */
-export function answerPrepare(exchange: LogExchange, loadLoglet: ReconfigurationOptions['loadLoglet']): void {
+/**
+ * Answers the question whether this node can load the protocol of a configuration. If it cannot, it refuses. A node
+ * without a store passes its id as `empty`. It then answers only as a newcomer, because as a member it has no vote, and
+ * must not count towards the majority that confirms a switch.
+ */
+export function answerPrepare(exchange: LogExchange, loadLoglet: ReconfigurationOptions['loadLoglet'], empty?: NodeId): void {
   exchange.answer('prepare', async (_, body) => {
-    const { protocol, protocolOptions } = decode(configurationShape, body)
+    const { protocol, protocolOptions, voters } = decode(configurationShape, body)
+    if (voters.some(({ node }) => node === empty)) return undefined
     await loadLoglet(protocol, protocolOptions)
     return new Uint8Array(0)
   })

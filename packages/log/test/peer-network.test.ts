@@ -81,6 +81,18 @@ describe('frames between nodes', () => {
     ])
   })
 
+  it('are dropped without an error if their receiver was dismissed, because a sender may have listed it earlier', async () => {
+    const one = harness.open('n1')
+    harness.open('n2')
+    one.dismiss('n2')
+    one.send('n2', 1, text('lost'))
+    expect(one.peers).not.toContain('n2')
+    one.admit('n2')
+    one.send('n2', 1, text('hello'))
+    await harness.scheduler.run(100)
+    expect(harness.heard.map(({ body }) => body)).toEqual(['hello'])
+  })
+
   it('are split if they are too large, and joined in any order of the parts', async () => {
     harness.memory.faults.set({}, { delayMsMax: 50, duplicateRate: 0.5 })
     const one = harness.open('n1')

@@ -93,7 +93,7 @@ test('an event is appended exactly as it was typed, unless the stream is not as 
   expect(await answer.text()).toContain('"data":{"number":12345678901234567890}')
 
   await page.getByRole('button', { name: 'Append', exact: true }).click()
-  await page.getByText(/account-1.*noStream/).waitFor()
+  await page.getByText(/account-1.* was expected not to exist/).waitFor()
   await page.getByLabel('Data (JSON)').fill('{"number": ')
   await page.getByRole('button', { name: 'Append', exact: true }).click()
   await page.getByText('Data is not valid JSON').waitFor()
