@@ -101,11 +101,13 @@ class LinesRun {
     this.#stopWaiting()
   }
 
-  /** Returns the last position in the store. */
+  /**
+   * Returns the last position in the store, even if the event at that position is hidden. A query says how far it has
+   * searched, and it gets to the end at once if it asks for a reserved type that no event has.
+   */
   async #head(): Promise<bigint> {
     const { client, signal } = this.#run
-    for await (const { position } of client.readAll({ direction: 'backward', limit: 1, signal })) return position
-    return 0n
+    return (await client.query({ items: [{ types: ['$'] }] }, { signal })).position
   }
 
   /** Appends lines until the input ends, a line is bad, or the command is interrupted. */

@@ -177,6 +177,13 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
     expect(await appending.ended).toMatchObject({ code: 0, err: '' })
   })
 
+  test('lines that an earlier run has appended are already there, even if their stream was deleted since', async () => {
+    const append = (): Promise<SynodResult> => synod(['append', '--source', 'import'], '{"stream":"imported","type":"T","data":1}\n')
+    expect((await append()).out).toMatch(/^appended 1 event /)
+    await synod(['streams', 'delete', 'imported'])
+    expect((await append()).out).toMatch(/^appended 0 events .*; 1 was already there\n$/)
+  })
+
   test('a refused line ends append, even if its input stays open', { timeout: 20_000 }, async ({ onTestFinished }) => {
     const appending = started(['append'])
     onTestFinished(() => void appending.child.kill('SIGKILL'))
