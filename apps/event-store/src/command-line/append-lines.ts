@@ -5,7 +5,7 @@
  * nothing twice.
  */
 import { randomUUID } from 'node:crypto'
-import type { Appended } from '@synod/client'
+import { ForbiddenError, type Appended } from '@synod/client'
 import { exitCodes } from '../exit-codes.ts'
 import { AppendProgress } from './append-progress.ts'
 import { AppendReport } from './append-report.ts'
@@ -107,7 +107,13 @@ class LinesRun {
    */
   async #head(): Promise<bigint> {
     const { client, signal } = this.#run
-    return (await client.query({ items: [{ types: ['$'] }] }, { signal })).position
+    try {
+      return (await client.query({ items: [{ types: ['$'] }] }, { signal })).position
+    } catch (error) {
+      // The position only serves to count the lines that were already there, so a caller who may not read does without.
+      if (error instanceof ForbiddenError) return 0n
+      throw error
+    }
   }
 
   /** Appends lines until the input ends, a line is bad, or the command is interrupted. */

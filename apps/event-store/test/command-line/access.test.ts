@@ -13,9 +13,9 @@ const config = join(folder, 'node.json')
 const file = join(folder, 'access.json')
 
 /** Runs a command with these variables in its environment. */
-async function synod(given: readonly string[], environment: NodeJS.ProcessEnv = {}): Promise<SynodResult> {
+async function synod(given: readonly string[], environment: NodeJS.ProcessEnv = {}, input = ''): Promise<SynodResult> {
   const running = new SynodProcess(given, { SYNOD_TOKEN: '', ...environment })
-  running.child.stdin.end()
+  running.child.stdin.end(input)
   return running.ended
 }
 
@@ -26,6 +26,7 @@ function access(...given: readonly string[]): Promise<SynodResult> {
 let node: SoloNode
 let admin: string
 let orders: string
+let sensor: string
 beforeAll(async () => {
   const deployed = JSON.parse(readFileSync(join(import.meta.dirname, '../../../../deploy/config/node.json'), 'utf8')) as object
   writeFileSync(config, JSON.stringify({ ...deployed, id: 'n1', cluster: '5e'.repeat(16), access: undefined }))
@@ -37,6 +38,7 @@ beforeAll(async () => {
   expect(granted.out).toMatch(/^[\w-]{43}\n$/)
   admin = granted.out.trim()
   orders = (await access('grant', 'orders', '--read', 'order-', '--append', 'order-')).out.trim()
+  sensor = (await access('grant', 'sensor', '--append', 'reading-')).out.trim()
   node = await openSoloNode({ accessFile: file })
 })
 afterAll(async () => {
@@ -84,6 +86,14 @@ test('the token file may be a pipe, which can be read only once', () => {
   return expect(running).resolves.toMatchObject({ stderr: '' })
 })
 
+test('the right to append is enough to append JSON lines', async () => {
+  const asSensor = { SYNOD_TOKEN: sensor, SYNOD_NODES: node.url }
+  expect(await synod(['append'], asSensor, '{"stream":"reading-1","type":"Measured","data":19}\n')).toMatchObject({
+    code: 0,
+    out: expect.stringMatching(/^appended 1 event /),
+  })
+})
+
 test('the audit shows who asked for what', async () => {
   const asAdmin = { SYNOD_TOKEN: admin, SYNOD_NODES: node.url }
   await synod(['append', 'parcel-1', 'Sent'], asAdmin)
@@ -115,12 +125,13 @@ test('rights are added, tokens replaced and names removed, and everything else i
   expect(second.out.trim()).not.toBe(orders)
   expect((await access('list')).out).toBe(
     'admin  1 token  read [""]  append [""]  manage [""]  groups [""]  monitor true  operate true\n' +
-      'orders  1 token  read ["order-","invoice-"]  append ["order-"]  requestsPerSecond 500  monitor true\n',
+      'orders  1 token  read ["order-","invoice-"]  append ["order-"]  requestsPerSecond 500  monitor true\n' +
+      'sensor  1 token  append ["reading-"]\n',
   )
   expect(await access('revoke', 'orders')).toMatchObject({ code: 0 })
   expect(await access('token', 'orders')).toMatchObject({
     code: 1,
-    err: expect.stringContaining('has no name "orders", only admin: create it'),
+    err: expect.stringContaining('has no name "orders", only admin, sensor: create it'),
   })
 })
 
