@@ -54,7 +54,7 @@ class LinesRun {
       client: run.client,
       appendsMax: options.inFlight,
       signal: this.#cut.signal,
-      onAppended: (lines, answer) => this.#onAppended(lines, answer),
+      onAppended: (lines, answer, isRepeat) => this.#onAppended(lines, answer, isRepeat),
       onFailed: (lines, error, isInDoubt) => this.#onFailed(lines, error, isInDoubt),
     })
   }
@@ -156,9 +156,9 @@ class LinesRun {
     return 'stopped'
   }
 
-  #onAppended(lines: readonly EventLine[], { revision, position }: Appended): void {
+  #onAppended(lines: readonly EventLine[], { revision, position }: Appended, isRepeat: boolean): void {
     const numbers = lines.map(({ number }) => number)
-    const alreadyThere = this.#report?.onAppended(numbers, position)
+    const alreadyThere = this.#report?.onAppended(numbers, position, isRepeat)
     if (!this.#options.json) return
     const stream = lines[0]?.stream
     this.#print({ kind: 'appended', lines: numbers, stream, revision, position, alreadyThere })

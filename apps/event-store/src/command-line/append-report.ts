@@ -57,11 +57,11 @@ export class AppendReport {
     this.#done.add(line)
   }
 
-  /** Records that these lines are in the store. Returns true if an earlier run had already appended them. */
-  onAppended(lines: readonly number[], position: bigint): boolean {
+  /** Records that these lines are in the store. Returns true if they were there before they were sent. */
+  onAppended(lines: readonly number[], position: bigint, isRepeat: boolean): boolean {
     for (const line of lines) this.#done.add(line)
     if (position > this.#lastPosition) this.#lastPosition = position
-    const alreadyThere = position <= this.#options.head
+    const alreadyThere = isRepeat || position <= this.#options.head
     if (alreadyThere) this.#alreadyThere += lines.length
     else this.#appended += lines.length
     return alreadyThere

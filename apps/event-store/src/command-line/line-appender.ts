@@ -17,7 +17,8 @@ export interface LineAppenderOptions {
   readonly appendsMax: number
   /** Aborts the appends in flight. Their outcome is then unknown. */
   readonly signal: AbortSignal
-  readonly onAppended: (lines: readonly EventLine[], answer: Appended) => void
+  /** Called with lines that are in the store. If `isRepeat`, they were known to be there before they were sent. */
+  readonly onAppended: (lines: readonly EventLine[], answer: Appended, isRepeat: boolean) => void
   /** Called with lines whose append has failed. If `isInDoubt`, they may have been appended anyway. */
   readonly onFailed: (lines: readonly EventLine[], error: unknown, isInDoubt: boolean) => void
 }
@@ -46,6 +47,8 @@ export class LineAppender {
   #running = 0
   #linesHeld = 0
   #bytesHeld = 0
+  /** The highest position of all answers so far. */
+  #lastPosition = 0n
   #isStopped = false
   #onChange: (() => void)[] = []
 
@@ -125,6 +128,8 @@ export class LineAppender {
     const [first] = lines
     if (first === undefined) return true
     const { client, signal, onAppended, onFailed } = this.#options
+    // New events come after all events that were acknowledged before they were sent.
+    const before = this.#lastPosition
     let answer: Appended
     try {
       const events = lines.map(({ event }) => event)
@@ -136,7 +141,8 @@ export class LineAppender {
       onFailed(lines, error, isInDoubt)
       return true
     }
-    onAppended(lines, answer)
+    if (answer.position > this.#lastPosition) this.#lastPosition = answer.position
+    onAppended(lines, answer, answer.position <= before)
     return true
   }
 

@@ -184,6 +184,17 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
     expect((await append()).out).toMatch(/^appended 0 events .*; 1 was already there\n$/)
   })
 
+  test('a line is already there if an earlier line of its stream has the same id', async () => {
+    const id = '0b1c2f0e-6c3f-4a52-9a53-0d6b7d1f7a11'
+    const lines = [{ id, data: 1 }, { data: 2 }, { id, data: 3 }].map((line) => JSON.stringify({ stream: 'twice', type: 'T', ...line }))
+    const { out } = await synod(['append', '--json'], lines.join('\n'))
+    expect(jsonLines((await synod(['read', 'twice', '--json'])).out)).toMatchObject([{ data: 1 }, { data: 2 }])
+    expect(jsonLines(out).slice(-2)).toMatchObject([
+      { lines: [3], revision: 0, alreadyThere: true },
+      { appended: 2, alreadyThere: 1 },
+    ])
+  })
+
   test('a refused line ends append, even if its input stays open', { timeout: 20_000 }, async ({ onTestFinished }) => {
     const appending = started(['append'])
     onTestFinished(() => void appending.child.kill('SIGKILL'))
