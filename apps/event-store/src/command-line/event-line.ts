@@ -33,6 +33,7 @@ const lineShape = proposedEventShape.safeExtend({
   expected: expectedShape.nullish(),
   revision: ignored,
   position: ignored,
+  principal: ignored,
   recordedAt: ignored,
   forgotten: z.undefined('cannot be appended: the data of this event was forgotten, so leave out its line').optional(),
 })

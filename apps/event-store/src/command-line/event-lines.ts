@@ -21,9 +21,9 @@ export type TextEvent = RecordedEvent<TextEventType>
 /** Formats an event as one line of JSON. */
 export function eventJson(event: TextEvent): string {
   const { stream, revision, position, id, type, data, contentType, metadata = 'null', metadataContentType } = event
-  const { tags, subject, recordedAt } = event
+  const { tags, subject, principal, recordedAt } = event
   const head = JSON.stringify({ stream, revision: Number(revision), position: Number(position), id, type })
-  const tail = JSON.stringify({ tags, subject, recordedAt: recordedAt.toISOString() })
+  const tail = JSON.stringify({ tags, subject, principal, recordedAt: recordedAt.toISOString() })
   const dataJson = event.forgotten ? '"forgotten":true' : payloadJson('data', data, contentType)
   return `${head.slice(0, -1)},${dataJson},${payloadJson('metadata', metadata, metadataContentType)},${tail.slice(1)}`
 }

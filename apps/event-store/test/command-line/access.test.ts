@@ -94,6 +94,17 @@ test('the right to append is enough to append JSON lines', async () => {
   })
 })
 
+test('read prints who appended an event, as the HTTP API does, and append accepts that line', async () => {
+  const asAdmin = { SYNOD_TOKEN: admin, SYNOD_NODES: node.url }
+  await synod(['append', 'letter-1', 'Sent'], asAdmin)
+  const { out } = await synod(['read', 'letter-1', '--json'], asAdmin)
+  expect(jsonLines(out)).toMatchObject([{ principal: 'admin' }])
+  const page = await fetch(`${node.url}/streams/letter-1`, { headers: { authorization: `Bearer ${admin}` } })
+  expect(await page.text()).toBe(`{"events":[${out.trimEnd()}]}`)
+  expect(await synod(['append'], { ...asAdmin, SYNOD_TOKEN: orders }, out.replace('letter-1', 'order-2'))).toMatchObject({ code: 0 })
+  expect(jsonLines((await synod(['read', 'order-2', '--json'], asAdmin)).out)).toMatchObject([{ principal: 'orders' }])
+})
+
 test('the audit shows who asked for what', async () => {
   const asAdmin = { SYNOD_TOKEN: admin, SYNOD_NODES: node.url }
   await synod(['append', 'parcel-1', 'Sent'], asAdmin)
