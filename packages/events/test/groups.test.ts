@@ -130,6 +130,19 @@ describe('a group', () => {
     await second.end()
   })
 
+  test('does not count hidden events as replayed', async () => {
+    const { store } = await open({ partitions: 1 })
+    await append(store, 'gone', 'lost', 'stays')
+    const reader = new Reader(store)
+    for (const { position } of await reader.events(3)) reader.consumer.reject(reader.generation, position, 'park')
+    await expect.poll(() => store.groups.get('g')).toMatchObject({ parked: 3 })
+    await reader.end()
+    for (const stream of ['gone', 'lost']) await store.retention.delete(stream, {})
+    expect(await store.groups.get('g')).toMatchObject({ parked: 1 })
+    expect(await store.groups.replay('g', { positions: [1] })).toEqual({ replayed: 0 })
+    expect(await store.groups.replay('g', {})).toEqual({ replayed: 1 })
+  })
+
   test('is created, described, listed, changed and deleted', async () => {
     const { store } = await openNode()
     await append(store, 'a', 'a')

@@ -5,7 +5,7 @@
 import type { Scheduler } from '@synod/scheduler'
 import { checkInteger, checkPrincipal, checkReadLimit, checkText, invalid } from '../check-arguments.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
-import type { Consistency } from '../event-store.ts'
+import type { Consistency, EventPlace } from '../event-store.ts'
 import { EventStoreError } from '../event-store-error.ts'
 import { linearize } from '../read/linearize.ts'
 import { shuttingDown } from '../append/store-proposing.ts'
@@ -148,8 +148,14 @@ export class StoreGroups implements ConsumerGroups {
         throw invalid(`positions must be a list of up to ${groupFormat.parkedMax} positions`)
       for (const position of positions as readonly number[]) checkInteger('a position', position)
     }
+    const view = this.#index.groups.get(group)
+    const wanted = positions && new Set(positions)
+    const parked = view === undefined ? [] : [...parkedPlaces(view)].filter(({ position }) => wanted?.has(position) ?? true)
     const verdict = found(group, await this.#propose({ kind: 'replay', group, ...(positions !== undefined && { positions }) }, principal))
-    return { replayed: verdict.result === 'done' ? verdict.count : 0 }
+    if (verdict.result !== 'done') return { replayed: 0 }
+    // The verdict also counts hidden events, which are not delivered again. Another command may have removed some of
+    // them from the parked events in the meantime, so the difference can be negative.
+    return { replayed: Math.max(0, verdict.count - (await this.#hidden(parked)).length) }
   }
 
   consume(group: string, options: ConsumeOptions): GroupConsumer {
@@ -278,9 +284,7 @@ export class StoreGroups implements ConsumerGroups {
   }
 
   async #status(view: GroupView): Promise<GroupStatus> {
-    const hidden = await this.#pages.hidden(parkedPlaces(view)).catch((error: unknown) => {
-      throw readFailure(error)
-    })
+    const hidden = await this.#hidden(parkedPlaces(view))
     const at = {
       hidden: new Set(hidden),
       head: this.#options.machine.position(),
@@ -290,6 +294,12 @@ export class StoreGroups implements ConsumerGroups {
       stillMs,
     }
     return groupStatus(view, this.#dispatchers.get(view.name), at)
+  }
+
+  #hidden(places: Iterable<EventPlace>): Promise<readonly number[]> {
+    return this.#pages.hidden(places).catch((error: unknown) => {
+      throw readFailure(error)
+    })
   }
 
   #view(group: string): GroupView {
