@@ -53,7 +53,8 @@ export interface DecideOptions {
   /**
    * A UUID that identifies the decision, for example from the request that led to it. If the decision was already made,
    * its events are returned and `decide` is not called. If the decision is based on a query, at least one of its events
-   * has to match the query, and a repeated call returns only the matching events.
+   * has to match the query, and a repeated call returns only the matching events. If all its events have been hidden,
+   * the decision is made again.
    */
   readonly id?: string
   /**
