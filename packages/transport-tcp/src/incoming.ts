@@ -44,6 +44,8 @@ export class Incoming {
       credentials: options.credentials,
       onEntered: (socket, doubt) => this.#receive(socket, doubt),
       onRefused: (why) => {
+        // `close` cuts off the handshakes that are in progress, which is not the fault of the other side.
+        if (!this.#server.listening) return
         options.counters.strangersMalformed++
         options.warn(`${options.self} refused a connection ${why}`)
       },

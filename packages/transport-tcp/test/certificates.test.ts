@@ -3,6 +3,7 @@
 import dns from 'node:dns'
 import { once } from 'node:events'
 import { connect } from 'node:net'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { connect as connectTls } from 'node:tls'
 import { TestCertificates } from '@synod/certificates/testing'
 import type { Credentials, Transport } from '@synod/transport'
@@ -107,6 +108,18 @@ test('a node whose address leads to another one reports the name in the certific
   const n1 = await nodes.open('n1', { addresses, credentials: own('n1') })
   const found = /^its certificate names synod:.*n2 instead of synod:.*n3. Correct the address of n3/
   await vi.waitFor(() => expect(n1.refusals?.().get('n3')).toMatch(found), 5000)
+})
+
+test('a node that closes during a handshake does not blame the other side', async () => {
+  const n2 = await open('n2', own('n2'))
+  // These are the first bytes of a TLS handshake.
+  const socket = connect(nodes.portOf('n2'), '127.0.0.1').on('error', () => {})
+  socket.resume().write(Uint8Array.of(22, 3, 1, 0, 100))
+  await counted(n2, { accepted: 1 })
+  await echoed(await open('n1', own('n1')), 'n2')
+  await Promise.all([n2.close(), new Promise((resolve) => socket.once('close', resolve))])
+  await sleep(50)
+  expect(warned.filter((warning) => warning.startsWith('n2'))).toEqual([])
 })
 
 test('the certificate of a peer that is down is not blamed, even if its host name has several addresses', async () => {

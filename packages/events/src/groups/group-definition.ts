@@ -25,8 +25,8 @@ export function definitionParts(definition: GroupDefinition): DefinitionParts {
 }
 
 /**
- * Normalises a filter, so that equivalent filters have the same JSON. Puts the fields into a fixed order, and leaves
- * out empty lists, which do not restrict the filter.
+ * Normalises a filter, so that its JSON can be compared. Puts the fields into a fixed order, and leaves out empty
+ * lists, which do not restrict the filter. Lists are not sorted, so a list in another order is another filter.
  */
 function plain({ items = [], prefixes = [], categories = [] }: EventFilter): EventFilter {
   const fields: Required<EventFilter> = {
