@@ -97,6 +97,13 @@ function isSettlement({ body }: Envelope): boolean {
 }
 
 describe('a group', () => {
+  test('is reported as created, even if it is deleted directly afterwards', async () => {
+    const { store } = await openNode()
+    const [status] = await Promise.all([store.groups.put('g', { partitions: 2 }), store.groups.delete('g')])
+    expect(status).toMatchObject({ group: 'g', definition: { partitions: 2 } })
+    expect(await store.groups.list()).toEqual([])
+  })
+
   test('counts a position that is acknowledged twice only once', async () => {
     const { store } = await open({ partitions: 1 })
     await append(store, 'a')

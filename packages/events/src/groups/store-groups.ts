@@ -100,7 +100,10 @@ export class StoreGroups implements ConsumerGroups {
     // It is safe to check the start position before proposing: the log only grows, so a position that exists now will
     // still exist when the group is created.
     if (typeof from === 'number') await this.#requirePosition(from - 1)
-    const verdict = await this.#propose({ kind: 'put', group, definition: checked }, principal)
+    // The group may be deleted before the verdict arrives, so its state is looked up while commands are applied.
+    let view: GroupView | undefined
+    const stopListening = this.#index.groups.listen(() => (view = this.#index.groups.get(group) ?? view))
+    const verdict = await this.#propose({ kind: 'put', group, definition: checked }, principal).finally(stopListening)
     if (verdict.result === 'exists')
       throw new EventStoreError(
         'group_exists',
@@ -108,7 +111,7 @@ export class StoreGroups implements ConsumerGroups {
       )
     if (verdict.result === 'full')
       throw new EventStoreError('busy', `there are ${groupFormat.groupsMax} groups, which is the limit: delete some`)
-    return this.#status(this.#view(group))
+    return this.#status(view ?? this.#view(group))
   }
 
   async delete(group: string, { principal }: Pick<ChangeOptions, 'principal'> = {}): Promise<void> {
