@@ -9,12 +9,13 @@ import { expect, test } from 'vitest'
 import type { Cell } from '@synod/events'
 import type { CommandAt, Envelope } from '@synod/log'
 import { definitionParts } from '../src/groups/group-definition.ts'
+import { groupFormat } from '../src/groups/group-format.ts'
 import { GroupPart } from '../src/groups/group-part.ts'
 import type { Failure, GroupCommand, PartitionReport } from '../src/groups/group-command.ts'
 import type { GroupVerdict } from '../src/groups/group-command.ts'
 import type { GroupView } from '../src/groups/group-state.ts'
 import type { EventPlace } from '../src/event-store.ts'
-import type { PartitionView } from '../src/groups/partition-state.ts'
+import { PartitionState, type PartitionView } from '../src/groups/partition-state.ts'
 
 const partitions = 5
 const events = 40
@@ -332,4 +333,27 @@ test('groups say what the model says, through every command, repetition, flush a
     }),
     { numRuns: 120 },
   )
+})
+
+test('a partition accepts repeated failures and those of replayed events, but only a limited number of others', () => {
+  const room = groupFormat.settledAboveMax
+  const state = new PartitionState(0)
+  /** Reports a failure for each event of the nth run of `room` events. */
+  const fail = (run: number, attempt: number, parks = false): boolean => {
+    const positions = Array.from({ length: room }, (_, at) => run * room + at + 1)
+    const failures = positions.map((position) => ({ ...placeOf(position), attempt, key: keyOf(position), parks, reason: 'r' }))
+    const report = { number: 1, partition: 0, through: parks ? positions.at(-1)! : 0, settled: [], failures }
+    return state.settle(report, { generation: 1, attemptsMax: 10, hasRoom: () => true })
+  }
+  const replay = (run: number): void => {
+    for (let at = 1; at <= room; at++) state.reopen(run * room + at, 2)
+  }
+  expect([fail(0, 1, true), fail(1, 1, true), fail(2, 1)]).toEqual([true, true, true])
+  // A node reads replayed events first, so the events that have failed before do not take up its room.
+  replay(1)
+  expect([fail(1, 1), fail(1, 2)]).toEqual([true, true])
+  replay(0)
+  expect([fail(0, 1), fail(0, 2)]).toEqual([true, true])
+  // No correct node gets this far ahead of the open events.
+  expect([fail(3, 1), fail(4, 1)]).toEqual([true, false])
 })

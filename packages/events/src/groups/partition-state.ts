@@ -96,8 +96,11 @@ export class PartitionState implements PartitionView {
     const room = groupFormat.settledAboveMax
     let added = 0
     for (const position of settled) if (position > Math.max(through, this.settled) && !this.above.has(position)) added++
-    for (const { position } of failures) if (this.isOpen(position)) added++
-    if (this.above.size + added > room || this.attempts.size + failures.length > 2 * room) return false
+    const failed = failures.filter(({ position }) => this.isOpen(position))
+    const firstFailures = failed.filter(({ position }) => !this.attempts.has(position)).length
+    if (this.above.size + added + failed.length > room) return false
+    // Every replayed event may have failed too. Their number is limited by `parkedMax`.
+    if (this.attempts.size + firstFailures > 2 * room + this.reopened.size) return false
     for (const position of settled) this.#settle(position)
     for (const failure of failures) this.#fail(failure, rules)
     this.#raise(through)
