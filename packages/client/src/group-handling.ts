@@ -21,7 +21,10 @@ import type { WaitingDelivery } from './group-membership.ts'
 
 type Handler = (event: RecordedEvent, delivery: GroupDelivery) => Promise<Rejection | void> | Rejection | void
 
-/** The maximum number of events that are taken from the group but not handled yet. */
+/**
+ * The maximum number of events that are taken from the group but not handled yet. Delayed retries do not count, because
+ * they would hold up other keys. The node limits their number.
+ */
 const inHandMax = 256
 /**
  * The maximum number of positions in `#unsettled`. A position is removed when its event is redelivered to this
@@ -44,8 +47,8 @@ export class GroupHandling {
   /** Partitions whose first event is being handled. */
   readonly #running = new Set<number>()
   #inHand = 0
-  /** The retry timers of failed events that are waiting for their next attempt. */
-  readonly #delays = new Set<ReturnType<typeof setTimeout>>()
+  /** The retry timers of failed events that are waiting for their next attempt, by position. */
+  readonly #delays = new Map<bigint, ReturnType<typeof setTimeout>>()
   /** Positions of events that were handled but whose acknowledgement had no effect. */
   readonly #unsettled = new Set<bigint>()
   #end: { readonly error: unknown } | undefined
@@ -103,7 +106,7 @@ export class GroupHandling {
   #stop(error: unknown): void {
     this.#end ??= { error }
     this.#ready.length = 0
-    for (const timer of this.#delays) clearTimeout(timer)
+    for (const timer of this.#delays.values()) clearTimeout(timer)
     this.#ended.resolve()
     this.#progressed()
   }
@@ -120,21 +123,26 @@ export class GroupHandling {
       if (this.#running.has(partition)) void waiting.begin()
       return
     }
-    this.#inHand++
-    if (queue !== undefined && isAgain) return void queue.splice(1, 0, waiting)
+    if (queue !== undefined && isAgain) {
+      this.#inHand++
+      return void queue.splice(1, 0, waiting)
+    }
     const delay = waiting.delivery.attempt > 1 ? (this.#retryDelay?.(waiting.delivery.attempt - 1) ?? 0) : 0
     if (delay <= 0) return this.#enqueue(waiting)
+    // The event may still be waiting as part of an earlier generation.
+    clearTimeout(this.#delays.get(event.position))
     const timer = setTimeout(
       () => {
-        this.#delays.delete(timer)
+        this.#delays.delete(event.position)
         this.#enqueue(waiting)
       },
       Math.min(delay, delayMsMax),
     )
-    this.#delays.add(timer)
+    this.#delays.set(event.position, timer)
   }
 
   #enqueue(waiting: WaitingDelivery): void {
+    this.#inHand++
     const { partition } = waiting.delivery
     const queue = this.#queues.get(partition)
     if (queue !== undefined) return void queue.push(waiting)

@@ -575,6 +575,24 @@ describe('handling', { concurrent: true }, () => {
     await expect(handled).rejects.toThrow('enough')
   })
 
+  it('goes on handling events, however many delayed retries earlier generations have left behind', async ({ world }) => {
+    const nodes = await world.nodes(1)
+    const dispatcher = new Dispatcher(nodes[0])
+    const client = world.client(nodes)
+    const ending = new AbortController()
+    const handled = client.groups.handle('g', () => undefined, { retryDelay: () => 600_000, signal: ending.signal })
+    const failed = Array.from({ length: 100 }, (_, at) => at + 1)
+    for (const generation of [1, 2, 3]) {
+      await dispatcher.assign(generation)
+      dispatcher.deliver(generation, failed, () => 0, 2)
+      dispatcher.deliver(generation, [100 + generation])
+      await until(() => expect(dispatcher.acknowledged).toContain(100 + generation))
+    }
+    expect(dispatcher.begun).toEqual([101, 102, 103])
+    ending.abort(new Error('enough'))
+    await expect(handled).rejects.toThrow('enough')
+  })
+
   it('handles an event only once if it is delivered again in a new generation while its handler is running', async ({ world }) => {
     const nodes = await world.nodes(1)
     const dispatcher = new Dispatcher(nodes[0])

@@ -104,6 +104,22 @@ describe('a group', () => {
     expect(await store.groups.list()).toEqual([])
   })
 
+  test('gives a new consumer other events while it delays the retries that it has taken over', async () => {
+    const { store } = await open({ partitions: 1 })
+    await append(store, ...'abcdefgh'.split(''))
+    const first = new Reader(store)
+    await first.events(8)
+    await first.end()
+    await expect.poll(async () => (await store.groups.get('g')).consumers).toEqual([])
+    await append(store, ...'ijklmnopqrst'.split(''))
+    const second = new Reader(store, { room: () => 1_000_000 })
+    await second.assigned(1)
+    const message = await second.next()
+    const attempts = message?.kind === 'events' ? message.events.map(({ attempt }) => attempt) : []
+    expect(attempts.join('')).toBe('2'.repeat(8) + '1'.repeat(8))
+    await second.end()
+  })
+
   test('counts a position that is acknowledged twice only once', async () => {
     const { store } = await open({ partitions: 1 })
     await append(store, 'a')

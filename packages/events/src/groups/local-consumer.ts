@@ -12,6 +12,8 @@ import type { PartitionFeed } from './partition-feed.ts'
 export interface DeliveredEvent {
   readonly feed: PartitionFeed
   readonly at: number
+  /** True if an earlier attempt has failed. */
+  readonly isRetry: boolean
   /** When the event's handler started. Undefined while the event is still waiting in the consumer's process. */
   begunAt: number | undefined
 }
@@ -112,8 +114,16 @@ export class LocalConsumer {
     this.#wake?.()
   }
 
+  /**
+   * True if the consumer may get another event. A consumer may delay a retry for minutes, so retries that have not
+   * begun only count towards the window's maximum. Otherwise a few of them would hold up all other keys.
+   */
   get hasWindow(): boolean {
-    return this.inFlight.size < Math.floor(this.window)
+    const { size } = this.inFlight
+    const window = Math.floor(this.window)
+    if (size < window) return true
+    if (size >= this.#windowMax) return false
+    return [...this.inFlight.values()].filter(({ isRetry, begunAt }) => !isRetry || begunAt !== undefined).length < window
   }
 
   /** Called when the handlers of these events have begun. */

@@ -76,7 +76,7 @@ export class LocalGroup implements FeedSet {
         bytes += event.record.length
         if (!consumer.hasWindow || (events.length > 0 && bytes > bytesMax)) return events
         feed.deliver(next)
-        consumer.inFlight.set(event.position, { feed, at: now, begunAt: undefined })
+        consumer.inFlight.set(event.position, { feed, at: now, isRetry: attempts > 0, begunAt: undefined })
         events.push({ ...event, partition: feed.partition, attempt: attempts + 1 })
       }
     }
