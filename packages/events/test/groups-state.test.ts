@@ -8,13 +8,14 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Cell } from '@synod/events'
 import type { CommandAt, Envelope } from '@synod/log'
-import { definitionParts } from '../src/groups/group-definition.ts'
+import { definitionParts, wholeDefinition } from '../src/groups/group-definition.ts'
 import { groupFormat } from '../src/groups/group-format.ts'
 import { GroupPart } from '../src/groups/group-part.ts'
 import type { Failure, GroupCommand, PartitionReport } from '../src/groups/group-command.ts'
 import type { GroupVerdict } from '../src/groups/group-command.ts'
 import type { GroupView } from '../src/groups/group-state.ts'
-import type { EventPlace } from '../src/event-store.ts'
+import { PartitionFeed } from '../src/groups/partition-feed.ts'
+import type { EventPlace, RecordedEvent } from '../src/event-store.ts'
 import { PartitionState, type PartitionView } from '../src/groups/partition-state.ts'
 
 const partitions = 5
@@ -356,4 +357,22 @@ test('a partition accepts repeated failures and those of replayed events, but on
   expect([fail(0, 1), fail(0, 2)]).toEqual([true, true])
   // No correct node gets this far ahead of the open events.
   expect([fail(3, 1), fail(4, 1)]).toEqual([true, false])
+})
+
+test('the events of a key are parked in order, even if the first one is rejected again while it is being parked', () => {
+  const state = new PartitionState(0)
+  const feed = new PartitionFeed({ partition: 0, number: 1, group: { partition: () => state, definition: wholeDefinition(definition) } })
+  const read = (position: number): void => feed.take({ ...placeOf(position), record: new Uint8Array(1) } as RecordedEvent, 'key')
+  const report = (): boolean => state.settle(feed.begin(), { generation: 1, attemptsMax: 1, hasRoom: () => state.setAside < 2 })
+  read(1)
+  read(2)
+  feed.deliver(feed.peek()!)
+  feed.reject(1, false, 'late')
+  report()
+  feed.reject(1, true, 'broken')
+  const settled = feed.applied()
+  read(3)
+  report()
+  expect([...state.parked.keys()]).toEqual([1, 2])
+  expect(settled).toEqual([1])
 })

@@ -274,14 +274,19 @@ export class PartitionFeed {
     if (failures.size > 0) this.#readParkedKeys()
     for (const failure of failures.values()) {
       const held = this.#held.get(failure.position)
-      // Skip the event if it was acknowledged, or rejected again, while the report was in flight.
-      if (held === undefined || this.#pending.failures.has(failure.position)) continue
+      // Skip the event if it was acknowledged while the report was in flight.
+      if (held === undefined) continue
       if (!this.view.isOpen(failure.position)) {
+        // The event is parked, so a further rejection changes nothing. Its followers must be parked now, before any
+        // event that is read later.
+        this.#pending.failures.delete(failure.position)
         if (held.isRejected) settled.push(failure.position)
         this.#drop(held)
         this.#parkFollowers(held.key)
         continue
       }
+      // Skip the event if it was rejected again while the report was in flight.
+      if (this.#pending.failures.has(failure.position)) continue
       // `attemptsMax` may have been lowered since the report was applied. A replayed event never has to wait for room.
       const isDue = failure.parks || failure.attempt >= this.#group.definition.attemptsMax
       if (isDue && held.reopened === undefined) this.#stopped.set(failure.position, failure)
