@@ -473,6 +473,16 @@ async function backupFolder(): Promise<BackupFolder> {
   return new BackupFolder(path)
 }
 
+it('a backup removes all unreadable pages before it fetches one, because the node may have dropped its snapshot', async () => {
+  const ask = asking(sourceOf(await sender(new Sequencer())), true)
+  const folder = await backupFolder()
+  const { pages, bytes } = await takeBackup({ folder, node: 'n1', ask })
+  const read = vi.spyOn(folder, 'page').mockRejectedValue(Object.assign(new Error('bad sector'), { code: 'EIO' }))
+  const add = vi.spyOn(folder, 'addPage')
+  expect(await takeBackup({ folder, node: 'n1', ask })).toMatchObject({ pagesStored: pages, bytes })
+  expect(read.mock.invocationCallOrder.at(-1)).toBeLessThan(add.mock.invocationCallOrder[0]!)
+})
+
 it('a backup replaces a page that was damaged in the folder, which also mends the earlier backups', async () => {
   const ask = asking(sourceOf(await sender(new Sequencer())), true)
   const folder = await backupFolder()

@@ -71,13 +71,13 @@ export class BackupFolder {
     return bytes
   }
 
-  /** Reads a page, and deletes its file if the content has changed. Returns true in that case. */
+  /** Reads a page. If its content has changed, or the disk cannot read it, deletes its file and returns true. */
   async removeIfDamaged(digest: PageDigest): Promise<boolean> {
     try {
       await this.page(digest)
       return false
     } catch (error) {
-      if (!(error instanceof SnapshotError)) throw error
+      if (!(error instanceof SnapshotError) && (error as NodeJS.ErrnoException).code !== 'EIO') throw error
       await rm(this.#pathOf(digest), { force: true })
       return true
     }

@@ -98,8 +98,13 @@ async function take(peer: PeerSnapshot, options: TakeBackupOptions): Promise<Tak
     else await store(page, true)
   }
   // A damaged page would make every later backup unusable. The pages are checked last, because that may take so long
-  // that the node drops its snapshot. In that case, the next attempt fetches the page that was removed.
-  for (const page of found) await store(page, (await folder.removeIfDamaged?.(page.digest)) === true)
+  // that the node drops its snapshot. In that case, the next attempt fetches the pages that were removed.
+  const damaged: WantedPage[] = []
+  for (const page of found) {
+    if ((await folder.removeIfDamaged?.(page.digest)) === true) damaged.push(page)
+    else await store(page, false)
+  }
+  for (const page of damaged) await store(page, true)
   return { ...progress, manifest, backup: await folder.add(encodeManifest(manifest), node, takenAt) }
 }
 
