@@ -99,6 +99,16 @@ test('if unread answers take too much memory, the connection with the oldest one
   expect(accepted.map(({ destroyed }) => destroyed)).toEqual([false, true, false, false])
 })
 
+test('requests for the files of the console, which need no token, cannot cut off the answers of others', async () => {
+  await serveLargePages({ sendBytesMax: 1.1 * pageBytes, subscriberStallMillisecondsMax: 3_600_000 })
+  const path = await scriptOf(served)
+  const page = await fetch(`${served.url}/events`)
+  const socket = await open()
+  socket.write(requestOf(path).repeat(60))
+  await once(socket, 'readable')
+  expect((await page.arrayBuffer()).byteLength).toBeGreaterThan(pageBytes)
+})
+
 test('an answer that is larger than the limit for unread answers is still sent', async () => {
   await serveLargePages({ sendBytesMax: 1024 })
   expect((await ask(`${served.url}/events`)).body.events).toHaveLength(32)

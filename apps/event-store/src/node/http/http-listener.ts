@@ -198,8 +198,9 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     if (request.routeOptions.schema?.right === 'operate') audit?.operated(askedBy(request))
     done()
   })
-  app.addHook('onSend', (_request, reply, payload: string | Buffer | undefined, done) => {
-    answers.add(reply.raw, payload?.length ?? 0)
+  app.addHook('onSend', (request, reply, payload: string | Buffer | undefined, done) => {
+    // Open routes answer with small or cached bodies. If those counted, anybody could cut off the answers of others.
+    answers.add(reply.raw, request.routeOptions.schema?.isOpen === true ? 0 : (payload?.length ?? 0))
     // If the client has gone, fastify would report a stream as a failed request.
     if (payload === undefined || payload.length <= pieceBytes || reply.raw.destroyed) return done()
     const bytes = typeof payload === 'string' ? Buffer.from(payload) : payload

@@ -89,7 +89,7 @@ const operatingServers = [
 export function openapiRoute(app: App): void {
   const routes: RouteOptions[] = []
   app.addHook('onRoute', (route) => void routes.push(route))
-  let text: string | undefined
+  let bytes: Buffer | undefined
   app.get(
     '/openapi.json',
     {
@@ -101,7 +101,7 @@ export function openapiRoute(app: App): void {
         refusals: [400],
       },
     },
-    (_request, reply) => reply.type('application/json; charset=utf-8').send((text ??= documentOf(routes))),
+    (_request, reply) => reply.type('application/json; charset=utf-8').send((bytes ??= Buffer.from(documentOf(routes)))),
   )
 }
 
