@@ -121,7 +121,7 @@ test('a running reactor does not append a follow-up whose subject was forgotten'
   /** Returns when the reactor has read all follow-ups that were scheduled so far, and appended those that are due. */
   const visit = async (stream: string): Promise<void> => {
     await client.append(stream, { type: 'CustomerForgotten', data: {} })
-    await vi.waitUntil(async () => (await client.streamMetadata(`after-${stream}`)).state === 'open', { timeout: 4000 })
+    await expect.poll(() => client.streamMetadata(`after-${stream}`)).toMatchObject({ state: 'open' })
   }
   vi.useFakeTimers({ toFake: ['Date'] })
   try {
