@@ -7,7 +7,7 @@ export function authorityName(cluster: string): string {
 }
 
 export function clientName(cluster: string, client: string): string {
-  // Node.js puts a name with an apostrophe in quotes, where `clientIn` would not find it.
+  // Node.js puts quotes around a name that contains an apostrophe, and `clientIn` would then not find the name.
   return `${authorityName(cluster)}/client/${encodeURIComponent(client).replaceAll("'", '%27')}`
 }
 

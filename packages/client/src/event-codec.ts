@@ -82,7 +82,8 @@ export class EventCodec {
     const records = [...events].map((event, index) => toRecord(event, index, metadata))
     if (this.#schemas === undefined) return records
     const checks = checkAll(events, ({ type, data }, index) => {
-      // The schema gets what a reader will get. Otherwise it could accept a Date, and refuse its text at every read.
+      // The schema checks the data as a reader will get it. Otherwise it could accept a Date now, and then refuse the
+      // stored string at every read.
       const read = data instanceof Uint8Array || isPlainJson(data) ? data : this.#parseJson(JSON.stringify(data))
       return this.#check(`event ${index}`, type as string, read, undefined)
     })

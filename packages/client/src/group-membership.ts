@@ -60,7 +60,7 @@ export interface WaitingDelivery {
 const leaveTicksMax = 2000 / tickMilliseconds
 /** The maximum number of positions in one acknowledge message. If there are more, they are sent in several messages. */
 const acknowledgedAtOnceMax = 4096
-/** A longer reason of a rejection is cut off, so that it always fits into a message. Nodes keep even less of it. */
+/** The reason for a rejection is cut to this length, so that it always fits into a message. Nodes keep even less. */
 const reasonLengthMax = 1024
 
 export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {

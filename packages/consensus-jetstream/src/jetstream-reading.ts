@@ -26,7 +26,7 @@ export async function* readStream(
     callback: (error, message) => (error === null ? reading.onMessage(message) : reading.end(error.message)),
   })
   signal.addEventListener('abort', () => reading.end('the stream has more messages, but none of them arrived'), { once: true })
-  // The subscription closes with the connection. A callback on the connection itself would stay there after every read.
+  // The subscription closes with the connection. Waiting on the connection itself would leak a callback per read.
   void subscription.closed.then(() => reading.end('the connection to NATS was lost'))
   try {
     await stream.deliver(from, subject, heartbeatMs)

@@ -3,8 +3,8 @@ import { mkdir, open, realpath, rename, rm, stat, type FileHandle } from 'node:f
 import { dirname } from 'node:path'
 
 /**
- * The codes of errors that mean that a folder cannot be synced. A service may often not read the folders above its own,
- * and some network file systems do not support the call.
+ * These error codes mean that a folder cannot be synced. A service is often not allowed to read the folders above its
+ * own, and some network file systems do not support the call.
  */
 const cannotSync = ['EACCES', 'EPERM', 'EINVAL', 'ENOTSUP']
 

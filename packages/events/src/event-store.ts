@@ -152,8 +152,8 @@ export interface SubscribeOptions {
    */
   readonly room?: () => number | Promise<number>
   /**
-   * Called when the store has no further use for the last answer of `room`, for example because a page had no matching
-   * events. A reader that sets room aside can then give it to others.
+   * Called when the store no longer needs the room that `room` last returned, for example because a page had no
+   * matching events. A reader that sets room aside can then give it to others.
    */
   readonly releaseRoom?: () => void
   readonly signal?: AbortSignal

@@ -168,7 +168,7 @@ export class HistoryComparison {
     await Promise.all(peers.map((peer) => this.#compare(peer)))
     const members = peers.map((peer) => this.#member(peer))
     const differing = peers.find((_, at) => members[at]!.isSame === false && !members[at]!.isReported)
-    // A difference also ends without a decision, if the member gets another store or is removed.
+    // A difference can also disappear without a decision, if the member gets another store or is removed.
     if (differing === undefined) this.#isUndecided = false
     else if (!this.#closed) await this.#onDifference(differing, members)
     const isMeeting = members.some(({ isMet }) => !isMet) && ++this.#meetings < meetingsMax

@@ -127,7 +127,7 @@ export class OtherEpochs {
 
   #onOtherEpoch(from: NodeId, epoch: Epoch): void {
     const { scheduler, exchange, chain, peers } = this.#options
-    // The transport may know more nodes than the log, which cannot send them anything.
+    // The transport may know nodes that are not peers of the log. The log cannot send anything to those nodes.
     if (!peers().includes(from)) return
     const current = chain().current.configuration.epoch
     if (epoch >= current) {

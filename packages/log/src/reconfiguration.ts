@@ -333,9 +333,9 @@ export function answerJoin(exchange: LogExchange, { incarnation, configuration }
 }
 
 /**
- * Answers the question whether this node can load the protocol of a configuration. If it cannot, it refuses. A node
- * without a store passes its id as `empty`. It then answers only as a newcomer, because as a member it has no vote, and
- * must not count towards the majority that confirms a switch.
+ * Answers requests to confirm that this node can load the protocol of a configuration. If the node cannot load it, the
+ * request is refused. A node without a store passes its id as `empty`, and then confirms only if it is not a member
+ * yet. As a member it would have no vote, so it must not count towards the majority that confirms a switch.
  */
 export function answerPrepare(exchange: LogExchange, loadLoglet: ReconfigurationOptions['loadLoglet'], empty?: NodeId): void {
   exchange.answer('prepare', async (_, body) => {

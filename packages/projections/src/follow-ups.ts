@@ -137,7 +137,7 @@ export class FollowUps {
 
   /**
    * The subject may have been forgotten since this instance read the event, so the event is read again. An append
-   * cannot have a condition on this, so a short gap remains (docs/personal-data.md).
+   * cannot check this as a condition, so a short race remains (docs/personal-data.md).
    */
   async #isForgotten({ subject, revision }: FollowUp['scheduled']): Promise<boolean> {
     if (subject === undefined) return false

@@ -59,7 +59,7 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
   protected readonly counts = countersFromZero()
   readonly #subject: string
   readonly #options: NatsOptions
-  /** A small queue is confirmed sooner than at `confirmBytesMax`, so that it keeps room for the largest frame. */
+  /** Like `confirmBytesMax`, but lower if the queue is small, so that the queue keeps room for the largest frame. */
   readonly #confirmBytes: number
   /** Identifies this instance of the node. */
   readonly #life = randomBytes(6).readUIntBE(0, 6)

@@ -21,7 +21,7 @@ const lockWaitMillisecondsMax = 10_000
 /** What a node's config says about the access file. */
 interface AccessFilePlace {
   readonly path: string
-  /** Whether the config refers to this access file. If it does not, the file has its usual name. */
+  /** Whether the config refers to this access file. If it does not, `path` has the default file name. */
   readonly isUsed: boolean
   /** The other members of the cluster, which need the same file. */
   readonly others: readonly string[]

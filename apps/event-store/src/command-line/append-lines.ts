@@ -102,15 +102,15 @@ class LinesRun {
   }
 
   /**
-   * Returns the last position in the store, even if the event at that position is hidden. A query says how far it has
-   * searched, and it gets to the end at once if it asks for a reserved type that no event has.
+   * Returns the last position in the store, even if the event at that position is hidden. A query reports how far it
+   * has searched. This query asks for a reserved type that no event has, so it reaches the end at once.
    */
   async #head(): Promise<bigint> {
     const { client, signal } = this.#run
     try {
       return (await client.query({ items: [{ types: ['$'] }] }, { signal })).position
     } catch (error) {
-      // The position only serves to count the lines that were already there, so a caller who may not read does without.
+      // The position is only needed to count the lines that were already there, so the run can continue without it.
       if (error instanceof ForbiddenError) return 0n
       throw error
     }

@@ -62,8 +62,8 @@ export class BackupArchive implements BackupTarget {
 export async function withBackups<T>(path: string, use: (folder: BackupFolder) => Promise<T>): Promise<T> {
   // A path that does not exist is treated as a folder without backups.
   if (path !== standardStream && (await stat(path).catch(() => undefined))?.isDirectory() !== false) return use(new BackupFolder(path))
-  // The folder holds a copy of all events, so it must not outlive an interrupted command. The handler runs only once,
-  // so the signal that it sends again ends the process.
+  // The folder holds a copy of all events, so it must not outlive an interrupted command. The handler sends the signal
+  // again. That ends the process, because the handler runs only once.
   const onSignal = (name: NodeJS.Signals): void => {
     try {
       rmSync(cwd, { recursive: true, force: true, maxRetries: 5 })

@@ -67,7 +67,7 @@ async function foundNewCluster(configFile: string, cluster: string, write: Found
   return config!
 }
 
-/** The incarnations are derived from the id of the cluster, so a restore that continues gets the same ones. */
+/** The incarnations are derived from the cluster's id, so a resumed restore gets the same ones. */
 function withNewIds(text: string, cluster: string): string {
   let file: { readonly id?: unknown; readonly peers?: Readonly<Record<string, object>> }
   try {

@@ -60,8 +60,8 @@ async function restoreFrom(
 }
 
 /**
- * Returns the id of the new cluster. The store gets this id at once, but the config file only when the restore is
- * complete. In the meantime, the id is kept in `idFile`, because a restore can only continue with the same id.
+ * Returns the id of the new cluster. The store gets this id at once, but the config file gets it only when the restore
+ * is complete. In the meantime, the id is kept in `idFile`, because a restore can only continue with the same id.
  */
 async function newClusterId(idFile: string, configFile: string): Promise<string> {
   const config = readFileSync(configFile, 'utf8')

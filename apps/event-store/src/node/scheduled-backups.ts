@@ -70,7 +70,7 @@ export class ScheduledBackups {
   /** Finds the newest backup, which may have been taken by `synod backup` rather than by this node. */
   async #look(): Promise<void> {
     const backups = await new BackupFolder(this.#path).backups().catch(() => []) // taking the next one reports the error
-    // A backup that a wrong clock has dated in the future must not put off all further backups until then.
+    // If the clock was wrong, a backup may be dated in the future. It must not delay all further backups until then.
     const lastAt = backups.map(({ takenAt }) => takenAt.getTime()).findLast((time) => time <= Date.now())
     if ((lastAt ?? 0) > (this.#lastAt ?? 0)) this.#failure = undefined
     this.#lastAt = lastAt

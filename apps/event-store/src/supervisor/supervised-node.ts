@@ -220,8 +220,8 @@ function lowerPriority({ pid }: PostgresServer): void {
     // The nodes inherit the priority of this process, which may run under `nice`.
     setPriority(pid, Math.min(getPriority() + PRIORITY_BELOW_NORMAL, PRIORITY_LOW))
   } catch {
-    // The system refuses if this is root in a container, where Postgres belongs to another user. The cluster works all
-    // the same.
+    // The system refuses if this process runs as root in a container, where Postgres belongs to another user. The
+    // cluster still works.
   }
 }
 

@@ -199,7 +199,7 @@ export class Supervisor {
     })
   }
 
-  /** Runs the steps of setting up JetStream one after another, because several nodes may ask for it at the same time. */
+  /** Runs the steps of setting up JetStream one at a time, because several nodes may ask for it at once. */
   #inTurn(step: () => Promise<void>): Promise<void> {
     const running = this.#sequencing.then(step)
     this.#sequencing = running.catch(() => undefined) // the caller gets the error

@@ -24,7 +24,7 @@ export interface ConsumeOptions {
   readonly consumer?: string
   /** Returns how many bytes of records the consumer accepts in the next message, as in SubscribeOptions. */
   readonly room?: () => number | Promise<number>
-  /** Called when the last answer of `room` is not used, as in SubscribeOptions. */
+  /** Called when the room that `room` last returned is not needed, as in SubscribeOptions. */
   readonly releaseRoom?: () => void
   /**
    * Ends the consumer. Events whose handlers have begun count as failed, unless the signal's reason is an

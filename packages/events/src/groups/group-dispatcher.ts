@@ -239,8 +239,8 @@ export class GroupDispatcher implements EventSource {
 
   #lookAt(consumer: LocalConsumer, view: GroupView): void {
     if (consumer.state === 'leaving') return
-    // A join may be applied although its outcome is unknown. The consumer must count as a member at once, because the
-    // generation that its join begins has no feeds for it otherwise.
+    // A join may have been applied even if its outcome is unknown. The consumer must count as a member at once.
+    // Otherwise, it would have no feeds in the generation that its join begins.
     if (view.members.has(this.#idOf(consumer))) {
       consumer.state = 'member'
       consumer.hasJoined = true

@@ -146,7 +146,7 @@ export class GroupScan {
       const key = keys[at]!
       const feed = reading.get(key.spread % partitions)
       if (feed === undefined || event.position < feed.next) continue
-      // This may settle failed events that have become hidden. They take up room, so it has to come first.
+      // `passed` may settle failed events that have become hidden. That frees room, so it must come before `hasRoom`.
       feed.passed(event.position - 1)
       if (feed.hasRoom(share)) {
         feed.take(event, key.name)

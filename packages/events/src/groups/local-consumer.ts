@@ -116,7 +116,7 @@ export class LocalConsumer {
 
   /**
    * True if the consumer may get another event. A consumer may delay a retry for minutes, so retries that have not
-   * begun only count towards the window's maximum. Otherwise a few of them would hold up all other keys.
+   * begun count towards `#windowMax`, but not towards `window`. Otherwise a few of them would hold up all other keys.
    */
   get hasWindow(): boolean {
     const { size } = this.inFlight

@@ -259,7 +259,7 @@ export class PartitionFeed {
     const settled = [...acknowledged].filter(
       (position) => position > through || position === stoppedAt || known.some((positions) => positions.has(position)),
     )
-    // If there is only room to park some of the events, the earlier ones have to get it.
+    // If there is room to park only some of the events, the earlier ones must be parked first.
     return { number, partition, through, settled, failures: [...failures.values()].toSorted((a, b) => a.position - b.position) }
   }
 
@@ -292,7 +292,8 @@ export class PartitionFeed {
       if (isDue && held.reopened === undefined) this.#stopped.set(failure.position, failure)
       else this.#offer(held)
     }
-    // An event must not be parked while an earlier one with its key waits for room. A replay would deliver it first.
+    // An event must not be parked while an earlier one with the same key waits for room. Otherwise, a replay would
+    // deliver the later event first.
     for (const [position, failure] of this.#pending.failures) {
       if (!this.#stopped.has(this.#keys.get(failure.key)![0]!.event.position)) continue
       this.#pending.failures.delete(position)
@@ -319,7 +320,7 @@ export class PartitionFeed {
   resume(): void {
     for (const [position, failure] of this.#stopped) {
       const held = this.#held.get(position)!
-      // An event no longer has to follow a parked event that has been hidden or acknowledged in the meantime.
+      // If the parked event has been hidden or acknowledged in the meantime, its followers no longer have to be parked.
       if (failure.reason !== 'follows' || held.isRejected || this.#follows(held)) this.#pending.failures.set(position, failure)
       else if (this.#keys.get(held.key)?.[0] === held) this.#offer(held)
       else held.stage = 'waiting'

@@ -102,8 +102,8 @@ export class BackupFolder {
 
   /**
    * Deletes all but the newest `count` backups. Also deletes the pages that are no longer needed. Returns how many
-   * backups and pages were deleted. `justTaken` names the file that counts as the newest, whatever the dates of the
-   * others are, because a clock may have been wrong.
+   * backups and pages were deleted. The file `justTaken` always counts as the newest, because the dates of the others
+   * may come from a wrong clock.
    */
   async keepNewest(count: number, justTaken: string): Promise<{ readonly backups: number; readonly pages: number }> {
     const all = (await this.backups()).toSorted((one, other) => Number(one.file === justTaken) - Number(other.file === justTaken))

@@ -45,7 +45,8 @@ export async function restoreBackup({ folder, point, genesis, store, machine, si
     throw new StoreError('already_founded', `the store of ${node} already has events: restore the backup into an empty store`)
   const restored = new RestoredSnapshot(folder, point, genesis)
   const mark = hexToBytes(restored.name)
-  // An installation skips the slots that the store already has. But two restores differ from the earlier seal onwards.
+  // An installation skips the slots that the store already has, so it can only continue the same restore. Two different
+  // restores have different slots, starting at the earlier of their two seals.
   if (begun !== undefined && !bytesEqual(begun, mark))
     throw new StoreError(
       'already_founded',

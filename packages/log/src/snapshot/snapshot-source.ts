@@ -132,7 +132,8 @@ export class SnapshotSource {
     const taken = this.#taken
     if (taken === undefined || taken.name !== request.name) return { kind: 'gone' }
     if (request.kind === 'done') {
-      // Otherwise, a node that is backed up every few minutes would always hold a snapshot, and never reclaim anything.
+      // Without this release, a node that is backed up every few minutes would always hold a snapshot, and would never
+      // reclaim anything.
       if (scheduler.now() - this.#installedAt > this.#options.idleMsMax) await this.#release()
       return { kind: 'gone' }
     }

@@ -141,7 +141,7 @@ export class AccessFile implements Access {
     return caller
   }
 
-  /** Returns the caller of the name that comes first in the file. */
+  /** Returns the caller for whichever of these names comes first in the file. */
   #firstOf(names: readonly string[]): Caller | undefined {
     for (const [name, { caller }] of this.#names) if (names.includes(name)) return caller
     return undefined

@@ -43,7 +43,7 @@ export class Appends {
   }
 }
 
-/** One append. It is an object of its own, because the same frame may cancel it and use its number again. */
+/** One append. Each append needs its own object, because a frame may cancel an append and then reuse its number. */
 class OpenAppend implements OpenRequest {
   readonly request: RequestNumber
 

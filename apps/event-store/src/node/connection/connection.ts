@@ -191,7 +191,7 @@ export class Connection {
 
   /** Checks whether a new request uses a request number that is already taken. Returns the first such number. */
   #numberTaken(messages: readonly ClientMessage[]): RequestNumber | undefined {
-    /** Whether a number is taken, if an earlier message of the frame has used or freed it. */
+    /** For each number that an earlier message of this frame has used or freed, records whether it is now taken. */
     const isTaken = new Map<RequestNumber, boolean>()
     for (const message of messages) {
       if (message.kind === 'cancel') isTaken.set(message.request, false)

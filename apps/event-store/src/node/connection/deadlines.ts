@@ -39,7 +39,7 @@ export class Deadlines {
       this.#open.delete(deadline)
       onEnd()
     }
-    // The timer is cleared only now, so that a timeout that `onEnd` begins does not start a second one.
+    // `onEnd` may begin another timeout. The timer is cleared last, so that this does not start a second timer.
     this.#timer = undefined
   }
 }

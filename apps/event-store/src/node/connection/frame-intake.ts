@@ -37,8 +37,8 @@ export class FrameIntake {
   }
 
   /**
-   * Called with the length of each WebSocket ping or pong, without its header. Its bytes belong to no frame, although
-   * it may arrive between the fragments of one.
+   * Called with the length of each WebSocket ping or pong, without its header. A ping or pong may arrive between the
+   * fragments of a frame, but its bytes do not belong to that frame.
    */
   onPingOrPong(length: number): void {
     this.#pending -= length + 6

@@ -119,7 +119,7 @@ abstract class Feed implements OpenRequest {
     } catch (error) {
       why = error
     }
-    // A consumer may still be waiting for room. Room that it got from now on would never be given back.
+    // A consumer may still be waiting for room. If it got any after this point, it would never give it back.
     this.end()
     this.room.release()
     if (requests.close(this.#request, this)) refuse(this.#request, why)

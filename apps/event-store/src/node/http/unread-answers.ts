@@ -1,7 +1,10 @@
 import type { ServerResponse } from 'node:http'
 import type { HttpLimits } from '../../config/node-config.ts'
 
-/** The answers of one listener that stay in memory until their clients have read them. Limits their time and size. */
+/**
+ * Tracks a listener's answers, which stay in memory until their clients have read them. Limits their total size, and
+ * how long they may stall.
+ */
 export class UnreadAnswers {
   readonly #limits: HttpLimits
   /** The size of each answer, with the oldest answer first. */
@@ -21,7 +24,7 @@ export class UnreadAnswers {
     for (const oldest of this.#sizes.keys()) {
       if (this.#bytes + bytes <= sendBytesMax) break
       this.#remove(oldest)
-      // An answer that waits behind another one has no socket yet, but its request has.
+      // An answer that is queued behind another one has no socket yet, so use the request's socket.
       oldest.req.socket.destroy()
     }
     this.#sizes.set(response, bytes)

@@ -19,7 +19,7 @@ interface WebFile {
  * files with new ones, so without a limit the old files would pile up.
  */
 const filesMax = 32
-/** File systems answer a longer name with an error, instead of saying that there is no such file. */
+/** For a longer name, file systems report an error other than "no such file". */
 const nameLengthMax = 255
 
 const types: Readonly<Record<string, string>> = {
