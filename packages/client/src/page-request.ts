@@ -69,8 +69,8 @@ export class PageRequest extends PendingRequest<Page> {
 
   #pageOf(answer: AnswerMessage): Page | undefined {
     if (answer.kind === 'refused') {
-      // If the client may read only some streams, the node searches past the others, and may run out of time. Asking
-      // for the same page again would end at the same place.
+      // If the client may read only some streams, the node has to skip the events of all other streams, and may run out
+      // of time. A retry would stop at the same position. So a refusal that says how far the node got is an empty page.
       const found = /"considered":(\d+)/.exec(answer.details)
       return found ? { events: [], considered: Number(found[1]), isEnd: false } : undefined
     }

@@ -10,7 +10,7 @@ interface MemoryPiece {
   kept: Map<Index, KeptParts> | undefined
 }
 
-/** The pieces of one epoch, with the kept parts of the reclaimed ones. */
+/** The pieces (ranges of slots) of one epoch. For a reclaimed piece, it also holds what was kept of its entries. */
 export class MemoryPieces {
   readonly #bytesMax: number
   readonly #pieces: MemoryPiece[] = [{ from: 1, kept: undefined }]

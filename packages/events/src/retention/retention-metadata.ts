@@ -1,8 +1,10 @@
 /**
  * A stream's metadata as it is stored in commands and cells.
  *
- *   metadata = flags u8 (1 maxCount, 2 maxAge, 4 truncateBefore, 8 custom) · maxCount u53 if 1 · maxAge u53 (seconds) if 2
- *              · truncateBefore u53 if 4 · custom string (a JSON object) if 8
+ *   metadata = flags u8 (1 maxCount, 2 maxAge, 4 truncateBefore, 8 custom) · maxCount u53 · maxAge u53 (seconds)
+ *              · truncateBefore u53 · custom string (a JSON object)
+ *
+ * Each field is present only if its flag is set.
  */
 import { MalformedError, type ByteReader, type ByteWriter } from '@synod/codec'
 import { formatLimits } from '../limits/event-limits.ts'
