@@ -32,8 +32,8 @@ interface VoterReport {
   readonly clock: number
   readonly position: number
   /**
-   * The clock reading at which the voter began to measure the next step. Undefined if no measurement is running. A later
-   * tick from this voter can start one.
+   * The clock reading at which the voter began to measure the next step. Undefined if no measurement is running. A
+   * later tick from this voter can start one.
    */
   readonly from: number | undefined
 }
