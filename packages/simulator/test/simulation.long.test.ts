@@ -104,6 +104,7 @@ describe('simulation', () => {
     ['raft', 2465, 'a learner that rebuilds its read side is not held up by slow flushes after the healing'],
     ['multi', 11285, 'the same with another protocol'],
     ['jetstream', 3729, 'a node forgets a key while the same keys arrive from a peer'],
+    ['fast', 12518, 'an acknowledgement from an earlier generation does not answer the delivery of a later one'],
     ['raft', 13547, 'a small page does not look at thousands of events that it cannot hold'],
   ] as const)('%s %i: %s', async (mode, seed, _why) => {
     expect((await runSeed({ mode, seed, isShort: true })).violations).toEqual([])

@@ -143,7 +143,9 @@ export class GroupConsumer {
       if (fate === 'break' && dice.chance(0.1)) return leave()
       if (fate === 'acknowledge' || fate === 'break') {
         history.acknowledgements.push({ position, generation })
-        history.unanswered.delete(position)
+        // An acknowledgement from an earlier generation has no effect, so it does not answer a later delivery.
+        const isStale = history.deliveries.some((other) => other.event.position === position && other.generation > generation)
+        if (!isStale) history.unanswered.delete(position)
         consumer.acknowledge(generation, [position])
       } else if (fate !== 'nothing') {
         history.rejections.push({ position, generation, rejection: fate as Rejection })
