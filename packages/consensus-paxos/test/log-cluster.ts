@@ -72,8 +72,6 @@ export class LogCluster {
   readonly commandVersions = new Map<string, number>()
   /** The addresses that the transports refuse. */
   readonly invalidAddresses = new Set<string>()
-  /** The transport with which each node was last started. */
-  readonly transports = new Map<string, Transport>()
   /** The warnings that the nodes have given to their operator. */
   readonly warnings: string[] = []
   readonly #network = memoryNetwork({ scheduler: this.scheduler, faults: this.faults })
@@ -315,7 +313,6 @@ export class LogCluster {
         throw new TransportError('invalid_options', `the address of ${peer} is invalid`)
       connect(peer, addresses)
     }
-    this.transports.set(id, transport)
     return transport
   }
 

@@ -241,7 +241,7 @@ describe('changing the members', () => {
 
   test('a node that never answered is no longer a peer after the last request to add it has ended', async () => {
     await open()
-    const send = (): void => cluster.transports.get('n1')!.send('n44', new Uint8Array(1))
+    const send = (): void => cluster.node('n1').transport.send('n44', new Uint8Array(1))
     const mistyped: Change = { kind: 'add', node: 'n44', address: 'n4', url: 'http://n4' }
     const requests = [new AbortController(), new AbortController()].map((stop) => ({
       stop,

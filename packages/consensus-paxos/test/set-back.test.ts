@@ -115,18 +115,26 @@ test('if nothing reveals it, the different histories are found, and that of the 
   expect(await cluster.propose('n3', 'on')).toMatchObject({ fate: 'answered' })
 })
 
-test('a member of a copy that has continued separately gives none of its history to this cluster', async () => {
+/**
+ * Opens the cluster, and returns closed copies of its members, with the same node ids. Both have `shared` entries in
+ * common. After those, the cluster has decided two entries, and the copies have decided `other` different ones.
+ */
+async function openWithCopies({ shared, other }: { readonly shared: number; readonly other: number }): Promise<LogCluster> {
   cluster = await LogCluster.open()
-  await append('n1', 1, 10)
+  await append('n1', 1, shared)
   await cluster.converge()
   const disks = cluster.members.map((id) => ({ log: cluster.disks(id).log.copy(), machine: structuredClone(cluster.disks(id).machine) }))
-  await append('n1', 11, 12)
+  await append('n1', shared + 1, shared + 2)
   await cluster.converge()
-  // The copies have the same node ids, and decide more entries than the original cluster.
   const copies = await LogCluster.of(disks)
-  for (let sequence = 1; sequence <= 30; sequence++) await copies.propose('n1', `other ${sequence}`)
+  for (let sequence = 1; sequence <= other; sequence++) await copies.propose('n1', `other ${sequence}`)
   await copies.converge()
   await copies.close()
+  return copies
+}
+
+test('a member of a copy that has continued separately gives none of its history to this cluster', async () => {
+  const copies = await openWithCopies({ shared: 10, other: 30 })
   // n3 gets the disk of its copy. Together with n2, which has fewer entries, it would be a quorum.
   for (const id of ['n1', 'n3']) await cluster.crash(id)
   cluster.takeDisks('n3', copies)
@@ -147,16 +155,7 @@ test('a member of a copy that has continued separately gives none of its history
 })
 
 test('after a member with a different history gets its own disk back, the histories are no longer compared every second', async () => {
-  cluster = await LogCluster.open()
-  await append('n1', 1, 2)
-  await cluster.converge()
-  const disks = cluster.members.map((id) => ({ log: cluster.disks(id).log.copy(), machine: structuredClone(cluster.disks(id).machine) }))
-  await append('n1', 3, 4)
-  await cluster.converge()
-  const copies = await LogCluster.of(disks)
-  for (let sequence = 1; sequence <= 5; sequence++) await copies.propose('n1', `other ${sequence}`)
-  await copies.converge()
-  await copies.close()
+  const copies = await openWithCopies({ shared: 2, other: 5 })
   for (const id of cluster.members) await cluster.crash(id)
   const shelf = new LogCluster()
   shelf.takeDisks('n3', cluster)
@@ -171,7 +170,7 @@ test('after a member with a different history gets its own disk back, the histor
   await cluster.wait(cluster.start('n1'))
   await cluster.until(() => cluster.members.every((id) => cluster.node(id).log.status().state === 'serving'))
   await cluster.scheduler.run(10_000)
-  const send = vi.spyOn(cluster.transports.get('n2')!, 'send')
+  const send = vi.spyOn(cluster.node('n2').transport, 'send')
   await cluster.scheduler.run(20_000)
   expect(send.mock.calls.filter(([, frame]) => epochOf(frame) === 0).length).toBe(0)
 })

@@ -138,7 +138,8 @@ test('a node whose files are damaged gets the keys of the others, instead of tak
   expect(others.filter((customer) => b.keys.key(customer, 0) === undefined)).toEqual([])
 })
 
-test('a node with a slow disk saves a tree only once, so that a forgotten key does not come back', async () => {
+/** Node a offers a tree to node b, whose first save does not end until `slow` is resolved. */
+async function offerToSlowDisk() {
   const members = new Members()
   const disk = memoryKeyStore()
   const [begun, slow] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
@@ -153,6 +154,11 @@ test('a node with a slow disk saves a tree only once, so that a forgotten key do
   const [a, b] = [await members.open('a'), await members.open('b', { ...disk, save })]
   const offered = a.keys.offer(['a', 'b'])
   await begun.promise
+  return { a, b, offered, slow, saves: () => saves }
+}
+
+test('a node with a slow disk saves a tree only once, so that a forgotten key does not come back', async () => {
+  const { a, b, offered, slow, saves } = await offerToSlowDisk()
   // The log decides on the tree while b is still saving it. So b also fetches it.
   const tree = await a.keys.offer(['a'])
   const applied = b.keys.fetch(tree)!.then(() => {
@@ -160,24 +166,14 @@ test('a node with a slow disk saves a tree only once, so that a forgotten key do
     b.keys.forget('customer-7', 0)
   })
   await new Promise((resolve) => setImmediate(resolve))
-  const savesAtOnce = saves
+  const savesAtOnce = saves()
   slow.resolve()
   await Promise.all([offered, applied])
   expect([b.keys.key('customer-7', 0), savesAtOnce]).toEqual([undefined, 1])
 })
 
 test('a key that was forgotten while the tree was being saved is gone, even if no peer answers', async () => {
-  const members = new Members()
-  const disk = memoryKeyStore()
-  const [begun, slow] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
-  const save: KeyStore['save'] = async (name, content) => {
-    begun.resolve()
-    await slow.promise
-    return disk.save(name, content)
-  }
-  const [a, b] = [await members.open('a'), await members.open('b', { ...disk, save })]
-  const offered = a.keys.offer(['a', 'b'])
-  await begun.promise
+  const { a, b, offered, slow } = await offerToSlowDisk()
   const tree = await a.keys.offer(['a'])
   a.isDown = true
   // Node b has stopped waiting for the tree, and continues to apply the log.
