@@ -18,7 +18,7 @@ export type Entry = { tokens?: readonly string[] } & {
 export const usualName = 'access.json'
 const lockWaitMillisecondsMax = 10_000
 
-/** What a node's config says about the access file. */
+/** The location and the users of the access file, according to a node's config. */
 interface AccessFilePlace {
   readonly path: string
   /** Whether the config refers to this access file. If it does not, `path` has the default file name. */

@@ -8,13 +8,12 @@ import { pipeline } from 'node:stream/promises'
 import type { Bytes } from '@synod/codec'
 import { backupOf, BackupFolder, pagePath, type Backup, type BackupTarget, type PageDigest } from '@synod/log'
 import { extract, Pack, WriteEntry } from 'tar'
+import { stopSignals } from '../stop-signals.ts'
 import { InputError } from './command-errors.ts'
 import { openInput } from './input.ts'
 
 /** The path argument that means standard input or standard output. */
 export const standardStream = '-'
-
-const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 
 /** Writes a backup into an archive. The output remains open. */
 export class BackupArchive implements BackupTarget {
@@ -73,7 +72,7 @@ export async function withBackups<T>(path: string, use: (folder: BackupFolder) =
       process.exit(128 + constants.signals[name])
     }
   }
-  for (const name of signals) process.once(name, onSignal)
+  for (const name of stopSignals) process.once(name, onSignal)
   const cwd = mkdtempSync(join(tmpdir(), 'synod-backup-'))
   try {
     // The name of the file is only needed to recognise Brotli.
@@ -83,6 +82,6 @@ export async function withBackups<T>(path: string, use: (folder: BackupFolder) =
     return await use(folder)
   } finally {
     await rm(cwd, { recursive: true, force: true })
-    for (const name of signals) process.off(name, onSignal)
+    for (const name of stopSignals) process.off(name, onSignal)
   }
 }

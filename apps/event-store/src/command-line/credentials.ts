@@ -64,6 +64,7 @@ function tokenReader(path: string): () => Promise<string> {
   return async () => {
     if (kept !== undefined) return kept
     const token = await readToken(path)
+    // If the file has disappeared since, nothing is kept, and the next read reports the error.
     if ((await stat(path).catch(() => undefined))?.isFile() === false) kept = token
     return token
   }

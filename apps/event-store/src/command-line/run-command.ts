@@ -6,6 +6,7 @@ import { constants } from 'node:os'
 import { styleText } from 'node:util'
 import { ClientError, connect, type Client, type EventType } from '@synod/client'
 import { exitCodes } from '../exit-codes.ts'
+import { stopSignals } from '../stop-signals.ts'
 import { CommandError, InputError, InterruptedError, OutputClosedError } from './command-errors.ts'
 import { Credentials, type Ask, type CredentialOptions } from './credentials.ts'
 import { describeError, exitCodeOf } from './describe-error.ts'
@@ -37,7 +38,6 @@ export interface CommandRun {
   readonly note: (text: string) => void
 }
 
-const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 const silenceMilliseconds = 2000
 
 /** Runs `work` and returns the exit code of the process, which is 0 if `work` returns none. */
@@ -49,7 +49,7 @@ export async function runCommand(options: ClusterOptions, work: (run: CommandRun
     if (ending.signal.aborted) process.exit(interrupted.exitCode)
     ending.abort(interrupted)
   }
-  for (const name of signals) process.on(name, onSignal)
+  for (const name of stopSignals) process.on(name, onSignal)
   const output = new Output(process.stdout, (error) => ending.abort(toOutputError(error)))
   const isJson = options.json === true
   const note = (text: string): void => {
@@ -86,7 +86,7 @@ export async function runCommand(options: ClusterOptions, work: (run: CommandRun
     reportError(error, isJson)
   }
   await output.flush()
-  for (const name of signals) process.off(name, onSignal)
+  for (const name of stopSignals) process.off(name, onSignal)
   return exitCode
 }
 

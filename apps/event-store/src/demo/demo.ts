@@ -11,6 +11,7 @@ import { Command, CommanderError, InvalidArgumentError } from 'commander'
 import { exitCodes } from '../exit-codes.ts'
 import { describeFailure } from '../supervisor/describe-failure.ts'
 import { TemporaryCluster } from '../supervisor/temporary-cluster.ts'
+import { stopSignals } from '../stop-signals.ts'
 import { DemoError } from './demo-error.ts'
 import { DemoScreen } from './demo-screen.ts'
 import { runDemo } from './run-demo.ts'
@@ -45,8 +46,7 @@ async function runWithCleanUp(flights: number): Promise<number> {
   const screen = new DemoScreen(process.stdout)
   const ending = new AbortController()
   const onSignal = (name: NodeJS.Signals): void => ending.abort(new DemoError(`stopped by ${name}`))
-  const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
-  for (const name of signals) process.on(name, onSignal)
+  for (const name of stopSignals) process.on(name, onSignal)
   const deadline = setTimeout(
     () => ending.abort(new DemoError(`the demo did not finish within ${demoMillisecondsMax / 1000} s`)),
     demoMillisecondsMax,
@@ -72,7 +72,7 @@ async function runWithCleanUp(flights: number): Promise<number> {
     verdict.push(`cleaning up failed, see ${cluster?.folder}: ${(error as Error).message}`)
   }
   clearTimeout(cut)
-  for (const name of signals) process.off(name, onSignal)
+  for (const name of stopSignals) process.off(name, onSignal)
   return conclude(screen, verdict)
 }
 

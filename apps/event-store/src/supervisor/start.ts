@@ -5,6 +5,7 @@
 import { dataFolder } from '@synod/local-servers'
 import { packageName } from '../command-line/package-name.ts'
 import { exitCodes } from '../exit-codes.ts'
+import { stopSignals } from '../stop-signals.ts'
 import { paxosPackage, type WantedConsensus } from './cluster-file.ts'
 import { describeFailure } from './describe-failure.ts'
 import { jetstreamPackage, sequencerOptions } from './sequencer-nats.ts'
@@ -93,7 +94,7 @@ function consensusOf({ consensus, paxos }: StartCommandOptions): WantedConsensus
 function untilSignal(onSignal: () => void): { readonly promise: Promise<void>; signalled(): boolean } {
   let signalled = false
   const promise = new Promise<void>((done) => {
-    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
+    for (const signal of stopSignals) {
       process.on(signal, () => {
         if (signalled) return // the terminal and the package manager may each send one
         signalled = true

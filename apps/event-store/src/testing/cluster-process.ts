@@ -5,6 +5,7 @@
 import { homedir } from 'node:os'
 import { join } from 'node:path'
 import { TemporaryCluster } from '../supervisor/temporary-cluster.ts'
+import { stopSignals } from '../stop-signals.ts'
 import type { ClusterMessage } from './start-cluster.ts'
 
 // Send errors are ignored. If the test's process is gone, the message has no recipient, and this process exits as well.
@@ -21,7 +22,7 @@ const remove = (): void => {
 process.once('disconnect', remove)
 // Ignore SIGINT, which the terminal sends to this process as well as to the test's process. The test's process decides
 // how to react, and closes the channel to stop this one.
-for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, signal === 'SIGINT' ? () => {} : remove)
+for (const signal of stopSignals) process.on(signal, signal === 'SIGINT' ? () => {} : remove)
 try {
   await cluster.start()
   tell({ urls: cluster.urls })

@@ -5,7 +5,21 @@
  * continue without the keys while they keep asking.
  */
 import { hash, randomBytes } from 'node:crypto'
-import { bytes, bytesToHex, decode, encode, hex, list, messages, optional, record, u32, type Bytes, type NodeId } from '@synod/codec'
+import {
+  bytes,
+  bytesEqual,
+  bytesToHex,
+  decode,
+  encode,
+  hex,
+  list,
+  messages,
+  optional,
+  record,
+  u32,
+  type Bytes,
+  type NodeId,
+} from '@synod/codec'
 import type { LogError, MachinePeers } from '@synod/log'
 import { pause, type Scheduler } from '@synod/scheduler'
 import { EventStoreError } from '../event-store-error.ts'
@@ -109,7 +123,7 @@ export class NodeKeys {
       // Keep only complete trees. A tree with a missing part is fetched again.
       if (trunk === undefined || tree?.isWhole !== true) continue
       // If the node crashed between saving a part and saving the trunk, the trunk on disk still has forgotten keys.
-      if (Buffer.compare(trunk.subarray(), tree.parts.get(0)!.subarray()) !== 0) await this.#savePart(id, tree, 0)
+      if (!bytesEqual(trunk.subarray(), tree.parts.get(0)!.subarray())) await this.#savePart(id, tree, 0)
       this.#trees.set(id, tree)
     }
     this.#isLoaded = true

@@ -1,0 +1,2 @@
+/** These signals ask a program to stop. */
+export const stopSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
