@@ -17,6 +17,7 @@
 import type { GroupDelivery, HandleOptions, Rejection } from './consumer-groups.ts'
 import type { RecordedEvent } from './event-types.ts'
 import { handleEvent } from './handle-event.ts'
+import { optionValueMax } from './options.ts'
 import type { WaitingDelivery } from './group-membership.ts'
 
 type Handler = (event: RecordedEvent, delivery: GroupDelivery) => Promise<Rejection | void> | Rejection | void
@@ -31,8 +32,6 @@ const inHandMax = 256
  * consumer. But most of these events are redelivered to other consumers, so without a limit the set would keep growing.
  */
 const unsettledMax = 1024
-/** The platform's timers accept at most this many milliseconds. */
-const delayMsMax = 2 ** 31 - 1
 
 export class GroupHandling {
   readonly #group: string
@@ -136,7 +135,7 @@ export class GroupHandling {
         this.#delays.delete(event.position)
         this.#enqueue(waiting)
       },
-      Math.min(delay, delayMsMax),
+      Math.min(delay, optionValueMax),
     )
     this.#delays.set(event.position, timer)
   }

@@ -79,15 +79,15 @@ const defaults: { -readonly [name in keyof ClientLimits]: number } = {
  * The upper bound for every numeric option. Credit is sent as a 32-bit number of bytes, and the platform's timers
  * accept at most this many milliseconds.
  */
-const valueMax = 2 ** 31 - 1
+export const optionValueMax = 2 ** 31 - 1
 
 /** @throws InvalidArgumentError that names the option */
 export function toLimits(options: ConnectOptions): ClientLimits {
   const limits = { ...defaults }
   for (const name of Object.keys(defaults) as (keyof ClientLimits)[]) {
     const { [name]: value = defaults[name] } = options
-    if (!Number.isInteger(value) || value < 1 || value > valueMax) {
-      throw new InvalidArgumentError(`${name} must be an integer from 1 to ${valueMax}, not ${show(value)}`)
+    if (!Number.isInteger(value) || value < 1 || value > optionValueMax) {
+      throw new InvalidArgumentError(`${name} must be an integer from 1 to ${optionValueMax}, not ${show(value)}`)
     }
     limits[name] = value
   }

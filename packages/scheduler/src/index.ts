@@ -1,3 +1,3 @@
 export { pause } from './pause.ts'
 export type { Scheduler } from './scheduler.ts'
-export { systemScheduler } from './system-scheduler.ts'
+export { systemScheduler, timerMsMax } from './system-scheduler.ts'

@@ -30,43 +30,63 @@ export interface AppendLinesOptions extends ClusterOptions {
 const endMilliseconds = 3000
 
 export function appendLines(options: AppendLinesOptions): Promise<number> {
-  return runCommand(options, (run) => new LinesRun(options, run).run())
+  return runCommand(options, async (run) => {
+    const input = openInput(options.fromFile ?? '-')
+    return new LinesRun(options, run, input, await lastPosition(run)).run()
+  })
+}
+
+/**
+ * Returns the last position in the store, even if the event at that position is hidden. A query reports how far it has
+ * searched. This query asks for a reserved type that no event has, so it reaches the end at once.
+ */
+async function lastPosition({ client, signal }: CommandRun): Promise<bigint> {
+  try {
+    return (await client.query({ items: [{ types: ['$'] }] }, { signal })).position
+  } catch (error) {
+    // The position is only needed to count the lines that were already there, so the run can continue without it.
+    if (error instanceof ForbiddenError) return 0n
+    throw error
+  }
 }
 
 class LinesRun {
   readonly #options: AppendLinesOptions
   readonly #run: CommandRun
+  readonly #input: Input
+  readonly #source: string
   readonly #cut = new AbortController()
   readonly #startedAt = performance.now()
   readonly #appender: LineAppender
-  #report: AppendReport | undefined
-  #progress: AppendProgress | undefined
+  readonly #report: AppendReport
+  readonly #progress: AppendProgress | undefined
   #bytesRead = 0
   /** Resolves when the results so far have been written out. */
   #reported: Promise<void> = Promise.resolve()
   /** Ends the wait for the next line, because a pipe may never send one. */
   #stopWaiting = (): void => {}
 
-  constructor(options: AppendLinesOptions, run: CommandRun) {
+  constructor(options: AppendLinesOptions, run: CommandRun, input: Input, head: bigint) {
     this.#options = options
     this.#run = run
+    this.#input = input
+    const given = options.source ?? input.path
+    this.#source = given ?? randomUUID()
+    this.#report = new AppendReport({ source: this.#source, isSourceGiven: given !== undefined, skip: options.skip })
+    this.#progress = options.json ? undefined : new AppendProgress(input.bytes)
     this.#appender = new LineAppender({
       client: run.client,
       appendsMax: options.inFlight,
+      head,
       signal: this.#cut.signal,
-      onAppended: (lines, answer, isRepeat) => this.#onAppended(lines, answer, isRepeat),
+      onAppended: (lines, answer, alreadyThere) => this.#onAppended(lines, answer, alreadyThere),
       onFailed: (lines, error, isInDoubt) => this.#onFailed(lines, error, isInDoubt),
     })
   }
 
   async run(): Promise<number> {
     const { signal } = this.#run
-    const { json, source: given, skip } = this.#options
-    const input = openInput(this.#options.fromFile ?? '-')
-    const source = given ?? input.path ?? randomUUID()
-    const isSourceGiven = given !== undefined || input.path !== undefined
-    const report = (this.#report = new AppendReport({ source, isSourceGiven, skip, head: await this.#head() }))
-    this.#progress = json ? undefined : new AppendProgress(input.bytes)
+    const report = this.#report
     const onEnd = (): void => {
       this.#stop()
       setTimeout(() => this.#cut.abort(signal.reason), endMilliseconds).unref()
@@ -76,7 +96,7 @@ class LinesRun {
     signal.addEventListener('abort', () => (exitCodeOf(signal.reason) === 0 ? undefined : onEnd()))
     const pulse = setInterval(() => this.#showProgress(), 100)
     try {
-      await this.#takeAll(input, source)
+      await this.#takeAll()
       await this.#appender.drain()
     } finally {
       clearInterval(pulse)
@@ -86,7 +106,7 @@ class LinesRun {
     await this.#reported
     const interrupted: unknown = signal.aborted && exitCodeOf(signal.reason) !== 0 ? signal.reason : undefined
     const seconds = (performance.now() - this.#startedAt) / 1000
-    if (json) await this.#run.output.line(report.json(interrupted))
+    if (this.#options.json) await this.#run.output.line(report.json(interrupted))
     else {
       await this.#run.output.line(report.summary(seconds))
       const problems = report.problems(interrupted)
@@ -101,24 +121,9 @@ class LinesRun {
     this.#stopWaiting()
   }
 
-  /**
-   * Returns the last position in the store, even if the event at that position is hidden. A query reports how far it
-   * has searched. This query asks for a reserved type that no event has, so it reaches the end at once.
-   */
-  async #head(): Promise<bigint> {
-    const { client, signal } = this.#run
-    try {
-      return (await client.query({ items: [{ types: ['$'] }] }, { signal })).position
-    } catch (error) {
-      // The position is only needed to count the lines that were already there, so the run can continue without it.
-      if (error instanceof ForbiddenError) return 0n
-      throw error
-    }
-  }
-
   /** Appends lines until the input ends, a line is bad, or the command is interrupted. */
-  async #takeAll(input: Input, source: string): Promise<void> {
-    const lines = inputLines(input.chunks)
+  async #takeAll(): Promise<void> {
+    const lines = inputLines(this.#input.chunks)
     while (!this.#appender.isStopped) {
       // Each line gets its own promise. A race with one long-lived promise would leak memory for every line.
       const next = await new Promise<IteratorResult<InputLine, void> | 'stopped'>((resolve) => {
@@ -127,23 +132,23 @@ class LinesRun {
       })
       if (next === 'stopped' || next.done || this.#appender.isStopped) return
       this.#bytesRead = next.value.bytesUpTo
-      if (!(await this.#take(next.value, source))) return
+      if (!(await this.#take(next.value))) return
     }
   }
 
   /** Handles one line of input. Returns false if the command should stop reading lines. */
-  async #take(line: InputLine, source: string): Promise<boolean> {
+  async #take(line: InputLine): Promise<boolean> {
     if (line.number <= this.#options.skip) return true
     try {
       if (line.problem !== undefined) throw new LineError(line.problem)
-      if (line.text === '') this.#report?.onBlank(line.number)
-      else await this.#appender.add(parseEventLine(line.text, line.number, source))
+      if (line.text === '') this.#report.onBlank(line.number)
+      else await this.#appender.add(parseEventLine(line.text, line.number, this.#source))
       await this.#reported
       return true
     } catch (error) {
       if (!(error instanceof LineError)) throw error
       this.#reportFailure([line.number], error, false)
-      return this.#options.keepGoing === true && this.#report?.isFull === false
+      return this.#options.keepGoing === true && !this.#report.isFull
     }
   }
 
@@ -156,9 +161,9 @@ class LinesRun {
     return 'stopped'
   }
 
-  #onAppended(lines: readonly EventLine[], { revision, position }: Appended, isRepeat: boolean): void {
+  #onAppended(lines: readonly EventLine[], { revision, position }: Appended, alreadyThere: boolean): void {
     const numbers = lines.map(({ number }) => number)
-    const alreadyThere = this.#report?.onAppended(numbers, position, isRepeat)
+    this.#report.onAppended(numbers, position, alreadyThere)
     if (!this.#options.json) return
     const stream = lines[0]?.stream
     this.#print({ kind: 'appended', lines: numbers, stream, revision, position, alreadyThere })
@@ -168,11 +173,11 @@ class LinesRun {
     const numbers = lines.map(({ number }) => number)
     this.#reportFailure(numbers, error, isInDoubt)
     const isLineError = exitCodeOf(error) !== exitCodes.unavailable && !isInDoubt
-    if (!(this.#options.keepGoing === true && isLineError) || this.#report?.isFull !== false) this.#stop()
+    if (!(this.#options.keepGoing === true && isLineError) || this.#report.isFull) this.#stop()
   }
 
   #reportFailure(numbers: readonly number[], error: unknown, isInDoubt: boolean): void {
-    const described = this.#report?.onFailed(numbers, error, isInDoubt)
+    const described = this.#report.onFailed(numbers, error, isInDoubt)
     if (this.#options.json) this.#print({ kind: 'failed', lines: numbers, ...described })
   }
 
@@ -181,6 +186,6 @@ class LinesRun {
   }
 
   #showProgress(): void {
-    this.#progress?.update(this.#report?.answered ?? 0, this.#bytesRead, (performance.now() - this.#startedAt) / 1000)
+    this.#progress?.update(this.#report.answered, this.#bytesRead, (performance.now() - this.#startedAt) / 1000)
   }
 }

@@ -16,11 +16,6 @@ export interface AppendReportOptions {
   readonly isSourceGiven: boolean
   /** How many lines were skipped at the start of the input. */
   readonly skip: number
-  /**
-   * The last position in the store when the command began. If an append returns this position or a lower one, an
-   * earlier run made that append.
-   */
-  readonly head: bigint
 }
 
 /** Even with --keep-going, the command stops after this many bad lines. */
@@ -57,14 +52,12 @@ export class AppendReport {
     this.#done.add(line)
   }
 
-  /** Records that these lines are in the store. Returns true if they were there before they were sent. */
-  onAppended(lines: readonly number[], position: bigint, isRepeat: boolean): boolean {
+  /** Records that these lines are in the store. */
+  onAppended(lines: readonly number[], position: bigint, alreadyThere: boolean): void {
     for (const line of lines) this.#done.add(line)
     if (position > this.#lastPosition) this.#lastPosition = position
-    const alreadyThere = isRepeat || position <= this.#options.head
     if (alreadyThere) this.#alreadyThere += lines.length
     else this.#appended += lines.length
-    return alreadyThere
   }
 
   /** Records a failure and returns it as JSON. If `lines` is empty, the input itself could not be read. */

@@ -15,10 +15,12 @@ export interface LineAppenderOptions {
   readonly client: Pick<Client, 'append'>
   /** The maximum number of appends in flight, each to a different stream. */
   readonly appendsMax: number
+  /** The last position in the store when the command began. */
+  readonly head: bigint
   /** Aborts the appends in flight. Their outcome is then unknown. */
   readonly signal: AbortSignal
-  /** Called with lines that are in the store. If `isRepeat`, they were known to be there before they were sent. */
-  readonly onAppended: (lines: readonly EventLine[], answer: Appended, isRepeat: boolean) => void
+  /** Called with lines that are in the store. If `alreadyThere`, they were known to be there before they were sent. */
+  readonly onAppended: (lines: readonly EventLine[], answer: Appended, alreadyThere: boolean) => void
   /** Called with lines whose append has failed. If `isInDoubt`, they may have been appended anyway. */
   readonly onFailed: (lines: readonly EventLine[], error: unknown, isInDoubt: boolean) => void
 }
@@ -47,13 +49,14 @@ export class LineAppender {
   #running = 0
   #linesHeld = 0
   #bytesHeld = 0
-  /** The highest position of all answers so far. */
-  #lastPosition = 0n
+  /** The highest position that the store is known to have reached. */
+  #head: bigint
   #isStopped = false
   #onChange: (() => void)[] = []
 
   constructor(options: LineAppenderOptions) {
     this.#options = options
+    this.#head = options.head
   }
 
   /** Adds a line, and waits for room if necessary. */
@@ -128,8 +131,8 @@ export class LineAppender {
     const [first] = lines
     if (first === undefined) return true
     const { client, signal, onAppended, onFailed } = this.#options
-    // New events come after all events that were acknowledged before they were sent.
-    const before = this.#lastPosition
+    // New events come after all events that were in the store before they were sent.
+    const before = this.#head
     let answer: Appended
     try {
       const events = lines.map(({ event }) => event)
@@ -141,7 +144,7 @@ export class LineAppender {
       onFailed(lines, error, isInDoubt)
       return true
     }
-    if (answer.position > this.#lastPosition) this.#lastPosition = answer.position
+    if (answer.position > this.#head) this.#head = answer.position
     onAppended(lines, answer, answer.position <= before)
     return true
   }

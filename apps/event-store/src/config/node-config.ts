@@ -2,6 +2,7 @@
  * The schema of a node's configuration after the file, the environment and the command line have been merged.
  * docs/config.md documents it for users.
  */
+import { timerMsMax } from '@synod/scheduler'
 import { z } from 'zod'
 
 export const packageName = z.string().min(1).max(214)
@@ -23,8 +24,7 @@ const hex32 = z
   .regex(/^[0-9a-f]{32}$/, 'must be 32 hexadecimal digits in lower case')
 export const nodeId = z.string().regex(/^[a-z0-9-]{1,64}$/, 'must be 1 to 64 characters of a-z, 0-9 and -')
 const port = z.int().min(1).max(65_535)
-/** The delay of a timer. A timer with a longer delay would fire immediately. */
-const timerMilliseconds = z.int().min(10).max(2_147_483_647)
+const timerMilliseconds = z.int().min(10).max(timerMsMax)
 const hostName = z.string().regex(/^[a-z0-9_.-]{1,253}$/, 'must be a host name in lower case, without a port')
 const origin = z.string().refine((text) => URL.parse(text)?.origin === text, 'must be an origin, such as https://app.example')
 

@@ -1,8 +1,7 @@
+import { timerMsMax } from '@synod/scheduler'
 import type { Caller } from './caller.ts'
 
 const callersMax = 10_000
-/** The longest delay that a timer supports. A timer with a longer delay fires immediately. */
-const timerMillisecondsMax = 2 ** 31 - 1
 
 /**
  * Caches the callers whose tokens expire, keyed by a hash of the token, so that each token is verified only once. If
@@ -21,7 +20,7 @@ export class ExpiringCallers {
     this.#end(hash)
     const [oldest] = this.#callers.keys()
     if (oldest !== undefined && this.#callers.size >= callersMax) this.#end(oldest)
-    const milliseconds = Math.min(expiresAt.getTime() - Date.now(), timerMillisecondsMax)
+    const milliseconds = Math.min(expiresAt.getTime() - Date.now(), timerMsMax)
     this.#callers.set(hash, { caller, isCurrent, timer: setTimeout(() => this.#end(hash), milliseconds).unref() })
   }
 
