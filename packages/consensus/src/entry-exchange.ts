@@ -65,8 +65,8 @@ export const hashBytes = 32
 const inlineBytesMax = 1024 * 1024
 const partBytesMax = 128 * 1024
 /**
- * The maximum number of bytes to request at once. Even a slow link transfers this much in a tenth of a second. At least
- * one part is always requested.
+ * The maximum number of bytes to request from one peer at once. Even a slow link transfers this much in a tenth of a
+ * second. The entries that come from the same peer share the limit, but at least one part of each is always requested.
  */
 const askedBytesMax = 512 * 1024
 /** If no part arrives for this long, the missing parts are requested again. */
@@ -209,7 +209,8 @@ export class EntryExchange {
   }
 
   #ask({ name, source, partBytes, missing, asked }: Wanted): void {
-    while (missing.length > 0 && (asked.size === 0 || (asked.size + 1) * partBytes <= askedBytesMax)) {
+    const share = askedBytesMax / [...this.#wanted.values()].filter((other) => other.source === source).length
+    while (missing.length > 0 && (asked.size === 0 || (asked.size + 1) * partBytes <= share)) {
       const from = missing.shift()!
       asked.add(from)
       const to = Math.min(from + partBytes, name.length)

@@ -96,6 +96,17 @@ describe('a large entry', () => {
     expect(n1.counters()['entryPartsSent']).toBe((2 * large.length) / (128 * 1024))
   })
 
+  it('shares a slow link with other large entries, so that no part is sent twice and heartbeats get through', async () => {
+    const rig = new Rig()
+    const [n1] = [rig.open('n1'), rig.open('n2')]
+    rig.network.faults.set({}, { bytesPerSecond: 1_400_000 })
+    const length = 1.25 * 1024 * 1024
+    for (let at = 0; at < 4; at++) void n1.offer(large.subarray(at, at + length))
+    expect(await rig.scheduler.runUntil(() => rig.entries.length === 4, 5_000)).toBe(true)
+    expect(Math.max(...rig.beatsLateMs)).toBeLessThan(800)
+    expect(n1.counters()['entryPartsSent']).toBe((4 * length) / (128 * 1024))
+  })
+
   it('arrives over a network that loses and duplicates frames', async () => {
     const rig = new Rig()
     const [n1] = [rig.open('n1'), rig.open('n2'), rig.open('n3')]
