@@ -56,6 +56,21 @@ it.each([
   await expect(store.write([slot(5)])).rejects.toThrow(message)
 })
 
+it('a disk that hangs makes the store fail before the waiting writes take all memory', async () => {
+  const hanging = Promise.withResolvers<void>()
+  const store = await open(recordsAfterTheFirst(() => hanging.promise))
+  await store.write([slot(1)])
+  await store.write([slot(2)])
+  const entry = new Uint8Array(8 * 1024 * 1024)
+  const failures: unknown[] = []
+  for (let index = 3; index < 70; index++)
+    store.write([{ op: 'slot', epoch: 1, index, header: Uint8Array.of(1), entry }]).catch((error) => failures.push(error))
+  await new Promise(setImmediate)
+  hanging.reject(new Error('the test has ended'))
+  hanging.promise.catch(() => {})
+  expect(failures.at(-1)).toMatchObject({ code: 'unavailable', message: expect.stringContaining('outstandingBytesMax') })
+})
+
 it('a disk that fills up during the last write of a new file does not make the journal look damaged', async () => {
   const first = await open(undefined)
   await first.write([slot(1)])

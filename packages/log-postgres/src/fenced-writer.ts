@@ -76,6 +76,7 @@ export class FencedWriter {
     this.#filler = new PieceFiller(options.directory, options.fill, options.settings.pieceBytes)
     this.commits = new GroupCommit({
       transactionBytesMax,
+      outstandingBytesMax: options.settings.outstandingBytesMax,
       commit: (operations) => this.#commit(operations),
       onCommit: options.onCommit,
       onFailure: () => this.#cut(),
@@ -84,15 +85,6 @@ export class FencedWriter {
 
   write(operations: readonly StoreOperation[]): Promise<void> {
     const bytes = operations.reduce((sum, operation) => sum + operationBytes(operation), 0)
-    const { outstandingBytes } = this.commits
-    const { outstandingBytesMax } = this.#options.settings
-    if (outstandingBytes > 0 && outstandingBytes + bytes > outstandingBytesMax)
-      this.commits.fail(
-        new StoreError(
-          'unavailable',
-          `more than outstandingBytesMax (${outstandingBytesMax}) bytes are waiting for Postgres, whose disk is too slow`,
-        ),
-      )
     return this.commits.write(operations, bytes)
   }
 

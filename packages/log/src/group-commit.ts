@@ -2,11 +2,16 @@
  * Group commit: while a transaction is running, new writes wait. They then share the next transaction, in the order in
  * which they were called. Every LogStore that writes to a disk can use this module.
  */
-import type { StoreCommit, StoreError } from './log-store.ts'
+import { StoreError, type StoreCommit } from './log-store.ts'
 
 interface GroupCommitOptions<O> {
   /** The maximum size of a transaction in bytes, unless a single write is larger. */
   readonly transactionBytesMax: number
+  /**
+   * The store fails if more than this many bytes are not durable yet. Nothing else limits them, because the other nodes
+   * keep deciding entries while the disk of this node hangs. Default 512 MiB.
+   */
+  readonly outstandingBytesMax?: number
   /**
    * Makes the operations durable as one transaction. May reject only with a StoreError. A rejection makes the store
    * fail permanently.
@@ -51,6 +56,14 @@ export class GroupCommit<O> {
   }
 
   write(operations: readonly O[], bytes: number): Promise<void> {
+    const { outstandingBytesMax = 512 * 1024 * 1024 } = this.#options
+    if (this.#outstandingBytes > 0 && this.#outstandingBytes + bytes > outstandingBytesMax)
+      this.fail(
+        new StoreError(
+          'unavailable',
+          `more than outstandingBytesMax (${outstandingBytesMax}) bytes are waiting for the disk, which is too slow`,
+        ),
+      )
     if (this.#failure !== undefined) return Promise.reject(this.#failure)
     this.#outstandingBytes += bytes
     const { promise, resolve, reject } = Promise.withResolvers<void>()
