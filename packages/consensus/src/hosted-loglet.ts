@@ -126,8 +126,8 @@ export class HostedLoglet<M> implements Loglet {
   }
 
   async stepDown(): Promise<void> {
-    const { self, scheduler } = this.#options
-    if (this.#closed || this.#status.leader !== self) return
+    const { configuration, self, scheduler } = this.#options
+    if (this.#closed || this.#status.leader !== self || configuration.voters.length === 1) return
     await new Promise<void>((resolve) => {
       const cancel = scheduler.at(scheduler.now() + stepDownMs, resolve)
       this.#onNewLeader = () => {

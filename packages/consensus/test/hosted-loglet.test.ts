@@ -47,14 +47,14 @@ class Rig {
   readonly inputs: Input<Bytes>[] = []
   loglet: Loglet | undefined
 
-  async open(script: Script): Promise<Loglet> {
+  async open(script: Script, voters = ['n1', 'n2']): Promise<Loglet> {
     const network = memoryNetwork({ scheduler: this.scheduler })
     const configuration: Configuration = {
       cluster: '11'.repeat(16),
       epoch: 1,
       protocol: 'scripted',
       protocolOptions: '{}',
-      voters: ['n1', 'n2'].map((node) => ({ node, incarnation: '00'.repeat(16) })),
+      voters: voters.map((node) => ({ node, incarnation: '00'.repeat(16) })),
     }
     const peer = (self: string): PeerNetwork =>
       new PeerNetwork({
@@ -191,6 +191,16 @@ describe('the runtime', () => {
     expect(sent()).toEqual([3, 2])
     await loglet.close()
     expect(sent()).toEqual([4, 3])
+  })
+
+  it('lets the only voter keep leading when it is asked to step down, because no other node could take over', async () => {
+    const rig = new Rig()
+    const loglet = await rig.open(() => [{ kind: 'role', role: 'leader', leader: 'n1', available: true }], ['n1'])
+    void loglet.offer(text('x'))
+    let isDone = false
+    void loglet.stepDown().then(() => (isDone = true))
+    expect(await rig.scheduler.runUntil(() => isDone, 100)).toBe(true)
+    expect(rig.inputs.filter(({ kind }) => kind === 'stepDown')).toEqual([])
   })
 
   it('bug 6: stops after a failed write, and sends nothing more', async () => {

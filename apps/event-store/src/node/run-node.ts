@@ -311,7 +311,8 @@ async function stop(
   }, stopMillisecondsMax)
   life.stopping()
   // Hand over leadership before closing. Requests in progress are still answered in the meantime.
-  if (composition !== undefined && life.status().role === 'leader') await handOver(life, composition, log, elapsed)
+  if (composition !== undefined && life.status().role === 'leader' && life.members.length > 1)
+    await handOver(life, composition, log, elapsed)
   await Promise.all([http?.close(), operating?.close(), backups?.stop()])
   access?.close()
   await Promise.all([composition?.close(), tracing?.close()])
