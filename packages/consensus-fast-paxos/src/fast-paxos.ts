@@ -220,14 +220,17 @@ export class FastPaxos implements Protocol<FastPaxosMessage> {
   #settle(): void {
     this.#offers.place()
     const { options, outbox, quorums, window } = this.#core
-    const sequence = this.#reads.begin(options.self, window.acceptedHigh)
-    if (sequence !== undefined) this.#sendStatus(sequence)
-    const confirmed = this.#reads.confirmed((nodes) => quorums.phase1(nodes))
-    if (confirmed === undefined) return
-    // Every acknowledged entry was accepted by a fast or a classic quorum, which overlaps the quorum that has just
-    // answered. So no acknowledged entry is above `confirmed.high`.
-    this.#state.wantTo = Math.max(this.#state.wantTo, confirmed.high)
-    for (const { id } of confirmed.origins) outbox.settleRead(id, confirmed.high)
+    // When a round ends, the next one begins at once for the reads that have arrived in the meantime.
+    for (;;) {
+      const sequence = this.#reads.begin(options.self, window.acceptedHigh)
+      if (sequence !== undefined) this.#sendStatus(sequence)
+      const confirmed = this.#reads.confirmed((nodes) => quorums.phase1(nodes))
+      if (confirmed === undefined) return
+      // Every acknowledged entry was accepted by a fast or a classic quorum, which overlaps the quorum that has just
+      // answered. So no acknowledged entry is above `confirmed.high`.
+      this.#state.wantTo = Math.max(this.#state.wantTo, confirmed.high)
+      for (const { id } of confirmed.origins) outbox.settleRead(id, confirmed.high)
+    }
   }
 
   #sendStatus(sequence: number): void {

@@ -193,3 +193,13 @@ test('a large entry is not sent again, and its slot is not closed, while the ent
   lab.flow()
   expect(lab.node('n1').offers.get(offer)).toBe('offered')
 })
+
+test('a read that arrives during a round does not wait for a tick, even if a node is down', () => {
+  const lab = new FastLab()
+  lab.node('n3').crash()
+  lab.flow()
+  const node = lab.node('n1')
+  const reads = [node.barrier(), node.barrier()]
+  lab.flow()
+  expect(reads.map((id) => node.reads.get(id)?.index)).toEqual([0, 0])
+})

@@ -172,14 +172,17 @@ export class BasicPaxos implements Mode {
   settle(): void {
     this.#placeOffer()
     const { options, outbox, reads, window } = this.#core
-    const sequence = reads.begin(options.self, window.acceptedHigh)
-    if (sequence !== undefined) this.#sendStatus(sequence)
-    const confirmed = reads.confirmed((nodes) => options.quorums.phase1(nodes))
-    if (confirmed === undefined) return
-    // Every acknowledged entry was accepted by a phase-2 quorum, and that quorum overlaps the phase-1 quorum that has
-    // answered. So no acknowledged entry is above `confirmed.high`.
-    this.#want(confirmed.high)
-    for (const { id } of confirmed.origins) outbox.settleRead(id, confirmed.high)
+    // When a round ends, the next one begins at once for the reads that have arrived in the meantime.
+    for (;;) {
+      const sequence = reads.begin(options.self, window.acceptedHigh)
+      if (sequence !== undefined) this.#sendStatus(sequence)
+      const confirmed = reads.confirmed((nodes) => options.quorums.phase1(nodes))
+      if (confirmed === undefined) return
+      // Every acknowledged entry was accepted by a phase-2 quorum, and that quorum overlaps the phase-1 quorum that has
+      // answered. So no acknowledged entry is above `confirmed.high`.
+      this.#want(confirmed.high)
+      for (const { id } of confirmed.origins) outbox.settleRead(id, confirmed.high)
+    }
   }
 
   role(): Role {

@@ -408,3 +408,13 @@ test.each([1, 2, 3, 4])(
     expect(world.run(5_000, () => old.delivered === world.oracle.deliveredHigh)).toBe(true)
   },
 )
+
+test('without a leader, a read that arrives during a round does not wait for a tick, even if a node is down', () => {
+  const lab = new Lab({ mode: 'basic' })
+  lab.node('n3').crash()
+  lab.flow()
+  const node = lab.node('n1')
+  const reads = [node.barrier(), node.barrier()]
+  lab.flow()
+  expect(reads.map((id) => node.reads.get(id)?.index)).toEqual([0, 0])
+})
