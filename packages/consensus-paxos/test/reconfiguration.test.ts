@@ -186,6 +186,21 @@ describe('changing the members', () => {
     expect(await change('n1', add)).toMatchObject({ epoch: 4 })
   })
 
+  test.each([0, 3])('a new node gets no vote before it has restarted, even if the log has only %i commands', async (commands) => {
+    await open()
+    for (let sequence = 1; sequence <= commands; sequence++) await cluster.propose('n1', `${sequence}`)
+    await cluster.startEmpty('n4')
+    const added = cluster.node('n1').log.reconfigure({ kind: 'add', node: 'n4', address: 'n4', url: 'http://n4' })
+    // The node has answered the request to join, and dies before it restarts.
+    await cluster.scheduler.run(50)
+    await cluster.crash('n4')
+    await cluster.crash('n3')
+    await cluster.scheduler.run(5000)
+    expect(cluster.node('n1').log.status()).toMatchObject({ state: 'serving', epoch: 1 })
+    await cluster.wait(cluster.start('n4'))
+    expect(await cluster.wait(added)).toMatchObject({ epoch: 2 })
+  })
+
   test('all three members are replaced by others, one after another', async () => {
     await open()
     let sequence = 0

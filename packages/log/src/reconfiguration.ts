@@ -10,6 +10,7 @@ import { bytesEqual, record, u53, unlessMalformed, type Bytes, type NodeId, deco
 import { pause } from '@synod/scheduler'
 import { withProtocol, type Change, type WantedProtocol } from './change.ts'
 import { configurationShape, votersMax, type Configuration, type Genesis, type Voter } from './configuration.ts'
+import { encodeEntriesQuestion } from './decided-entries.ts'
 import { encodeEntry } from './entry-codec.ts'
 import { commonFormats, firstFormats, formatsShape, formatsText, isKnown, type Formats } from './formats.ts'
 import { ForcedEnd, type ForcedEndOptions } from './forced-end.ts'
@@ -241,8 +242,15 @@ export class Reconfiguration {
             `it runs an older version of Synod, which only knows the formats ${formatsText(learner.formats)}. The cluster uses ${formatsText(formats)}: upgrade ${node} first`,
           )
         const behind = applied() - learner.applied
-        if (behind <= nearSlots) return { ...former, ...place, node, incarnation: learner.incarnation }
-        said = `${node} is ${behind} slots behind`
+        if (behind > nearSlots) {
+          said = `${node} is ${behind} slots behind`
+          continue
+        }
+        // If the log is short, a node is near enough even before it has restarted, and it may never come back. Only a
+        // node that has opened its log answers a question for entries.
+        const { branch } = epochs.chain.first
+        if (learner.applied === 0) await exchange.ask(node, 'entries', encodeEntriesQuestion({ epoch: 1, branch }, 1), answerMs)
+        return { ...former, ...place, node, incarnation: learner.incarnation }
       } catch (error) {
         if (error instanceof LogError && error.code === 'refused') throw new LogError('refused', `${node} says: ${error.message}`)
         if (!(error instanceof LogError && error.code === 'unavailable')) throw error
