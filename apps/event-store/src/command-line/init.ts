@@ -33,11 +33,11 @@ export function found(
   { config: configFile, new: isNew = false }: InitOptions,
   command: () => string,
   write: Found,
-  drawCluster: () => string | Promise<string> = drawId,
+  drawCluster: () => string = drawId,
 ): Promise<number> {
   return runLocalCommand(async () => {
     const { id, cluster, peers } = await (isNew
-      ? foundNewCluster(configFile, await drawCluster(), write)
+      ? foundNewCluster(configFile, drawCluster(), write)
       : foundFrom(configFile, configFile, write))
     const others = Object.keys(peers).filter((peer) => peer !== id)
     process.stdout.write(`founded the store of ${id} as a member of cluster ${cluster} with ${Object.keys(peers).join(', ')}\n`)

@@ -42,18 +42,19 @@ async function restoreFrom(
   let last = 0
   const bar = new ProgressBar('{bar} {percentage} %')
   const onProgress = ({ pagesInstalled, pages }: InstallProgress): void => bar.update(pagesInstalled, pages)
+  const idFile = `${options.config}.restoring`
   const write: Found = async (config, configFile) => {
     const { id, cluster, peers } = config
     const url = peers[id]?.url ?? ''
     if ((await askNode({ id, url }, cluster)) !== undefined)
       throw new ConfigError('config_invalid', `${id} is running at ${url}: restore the backup into the empty store of a new node`)
-    last = await restoreStore(config, configFile, { folder, backup, until, onProgress })
+    const beforeFounding = options.new === true ? () => writeWhole(idFile, cluster) : undefined
+    last = await restoreStore(config, configFile, { folder, backup, until, onProgress, beforeFounding })
     process.stderr.write(`restored the events up to position ${last}\n`)
   }
   // The command to run on the other nodes names this backup explicitly. They must restore the same events, even if a
   // newer backup exists by then.
   const command = (): string => `restore ${path} --backup ${backup.file}${until === undefined ? '' : ` --to-position ${last}`}`
-  const idFile = `${options.config}.restoring`
   const code = await found(options, command, write, () => newClusterId(idFile, options.config)).finally(() => bar.stop())
   if (code === exitCodes.ok) rmSync(idFile, { force: true })
   return code
@@ -63,14 +64,11 @@ async function restoreFrom(
  * Returns the id of the new cluster. The store gets this id at once, but the config file gets it only when the restore
  * is complete. In the meantime, the id is kept in `idFile`, because a restore can only continue with the same id.
  */
-async function newClusterId(idFile: string, configFile: string): Promise<string> {
+function newClusterId(idFile: string, configFile: string): string {
   const config = readFileSync(configFile, 'utf8')
   const kept = existsSync(idFile) ? readFileSync(idFile, 'utf8') : undefined
   // If the config file has the id, that restore was completed, and the id must never be used for another cluster.
-  if (kept !== undefined && !config.includes(kept)) return kept
-  const id = drawId()
-  await writeWhole(idFile, id)
-  return id
+  return kept === undefined || config.includes(kept) ? drawId() : kept
 }
 
 function untilOf(position: bigint | undefined, time: Date | undefined): RestoreUntil | undefined {

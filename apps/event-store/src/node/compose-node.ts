@@ -148,6 +148,8 @@ export interface RestoreStoreOptions extends Pick<Parameters<typeof restoreBacku
   readonly backup: Backup
   /** Where the restored history ends. By default, everything in the backup is restored. */
   readonly until?: RestoreUntil | undefined
+  /** Called just before an empty store gets its genesis record. */
+  readonly beforeFounding?: (() => Promise<void>) | undefined
 }
 
 /**
@@ -158,7 +160,7 @@ export interface RestoreStoreOptions extends Pick<Parameters<typeof restoreBacku
 export async function restoreStore(
   config: NodeConfig,
   configFile: string,
-  { backup: newest, until, ...options }: RestoreStoreOptions,
+  { backup: newest, until, beforeFounding, ...options }: RestoreStoreOptions,
 ): Promise<number> {
   const genesis = await genesisOf(config, configFile)
   const store = await createJournaledStore(config, configFile, {})
@@ -166,6 +168,7 @@ export async function restoreStore(
   const keys = createKeyStore(config, configFile) ?? noKeyStore(configFile)
   try {
     const { point, position } = await findRestorePoint({ folder: options.folder, newest, readSide }, until)
+    if ((await store.genesis()) === undefined) await beforeFounding?.()
     await restoreBackup({ ...options, point, genesis, store, machine: createEventMachine({ readSide, keys }).snapshots })
     return position
   } finally {

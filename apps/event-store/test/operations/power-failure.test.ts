@@ -135,9 +135,8 @@ describe('a backup', () => {
     expect(atRiskBefore(/\.backup$/).filter((risk) => risk.includes('pages'))).toEqual([])
   })
 
-  test('is restored as a new cluster by the same command, after a first attempt was interrupted', async () => {
-    await append()
-    await take(disk.path('backups'))
+  /** Writes a config file, and returns a function that restores the folder `backups` as a new cluster. */
+  function prepareRestore(): (...more: readonly string[]) => ReturnType<typeof runSynodHere> {
     const deployed = JSON.parse(readFileSync(join(import.meta.dirname, '../../../../deploy/config/node.json'), 'utf8')) as object
     const store = { package: join(import.meta.dirname, '../fixtures/memory-adapters.ts'), options: { disk: disk.path() } }
     const peers = { n1: { address: '127.0.0.1:1', url: 'http://127.0.0.1:1' } }
@@ -145,11 +144,28 @@ describe('a backup', () => {
       disk.path('node.json'),
       JSON.stringify({ ...deployed, id: 'n1', peers, store, readSide: { package: store.package }, journal: 'none' }),
     )
-    const restore = () => runSynodHere(['restore', disk.path('backups'), '--new', '--config', disk.path('node.json')], [])
+    return (...more) => runSynodHere(['restore', disk.path('backups'), '--new', '--config', disk.path('node.json'), ...more], [])
+  }
+
+  test('is restored as a new cluster by the same command, after a first attempt was interrupted', async () => {
+    await append()
+    await take(disk.path('backups'))
+    const restore = prepareRestore()
     renameSync(disk.path('backups/pages'), disk.path('away'))
     expect(await restore()).toMatchObject({ code: 1, err: expect.stringMatching(/which is missing/) as string })
     renameSync(disk.path('away'), disk.path('backups/pages'))
     expect(await restore()).toMatchObject({ code: 0, err: expect.stringMatching(/restored the events up to position 1/) as string })
+    expect(fs.readdirSync(disk.path()).toSorted()).toEqual(['backups', 'node.json'])
+  })
+
+  test('leaves no file behind if its restore is refused', async () => {
+    await append()
+    await take(disk.path('backups'))
+    const restore = prepareRestore()
+    expect(await restore('--to-position', '2')).toMatchObject({ code: 1, err: expect.stringMatching(/ends at position 1/) as string })
+    expect.soft(fs.readdirSync(disk.path()).toSorted()).toEqual(['backups', 'node.json'])
+    expect(await restore()).toMatchObject({ code: 0 })
+    expect(await restore()).toMatchObject({ code: 1, err: expect.stringMatching(/use an empty one/) as string })
     expect(fs.readdirSync(disk.path()).toSorted()).toEqual(['backups', 'node.json'])
   })
 
