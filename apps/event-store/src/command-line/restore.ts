@@ -37,6 +37,11 @@ async function restoreFrom(
   const backups = await folder.backups()
   const backup = named === undefined ? backups.at(-1) : backups.find(({ file }) => file === named)
   if (backup === undefined) throw new InputError(`there is no backup ${named ?? ''} in ${path}${list(backups)}`)
+  // Either the backup's date or this machine's clock is wrong, so the order of the dates cannot be trusted.
+  if (named === undefined && backups.length > 1 && backup.takenAt.getTime() > Date.now())
+    throw new InputError(
+      `the last backup is dated in the future, so it may not be the newest. Name one with --backup ("synod verify ${path}" shows where each one ends)${list(backups)}`,
+    )
   process.stderr.write(`restoring ${backup.file}\n`)
   const until = untilOf(toPosition, toTime)
   let last = 0

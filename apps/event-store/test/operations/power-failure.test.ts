@@ -169,6 +169,16 @@ describe('a backup', () => {
     expect(fs.readdirSync(disk.path()).toSorted()).toEqual(['backups', 'node.json'])
   })
 
+  test('is restored only by its name if it is dated in the future, because another one may be newer', async () => {
+    await append()
+    const { file } = await take(disk.path('backups'), undefined, new Date('2999-01-01'))
+    await append()
+    await take(disk.path('backups'))
+    const restore = prepareRestore()
+    expect(await restore()).toMatchObject({ code: 1, err: expect.stringMatching(/dated in the future.*--backup/) as string })
+    expect(await restore('--backup', file)).toMatchObject({ code: 0 })
+  })
+
   test('is durable in a new folder', async () => {
     await append()
     await take(disk.path('backups/orders'))
