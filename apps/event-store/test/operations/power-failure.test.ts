@@ -179,6 +179,13 @@ describe('a backup', () => {
     expect(await restore('--backup', file)).toMatchObject({ code: 0 })
   })
 
+  test('is listed and deleted although macOS has left a file next to it', async () => {
+    await append()
+    const { file } = await take(disk.path())
+    writeFileSync(disk.path(`._${file}`), 'attributes')
+    expect(await take(disk.path(), 1)).toMatchObject({ deleted: 1 })
+  })
+
   test('is durable in a new folder', async () => {
     await append()
     await take(disk.path('backups/orders'))

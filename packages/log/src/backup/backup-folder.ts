@@ -41,8 +41,9 @@ export class BackupFolder {
       if (error.code === 'ENOENT') return []
       throw error
     })
+    // On some file systems and in archives, macOS keeps the attributes of a file in a second file, `._<name>`.
     return files
-      .filter((file) => file.endsWith(extension))
+      .filter((file) => file.endsWith(extension) && !file.startsWith('._'))
       .toSorted()
       .map(parseFile)
   }
