@@ -1,11 +1,14 @@
 /**
  * Runs a group on one node: delivers events to its local consumers, and reports to the log how far they have got. Every
  * node with consumers of the group has a dispatcher. The dispatchers do not talk to each other. Each follows the
- * replicated state.
+ * replicated state. A verdict may come late or never, so only that state says who is a member, which generation is
+ * current and whether the group still exists (`#look`). What lasts for only one generation is in local-group.ts.
  *
- * A dispatcher proposes only one command at a time. Acknowledgements that arrive in the meantime go into the next
- * command. If the outcome of a command is unknown, the command is proposed again, because applying it twice does no
- * harm. There is one exception: a join that is applied after its consumer has left creates a member without a consumer.
+ * A dispatcher proposes only one command at a time, so no kind of command may keep the others waiting (`#next`,
+ * `#giveUp`). Acknowledgements that arrive in the meantime go into the next command.
+ *
+ * If the outcome of a command is unknown, the command is proposed again, because applying it twice does no harm. There
+ * is one exception: a join that is applied after its consumer has left creates a member without a consumer.
  * `StoreGroups` removes such members.
  */
 import type { Scheduler } from '@synod/scheduler'
@@ -14,14 +17,14 @@ import { EventStoreError } from '../event-store-error.ts'
 import type { ConsumeOptions, GroupEvent, Rejection } from './consumer-groups.ts'
 import { DeliveryDeadlines } from './delivery-deadlines.ts'
 import type { GroupCommand, GroupVerdict } from './group-command.ts'
-import { LocalGroup } from './local-group.ts'
+import { LocalGroup, type LocalPartition } from './local-group.ts'
 import { asStoreError, groupPump, type Step } from './group-pump.ts'
 import type { GroupPages } from './group-pages.ts'
 import { GroupScan } from './group-scan.ts'
 import { GroupSettlement } from './group-settlement.ts'
 import { memberId, type GroupView } from './group-state.ts'
-import { LocalConsumer, type EventSource, type DeliveredEvent } from './local-consumer.ts'
-import type { FeedShare, PartitionFeed } from './partition-feed.ts'
+import { LocalConsumer, type EventSource } from './local-consumer.ts'
+import type { PartitionFeed } from './partition-feed.ts'
 
 type GroupDispatchLimits = Pick<EventLimits, 'groupWindowMax' | 'groupProgressMs'>
 
@@ -44,27 +47,6 @@ export interface GroupDispatcherOptions {
   readonly onIdle: () => void
 }
 
-export interface LocalPartition {
-  readonly feed: PartitionFeed
-  /** How many of the partition's events the consumer has received but not answered. */
-  readonly inFlight: number
-  /** The partition's oldest unsettled event, if it has been delivered to the consumer and not answered yet. */
-  readonly oldest: DeliveredEvent | undefined
-  /** True if the deadline of the oldest event has passed, and no further attempt has begun. */
-  readonly isLate: boolean
-}
-
-/**
- * The maximum number of events that this node holds for one group. An event is held from when it is read for a local
- * consumer until it is settled. The limit is divided equally among the group's partitions on this node. The node stops
- * reading events for a partition when the partition has reached its share.
- */
-const groupHeldEventsMax = 4096
-/**
- * The maximum total size of the events held on this node, across all groups. Regardless of this limit, a partition may
- * always hold one event.
- */
-const groupHeldBytesMax = 64 * 1024 * 1024
 const joinMs = 5000
 
 export class GroupDispatcher implements EventSource {
@@ -72,11 +54,7 @@ export class GroupDispatcher implements EventSource {
   readonly #consumers = new Set<LocalConsumer>()
   readonly #scan: GroupScan
   readonly #deadlines: DeliveryDeadlines
-  /**
-   * The state of the group that the first consumer joined. If `options.view()` later returns a different object, the
-   * group was deleted and then created again with the same name.
-   */
-  #view: GroupView | undefined
+  /** The current generation. Undefined until the first consumer has become a member. */
   #local: LocalGroup | undefined
   /** Proposes the next command. Must be called whenever there may be something to propose. */
   readonly #pump: () => void
@@ -92,7 +70,7 @@ export class GroupDispatcher implements EventSource {
     this.#deadlines = new DeliveryDeadlines({
       scheduler,
       consumers: this.#consumers,
-      deadlineMs: () => this.#view?.definition.ackDeadlineMs ?? 0,
+      deadlineMs: () => this.#local?.view.definition.ackDeadlineMs ?? 0,
       onLate: (consumer, position, now) => this.#onLate(consumer, position, now),
     })
     this.#pump = groupPump({ scheduler, propose: options.propose, next: () => this.#next(), onUnknown: (error) => this.#giveUp(error) })
@@ -100,7 +78,10 @@ export class GroupDispatcher implements EventSource {
       pages,
       scheduler,
       feeds: () => this.#local,
-      onRead: (feeds) => this.#onRead(feeds),
+      onRead: (feeds) => {
+        for (const feed of feeds) this.#local?.wakeIfReady(feed)
+        this.#pump()
+      },
       onFailure: (error) => this.end(asStoreError(error)),
     })
     this.#armProgress()
@@ -114,10 +95,10 @@ export class GroupDispatcher implements EventSource {
     return consumer
   }
 
-  /** Lets the consumer leave once everything that it has acknowledged is settled. */
-  remove(consumer: LocalConsumer): void {
+  /** Ends the consumer, and lets it leave once everything that it has acknowledged is settled. */
+  remove(consumer: LocalConsumer, error?: EventStoreError): void {
     if (!this.#consumers.has(consumer)) return
-    consumer.end()
+    consumer.end(error)
     if (consumer.hasLeft) failBegun(consumer)
     consumer.clear()
     if (consumer.number === 0) this.#forget(consumer)
@@ -130,10 +111,7 @@ export class GroupDispatcher implements EventSource {
 
   /** Ends every consumer with this error, and makes each one leave the group. */
   end(error: EventStoreError): void {
-    for (const consumer of this.#consumers) {
-      consumer.end(error)
-      this.remove(consumer)
-    }
+    for (const consumer of this.#consumers) this.remove(consumer, error)
   }
 
   /** Forgets all consumers without proposing anything. The other nodes will notice that this node is silent. */
@@ -179,7 +157,7 @@ export class GroupDispatcher implements EventSource {
   }
 
   #onLate(consumer: LocalConsumer, position: number, now: number): void {
-    consumer.expire(position, now)?.reject(position, false, `not answered within ${this.#view?.definition.ackDeadlineMs} ms`)
+    consumer.expire(position, now)?.reject(position, false, `not answered within ${this.#local?.view.definition.ackDeadlineMs} ms`)
     consumer.wake()
     this.#pump()
   }
@@ -207,89 +185,33 @@ export class GroupDispatcher implements EventSource {
 
   /** Describes a partition whose consumer is on this node. */
   localPartition(partition: number): LocalPartition | undefined {
-    const feed = this.#local?.feeds.get(partition)
-    const consumer = feed && this.#local?.consumerOf(feed)
-    if (feed === undefined || consumer === undefined) return undefined
-    const inFlight = [...consumer.inFlight].filter(([, event]) => event.feed === feed)
-    const oldest = feed.oldest?.event.position
-    const isLate = oldest !== undefined && consumer.late.has(oldest)
-    return { feed, inFlight: inFlight.length, oldest: inFlight.find(([position]) => position === oldest)?.[1], isLate }
+    return this.#local?.describe(partition)
   }
 
+  /** Brings the consumers and their feeds into line with the replicated state. */
   #look(): void {
-    if (this.#consumers.size === 0) return
+    const { instance, localGroupCount } = this.#options
     const view = this.#options.view()
-    if (this.#view !== undefined && view !== this.#view) return this.#onDeleted()
-    if (view === undefined) {
-      // The group may have been deleted directly after the first join, before the dispatcher ever saw it.
-      if ([...this.#consumers].some(({ hasJoined }) => hasJoined)) this.#onDeleted()
-      return
+    if (view !== undefined) for (const consumer of this.#consumers) consumer.follow(view.members.has(memberId(instance, consumer.number)))
+    if (this.#local === undefined && ![...this.#consumers].some(({ state }) => state === 'member')) return
+    // If the view is a different object, the group was deleted and then created again with the same name.
+    if (view === undefined || view !== (this.#local?.view ?? view)) return this.#onDeleted()
+    if (view.generation !== this.#local?.generation) {
+      this.#local?.end()
+      for (const consumer of this.#consumers) consumer.clear()
+      this.#local = new LocalGroup(view, this.#consumers, instance, localGroupCount)
+      this.#scan.wake()
     }
-    for (const consumer of this.#consumers) this.#lookAt(consumer, view)
-    if (this.#view === undefined) return
-    if (view.generation !== this.#local?.generation) this.#begin(view)
-    this.#tellAssigned(view)
-    // The replicated state only knows of one event at which a partition has stopped. Once that event is settled, the
-    // others are reported again even if there is no room. Otherwise the status would not say why the partition waits.
-    const hasRoom = view.setAside < view.definition.parkedMax
-    for (const feed of this.#local?.feeds.values() ?? []) if (feed.isStopped && (hasRoom || feed.view.stoppedAt === 0)) this.#resume(feed)
+    for (const consumer of this.#consumers) this.#local.tellAssigned(consumer)
+    this.#local.resumeStopped()
     this.#deadlines.update()
     this.#pump()
-  }
-
-  #lookAt(consumer: LocalConsumer, view: GroupView): void {
-    if (consumer.state === 'leaving') return
-    // A join may have been applied even if its outcome is unknown. The consumer must count as a member at once.
-    // Otherwise, it would have no feeds in the generation that its join begins.
-    if (view.members.has(this.#idOf(consumer))) {
-      consumer.state = 'member'
-      consumer.hasJoined = true
-      consumer.joinBy = Infinity
-      this.#view = view
-      return
-    }
-    if (!consumer.hasJoined) return
-    // The member was removed because this node was presumed dead. The consumer has to join again as a new member.
-    consumer.state = 'joining'
-    consumer.number = 0
-    consumer.hasJoined = false
-    consumer.assignedGeneration = undefined
-  }
-
-  #resume(feed: PartitionFeed): void {
-    feed.resume()
-    if (feed.hasReady) this.#local?.consumerOf(feed)?.wake()
   }
 
   #onDeleted(): void {
     this.#local = undefined
     for (const consumer of this.#consumers) consumer.number = 0
     this.end(new EventStoreError('group_not_found', `group ${JSON.stringify(this.#options.group)} was deleted`))
-  }
-
-  #begin(view: GroupView): void {
-    this.#local?.end()
-    for (const consumer of this.#consumers) consumer.clear()
-    this.#local = new LocalGroup(view, this.#consumers, this.#options.instance, (partitions) => this.#share(partitions))
-    this.#scan.wake()
-  }
-
-  #tellAssigned(view: GroupView): void {
-    const { generation } = view
-    for (const consumer of this.#consumers) {
-      if (consumer.state !== 'member' || consumer.assignedGeneration === generation) continue
-      consumer.notify({ kind: 'assigned', generation, partitions: this.#feedsOf(consumer).map(({ partition }) => partition) })
-    }
-  }
-
-  #share(partitions: number): FeedShare {
-    const bytes = groupHeldBytesMax / Math.max(1, this.#options.localGroupCount())
-    return { events: Math.max(1, Math.floor(groupHeldEventsMax / partitions)), bytes: Math.max(1, bytes / partitions) }
-  }
-
-  #onRead(feeds: Iterable<PartitionFeed>): void {
-    for (const feed of feeds) if (feed.hasReady) this.#local?.consumerOf(feed)?.wake()
-    this.#pump()
   }
 
   #armProgress(): void {
@@ -362,7 +284,7 @@ export class GroupDispatcher implements EventSource {
   }
 
   #joining(): Step | undefined {
-    const consumer = [...this.#consumers].find(({ state, hasJoined }) => state === 'joining' && !hasJoined)
+    const consumer = [...this.#consumers].find(({ state }) => state === 'joining')
     if (consumer === undefined) return undefined
     const { group, instance, node, drawNumber } = this.#options
     if (consumer.number === 0) consumer.number = drawNumber()
@@ -371,7 +293,8 @@ export class GroupDispatcher implements EventSource {
       command: { kind: 'join', group, instance, node, number, consumer: name },
       onVerdict: (verdict) => {
         if (verdict.result !== 'done') return this.#onRefused(consumer, verdict)
-        consumer.hasJoined = true
+        // If the member or its group has been removed again since, `#look` notices that.
+        consumer.follow(true)
         this.#look()
       },
     }
@@ -379,22 +302,18 @@ export class GroupDispatcher implements EventSource {
 
   /** Ends the consumers whose time to join is over, even if their joins are still waiting behind other commands. */
   #giveUp(error: EventStoreError): void {
-    for (const consumer of this.#consumers) {
-      if (consumer.state !== 'joining' || this.#options.scheduler.now() < consumer.joinBy) continue
-      consumer.end(error)
-      this.remove(consumer)
-    }
+    const now = this.#options.scheduler.now()
+    for (const consumer of this.#consumers) if (consumer.state === 'joining' && now >= consumer.joinBy) this.remove(consumer, error)
   }
 
   #onRefused(consumer: LocalConsumer, verdict: GroupVerdict): void {
     const group = JSON.stringify(this.#options.group)
-    consumer.end(
+    const error =
       verdict.result === 'full'
         ? new EventStoreError('busy', `group ${group} has reached its limit of consumers: stop some of them`)
-        : new EventStoreError('group_not_found', `there is no group ${group}: create it first`),
-    )
+        : new EventStoreError('group_not_found', `there is no group ${group}: create it first`)
     consumer.number = 0
-    this.remove(consumer)
+    this.remove(consumer, error)
   }
 
   #forget(consumer: LocalConsumer): void {
@@ -409,10 +328,6 @@ export class GroupDispatcher implements EventSource {
 
   #feedsOf(consumer: LocalConsumer): readonly PartitionFeed[] {
     return this.#local?.feedsOf(consumer) ?? []
-  }
-
-  #idOf({ number }: LocalConsumer): string {
-    return memberId(this.#options.instance, number)
   }
 }
 

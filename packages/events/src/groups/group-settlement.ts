@@ -50,13 +50,13 @@ export class GroupSettlement {
 
   onSettled(): void {
     for (const feed of this.#feeds) {
-      this.#notify('settled', feed, feed.applied())
-      if (feed.hasReady) this.#local.consumerOf(feed)?.wake()
+      this.#local.notify('settled', feed, feed.applied())
+      this.#local.wakeIfReady(feed)
     }
   }
 
   onStale(): void {
-    for (const feed of this.#feeds) this.#notify('stale', feed, feed.proposed())
+    for (const feed of this.#feeds) this.#local.notify('stale', feed, feed.proposed())
   }
 
   /**
@@ -70,23 +70,9 @@ export class GroupSettlement {
         feed.returned()
         continue
       }
-      const { view } = feed
-      const positions = feed.proposed()
-      this.#notify(
-        'settled',
-        feed,
-        positions.filter((position) => !view.isOpen(position)),
-      )
-      this.#notify(
-        'stale',
-        feed,
-        positions.filter((position) => view.isOpen(position)),
-      )
+      const { settled = [], stale = [] } = Object.groupBy(feed.proposed(), (position) => (feed.view.isOpen(position) ? 'stale' : 'settled'))
+      this.#local.notify('settled', feed, settled)
+      this.#local.notify('stale', feed, stale)
     }
-  }
-
-  #notify(kind: 'settled' | 'stale', feed: PartitionFeed, positions: readonly number[]): void {
-    const { generation } = this.#local
-    if (positions.length > 0) this.#local.consumerOf(feed)?.notify({ kind, generation, positions })
   }
 }

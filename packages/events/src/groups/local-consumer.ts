@@ -38,8 +38,6 @@ export class LocalConsumer {
    */
   number = 0
   state: 'joining' | 'member' | 'leaving' = 'joining'
-  /** True if the consumer's `join` was accepted. The consumer may have been removed from the group since. */
-  hasJoined = false
   /** The generation of the last `assigned` notice. */
   assignedGeneration: number | undefined
   /**
@@ -87,6 +85,21 @@ export class LocalConsumer {
   /** True if the consumer left on its own, or its process died. False if this node ended the consumer. */
   get hasLeft(): boolean {
     return this.#ended !== undefined && this.#ended.error === undefined
+  }
+
+  /**
+   * Called with what the log says about the consumer's membership. A member is removed if its node was presumed dead.
+   * The consumer then has to join again as a new member.
+   */
+  follow(isMember: boolean): void {
+    if (this.state === 'joining' && isMember) {
+      this.state = 'member'
+      this.joinBy = Infinity
+    } else if (this.state === 'member' && !isMember) {
+      this.state = 'joining'
+      this.number = 0
+      this.assignedGeneration = undefined
+    }
   }
 
   /** Forgets all events that were delivered to the consumer and have not been answered. */

@@ -5,8 +5,30 @@
 import type { GroupEvent } from './consumer-groups.ts'
 import type { FeedSet } from './group-scan.ts'
 import { memberId, type GroupView } from './group-state.ts'
-import type { LocalConsumer } from './local-consumer.ts'
+import type { DeliveredEvent, LocalConsumer } from './local-consumer.ts'
 import { PartitionFeed, type FeedShare } from './partition-feed.ts'
+
+export interface LocalPartition {
+  readonly feed: PartitionFeed
+  /** How many of the partition's events the consumer has received but not answered. */
+  readonly inFlight: number
+  /** The partition's oldest unsettled event, if it has been delivered to the consumer and not answered yet. */
+  readonly oldest: DeliveredEvent | undefined
+  /** True if the deadline of the oldest event has passed, and no further attempt has begun. */
+  readonly isLate: boolean
+}
+
+/**
+ * The maximum number of events that this node holds for one group. An event is held from when it is read for a local
+ * consumer until it is settled. The limit is divided equally among the group's partitions on this node. The node stops
+ * reading events for a partition when the partition has reached its share.
+ */
+const groupHeldEventsMax = 4096
+/**
+ * The maximum total size of the events held on this node, across all groups. Regardless of this limit, a partition may
+ * always hold one event.
+ */
+const groupHeldBytesMax = 64 * 1024 * 1024
 
 interface LocalMember {
   readonly consumer: LocalConsumer
@@ -14,23 +36,24 @@ interface LocalMember {
 }
 
 export class LocalGroup implements FeedSet {
+  readonly view: GroupView
   readonly definition: GroupView['definition']
   readonly generation: number
   readonly feeds = new Map<number, PartitionFeed>()
   /** The members on this node, by number. */
   readonly #members = new Map<number, LocalMember>()
-  readonly #shareOf: (partitions: number) => FeedShare
+  readonly #groupCount: () => number
   #turn = 0
 
   /**
    * Creates a feed for each partition that is assigned to a local consumer. Consumers that are still joining or are
-   * leaving get no partitions. `shareOf` takes the number of partitions on this node, and returns how many events and
-   * bytes each partition may hold.
+   * leaving get no partitions. `groupCount` returns how many groups have consumers on this node.
    */
-  constructor(view: GroupView, consumers: Iterable<LocalConsumer>, instance: string, shareOf: (partitions: number) => FeedShare) {
+  constructor(view: GroupView, consumers: Iterable<LocalConsumer>, instance: string, groupCount: () => number) {
+    this.view = view
     this.definition = view.definition
     this.generation = view.generation
-    this.#shareOf = shareOf
+    this.#groupCount = groupCount
     const byId = new Map<string | undefined, LocalMember>()
     for (const consumer of consumers) {
       if (consumer.state !== 'member') continue
@@ -48,15 +71,52 @@ export class LocalGroup implements FeedSet {
   }
 
   share(): FeedShare {
-    return this.#shareOf(this.feeds.size)
+    const bytes = groupHeldBytesMax / Math.max(1, this.#groupCount())
+    return { events: Math.max(1, Math.floor(groupHeldEventsMax / this.feeds.size)), bytes: Math.max(1, bytes / this.feeds.size) }
   }
 
   feedsOf({ number }: LocalConsumer): readonly PartitionFeed[] {
     return this.#members.get(number)?.feeds ?? []
   }
 
-  consumerOf({ number }: PartitionFeed): LocalConsumer | undefined {
-    return this.#members.get(number)?.consumer
+  /** Tells the consumer of a partition what has become of its answers. */
+  notify(kind: 'settled' | 'stale', feed: PartitionFeed, positions: readonly number[]): void {
+    this.#consumerOf(feed)?.notify({ kind, generation: this.generation, positions })
+  }
+
+  wakeIfReady(feed: PartitionFeed): void {
+    if (feed.hasReady) this.#consumerOf(feed)?.wake()
+  }
+
+  /** Tells a member which partitions it has in this generation, unless it knows already. */
+  tellAssigned(consumer: LocalConsumer): void {
+    const { generation } = this
+    if (consumer.state !== 'member' || consumer.assignedGeneration === generation) return
+    consumer.notify({ kind: 'assigned', generation, partitions: this.feedsOf(consumer).map(({ partition }) => partition) })
+  }
+
+  /**
+   * Lets the stopped partitions try again if there is room to park. The replicated state only knows of one event at
+   * which a partition has stopped. Once that event is settled, the others are reported again even if there is no room.
+   * Otherwise the status would not say why the partition waits.
+   */
+  resumeStopped(): void {
+    const hasRoom = this.view.setAside < this.view.definition.parkedMax
+    for (const feed of this.feeds.values()) {
+      if (!feed.isStopped || (!hasRoom && feed.view.stoppedAt > 0)) continue
+      feed.resume()
+      this.wakeIfReady(feed)
+    }
+  }
+
+  describe(partition: number): LocalPartition | undefined {
+    const feed = this.feeds.get(partition)
+    const consumer = feed && this.#consumerOf(feed)
+    if (feed === undefined || consumer === undefined) return undefined
+    const inFlight = [...consumer.inFlight].filter(([, event]) => event.feed === feed)
+    const oldest = feed.oldest?.event.position
+    const isLate = oldest !== undefined && consumer.late.has(oldest)
+    return { feed, inFlight: inFlight.length, oldest: inFlight.find(([position]) => position === oldest)?.[1], isLate }
   }
 
   /**
@@ -88,9 +148,10 @@ export class LocalGroup implements FeedSet {
    * discarded, and those consumers get a `stale` notice.
    */
   end(): void {
-    for (const feed of this.feeds.values()) {
-      const positions = feed.unsettled()
-      if (positions.length > 0) this.consumerOf(feed)?.notify({ kind: 'stale', generation: this.generation, positions })
-    }
+    for (const feed of this.feeds.values()) this.notify('stale', feed, feed.unsettled())
+  }
+
+  #consumerOf({ number }: PartitionFeed): LocalConsumer | undefined {
+    return this.#members.get(number)?.consumer
   }
 }

@@ -13,12 +13,13 @@
  *                        └────────────────────────────────────┘
  *
  * If an event is acknowledged, or hidden by retention, it is settled whatever stage it is in. This applies even to a
- * parked event, because a handler may finish long after its deadline.
+ * parked event, because a handler may finish long after its deadline. The rules for parking are in parking.ts.
  */
 import type { EventPlace, RecordedEvent } from '../event-store.ts'
 import type { Failure, PartitionReport } from './group-command.ts'
 import { groupFormat } from './group-format.ts'
 import type { GroupView } from './group-state.ts'
+import { inOrder, Parking } from './parking.ts'
 import type { PartitionView } from './partition-state.ts'
 
 export interface HeldEvent {
@@ -78,12 +79,10 @@ export class PartitionFeed {
   readonly #replayed: ReadonlySet<number>
   readonly #reopened: number[]
   #pending = empty()
-  #inFlight: Pending | undefined
+  #inFlight = empty()
   /** Failures that may or may not have reached the log. Their events may be parked without this node's knowledge. */
   readonly #uncertain = new Set<number>()
-  /** The failures whose events could not be parked, because the group had too many parked events. */
-  #stopped = new Map<number, Failure>()
-  #parkedKeys = new Map<string, { readonly position: number; readonly generation: number }[]>()
+  readonly #parking = new Parking()
 
   constructor({ partition, number, group }: PartitionFeedOptions) {
     this.partition = partition
@@ -95,7 +94,7 @@ export class PartitionFeed {
     while (this.view.above.has(this.next)) this.next++
     this.#reopened = [...this.view.reopened.keys()]
     this.#replayed = new Set(this.#reopened)
-    this.#readParkedKeys()
+    this.#parking.read(this.view.parked, this.#pending.acknowledged)
   }
 
   /**
@@ -114,8 +113,9 @@ export class PartitionFeed {
     return this.#bytes
   }
 
+  /** True if an event has to be parked, but the group has reached `parkedMax`. */
   get isStopped(): boolean {
-    return this.#stopped.size > 0
+    return this.#parking.waiting.size > 0
   }
 
   get hasReady(): boolean {
@@ -154,7 +154,7 @@ export class PartitionFeed {
 
   hasRoom({ events, bytes }: FeedShare): boolean {
     if (this.isStopped || this.#held.size >= events || this.#bytes >= bytes) return false
-    const acknowledged = this.#pending.acknowledged.size + (this.#inFlight?.acknowledged.size ?? 0)
+    const acknowledged = this.#pending.acknowledged.size + this.#inFlight.acknowledged.size
     return this.view.above.size + acknowledged + this.#held.size < groupFormat.settledAboveMax
   }
 
@@ -193,16 +193,13 @@ export class PartitionFeed {
 
   /** Called when the event that `peek` has returned is given to the consumer. */
   deliver(held: HeldEvent): void {
-    this.#unready(held)
+    this.#withdraw(held)
     held.stage = 'atConsumer'
   }
 
-  /**
-   * Returns the next event that is ready for delivery. A stopped partition still delivers replayed events, because they
-   * count towards `parkedMax` until they are settled.
-   */
+  /** Returns the next event that is ready for delivery. */
   peek(): HeldEvent | undefined {
-    return this.isStopped ? this.#ready.find(({ reopened }) => reopened !== undefined) : this.#ready[0]
+    return this.#ready.find((held) => this.#parking.mayDeliver(held))
   }
 
   /** Yields the location (stream, revision and position) of every unsettled event and every parked event. */
@@ -211,24 +208,19 @@ export class PartitionFeed {
     for (const [position, { stream, revision }] of this.view.parked) yield { stream, revision, position }
   }
 
-  /**
-   * Returns true if an earlier event with this key is parked. In that case, a newly read event with the key has to be
-   * parked too.
-   */
+  /** Returns true if a newly read event with this key has to be parked, because an earlier one is. */
   isParked(key: string): boolean {
-    return this.#parkedKeys.has(key)
+    return this.#parking.hasKey(key)
   }
 
   /** Settles an event, whatever stage it is in. Returns false if there is nothing to settle. */
   settle(position: number): boolean {
     const held = this.#held.get(position)
-    if (held === undefined && !this.view.parked.has(position)) return false
+    const parked = this.view.parked.get(position)
+    if (held !== undefined) this.#drop(held)
+    else if (parked !== undefined) this.#parking.forget(position, parked.key)
+    else return false
     this.#pending.acknowledged.add(position)
-    if (held === undefined) this.#forgetParked(position)
-    else {
-      this.#withdraw(held)
-      this.#drop(held)
-    }
     return true
   }
 
@@ -242,7 +234,6 @@ export class PartitionFeed {
     // If the rejection comes after the deadline, `attempts` may already include this attempt.
     const attempt = held.stage === 'atConsumer' || held.isRejected ? held.attempts + 1 : held.attempts
     held.isRejected = true
-    this.#withdraw(held)
     this.#fail(held, attempt, parks, reason)
     return true
   }
@@ -259,8 +250,7 @@ export class PartitionFeed {
     const settled = [...acknowledged].filter(
       (position) => position > through || position === stoppedAt || known.some((positions) => positions.has(position)),
     )
-    // If there is room to park only some of the events, the earlier ones must be parked first.
-    return { number, partition, through, settled, failures: [...failures.values()].toSorted((a, b) => a.position - b.position) }
+    return { number, partition, through, settled, failures: inOrder(failures.values()) }
   }
 
   /**
@@ -268,37 +258,22 @@ export class PartitionFeed {
    * settled.
    */
   applied(): readonly number[] {
-    const { acknowledged, failures } = this.#inFlight ?? empty()
-    this.#inFlight = undefined
+    const { acknowledged, failures } = this.#inFlight
+    this.#inFlight = empty()
     const settled = [...acknowledged]
-    if (failures.size > 0) this.#readParkedKeys()
-    for (const failure of failures.values()) {
-      const held = this.#held.get(failure.position)
-      // Skip the event if it was acknowledged while the report was in flight.
+    if (failures.size > 0) this.#parking.read(this.view.parked, this.#pending.acknowledged)
+    for (const [position, failure] of failures) {
+      // While the report was in flight, the event may have been acknowledged, or rejected again.
+      const held = this.#held.get(position)
       if (held === undefined) continue
-      if (!this.view.isOpen(failure.position)) {
-        // The event is parked, so a further rejection changes nothing. Its followers must be parked now, before any
-        // event that is read later.
-        this.#pending.failures.delete(failure.position)
-        if (held.isRejected) settled.push(failure.position)
-        this.#drop(held)
-        this.#parkFollowers(held.key)
-        continue
+      if (!this.view.isOpen(position)) {
+        if (held.isRejected) settled.push(position)
+        this.#onParked(held)
+      } else if (!this.#pending.failures.has(position)) {
+        if (!this.#parking.waitIfRefused(held, failure, this.#group.definition.attemptsMax)) this.#offer(held)
       }
-      // Skip the event if it was rejected again while the report was in flight.
-      if (this.#pending.failures.has(failure.position)) continue
-      // `attemptsMax` may have been lowered since the report was applied. A replayed event never has to wait for room.
-      const isDue = failure.parks || failure.attempt >= this.#group.definition.attemptsMax
-      if (isDue && held.reopened === undefined) this.#stopped.set(failure.position, failure)
-      else this.#offer(held)
     }
-    // An event must not be parked while an earlier one with the same key waits for room. Otherwise, a replay would
-    // deliver the later event first.
-    for (const [position, failure] of this.#pending.failures) {
-      if (!this.#stopped.has(this.#keys.get(failure.key)![0]!.event.position)) continue
-      this.#pending.failures.delete(position)
-      this.#stopped.set(position, failure)
-    }
+    this.#parking.holdBack(this.#pending.failures, (key) => this.#keys.get(key)![0]!.event.position)
     return settled
   }
 
@@ -307,8 +282,8 @@ export class PartitionFeed {
    * This is safe, because applying them twice has no further effect.
    */
   returned(): void {
-    const { acknowledged, failures } = this.#inFlight ?? empty()
-    this.#inFlight = undefined
+    const { acknowledged, failures } = this.#inFlight
+    this.#inFlight = empty()
     for (const position of acknowledged) this.#pending.acknowledged.add(position)
     for (const [position, failure] of failures) {
       this.#uncertain.add(position)
@@ -318,14 +293,13 @@ export class PartitionFeed {
 
   /** Tries again to park the events for which the group had no room. */
   resume(): void {
-    for (const [position, failure] of this.#stopped) {
+    for (const [position, failure] of this.#parking.waiting) {
       const held = this.#held.get(position)!
-      // If the parked event has been hidden or acknowledged in the meantime, its followers no longer have to be parked.
-      if (failure.reason !== 'follows' || held.isRejected || this.#follows(held)) this.#pending.failures.set(position, failure)
-      else if (this.#keys.get(held.key)?.[0] === held) this.#offer(held)
-      else held.stage = 'waiting'
+      // A follower is placed afresh, because the event that it follows may have been hidden or acknowledged since.
+      if (failure.reason === 'follows' && !held.isRejected) this.#place(held)
+      else this.#pending.failures.set(position, failure)
     }
-    this.#stopped = new Map()
+    this.#parking.waiting.clear()
   }
 
   /**
@@ -339,8 +313,7 @@ export class PartitionFeed {
 
   /** Returns the positions of the acknowledgements and failures in the report that is currently being proposed. */
   proposed(): readonly number[] {
-    const { acknowledged, failures } = this.#inFlight ?? empty()
-    return [...acknowledged, ...failures.keys()]
+    return [...this.#inFlight.acknowledged, ...this.#inFlight.failures.keys()]
   }
 
   #take(event: RecordedEvent, key: string): void {
@@ -349,11 +322,16 @@ export class PartitionFeed {
     const held: HeldEvent = { event, key, reopened: this.view.reopened.get(position), stage: 'waiting', attempts, isRejected: false }
     this.#held.set(position, held)
     this.#bytes += event.record.length
-    const queue = this.#keys.get(key)
-    if (queue === undefined) this.#keys.set(key, [held])
-    else queue.push(held)
-    if (this.#follows(held)) this.#park(held, 'follows')
-    else if (queue === undefined) this.#offer(held)
+    if (this.#keys.has(key)) this.#keys.get(key)!.push(held)
+    else this.#keys.set(key, [held])
+    this.#place(held)
+  }
+
+  /** Decides whether an event follows a parked one, may be delivered, or waits for an earlier event with its key. */
+  #place(held: HeldEvent): void {
+    if (this.#parking.follows(held)) this.#park(held, 'follows')
+    else if (this.#keys.get(held.key)![0] === held) this.#offer(held)
+    else held.stage = 'waiting'
   }
 
   /** Makes the first event of a key ready for delivery, or parks it if it has had too many attempts. */
@@ -374,6 +352,7 @@ export class PartitionFeed {
 
   #fail(held: HeldEvent, attempt: number, parks: boolean, reason: string): void {
     const { position, stream, revision } = held.event
+    this.#withdraw(held)
     held.stage = 'failing'
     this.#pending.failures.set(position, { position, attempt, key: held.key, stream, revision, parks, reason })
   }
@@ -381,36 +360,22 @@ export class PartitionFeed {
   /** Removes the event from the delivery queue, and discards any failure that is waiting to be reported for it. */
   #withdraw(held: HeldEvent): void {
     const { position } = held.event
-    if (held.stage === 'waiting') this.#unready(held)
-    this.#pending.failures.delete(position)
-    this.#stopped.delete(position)
-  }
-
-  #unready(held: HeldEvent): void {
-    const at = this.#ready.indexOf(held)
+    const at = held.stage === 'waiting' ? this.#ready.indexOf(held) : -1
     if (at >= 0) this.#ready.splice(at, 1)
+    this.#pending.failures.delete(position)
+    this.#parking.waiting.delete(position)
   }
 
-  #parkFollowers(key: string): void {
-    for (const held of this.#keys.get(key) ?? []) {
-      if (held.stage === 'atConsumer' || held.stage === 'failing' || !this.#follows(held)) continue
-      this.#unready(held)
-      this.#park(held, 'follows')
-    }
+  /** Parks the followers of a parked event at once, so that no event that is read later gets room before them. */
+  #onParked(parked: HeldEvent): void {
+    this.#drop(parked)
+    for (const held of this.#keys.get(parked.key) ?? [])
+      if (held.stage === 'waiting' && this.#parking.follows(held)) this.#park(held, 'follows')
   }
 
-  /**
-   * Returns true if the event has to be parked because an earlier event with the same key is parked. If the event was
-   * replayed, only the events that were parked after the replay count. Those parked before the replay are ignored,
-   * because the operator chose to replay this event in spite of them.
-   */
-  #follows({ event, key, reopened }: HeldEvent): boolean {
-    const parked = this.#parkedKeys.get(key)
-    if (parked === undefined || reopened === undefined) return parked !== undefined
-    return parked.some(({ position, generation }) => position < event.position && generation >= reopened)
-  }
-
+  /** Removes an event that is settled or parked, and offers the next event of its key. */
   #drop(held: HeldEvent): void {
+    this.#withdraw(held)
     this.#held.delete(held.event.position)
     this.#bytes -= held.event.record.length
     const queue = this.#keys.get(held.key) ?? []
@@ -419,26 +384,5 @@ export class PartitionFeed {
     const [head] = queue
     if (head === undefined) this.#keys.delete(held.key)
     else if (at === 0 && head.stage === 'waiting') this.#offer(head)
-  }
-
-  /**
-   * Called when a parked event is about to be settled. Removes the event from `#parkedKeys`, so that it no longer
-   * causes later events with the same key to be parked.
-   */
-  #forgetParked(position: number): void {
-    const key = this.view.parked.get(position)?.key ?? ''
-    const others = this.#parkedKeys.get(key)?.filter((parked) => parked.position !== position) ?? []
-    if (others.length > 0) this.#parkedKeys.set(key, others)
-    else this.#parkedKeys.delete(key)
-  }
-
-  #readParkedKeys(): void {
-    this.#parkedKeys = new Map()
-    for (const [position, { key, generation }] of this.view.parked) {
-      if (this.#pending.acknowledged.has(position)) continue
-      const known = this.#parkedKeys.get(key)
-      if (known === undefined) this.#parkedKeys.set(key, [{ position, generation }])
-      else known.push({ position, generation })
-    }
   }
 }
