@@ -376,3 +376,27 @@ test('the events of a key are parked in order, even if the first one is rejected
   expect([...state.parked.keys()]).toEqual([1, 2])
   expect(settled).toEqual([1])
 })
+
+test('the events of a key are parked in order, even if the consumer has a replayed event of the key while they wait for room', () => {
+  const state = new PartitionState(0)
+  let room = 2
+  const rules = { generation: 1, attemptsMax, hasRoom: () => state.setAside < room }
+  const failures = [1, 2].map((position) => ({ ...placeOf(position), attempt: 1, key: 'key', parks: true, reason: '' }))
+  state.settle({ number: 1, partition: 0, through: 2, settled: [], failures }, rules)
+  state.reopen(1, 2)
+  const feed = new PartitionFeed({ partition: 0, number: 1, group: { partition: () => state, definition: wholeDefinition(definition) } })
+  const eventAt = (position: number): RecordedEvent => ({ ...placeOf(position), record: new Uint8Array(1) }) as RecordedEvent
+  feed.takeReopened(eventAt(1), 'key')
+  feed.deliver(feed.peek()!)
+  feed.take(eventAt(3), 'key')
+  state.settle(feed.begin(), rules)
+  feed.take(eventAt(4), 'key')
+  feed.applied()
+  // Another partition makes room before the next report is applied.
+  room++
+  state.settle(feed.begin(), rules)
+  feed.applied()
+  feed.resume()
+  state.settle(feed.begin(), rules)
+  expect([...state.parked.keys()]).toEqual([2, 3])
+})

@@ -69,10 +69,11 @@ export class Parking {
     return isRefused
   }
 
-  /** Takes failures out of the next report, and lets them wait too, if the first event of their key waits for room. */
-  holdBack(unreported: Map<number, Failure>, firstOf: (key: string) => number): void {
+  /** Takes failures out of the next report, and lets them wait too, if an earlier event with their key waits. */
+  holdBack(unreported: Map<number, Failure>): void {
+    const waiting = Map.groupBy(this.waiting.values(), ({ key }) => key)
     for (const [position, failure] of unreported) {
-      if (!this.waiting.has(firstOf(failure.key))) continue
+      if (waiting.get(failure.key)?.some((other) => other.position < position) !== true) continue
       unreported.delete(position)
       this.waiting.set(position, failure)
     }

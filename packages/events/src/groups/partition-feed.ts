@@ -273,7 +273,7 @@ export class PartitionFeed {
         if (!this.#parking.waitIfRefused(held, failure, this.#group.definition.attemptsMax)) this.#offer(held)
       }
     }
-    this.#parking.holdBack(this.#pending.failures, (key) => this.#keys.get(key)![0]!.event.position)
+    this.#parking.holdBack(this.#pending.failures)
     return settled
   }
 
