@@ -203,6 +203,14 @@ describe('a group', () => {
     expect((await store.groups.put('g', unset)).definition).toMatchObject({ ackDeadlineMs: 30_000, attemptsMax: 10, parkedMax: 1000 })
   })
 
+  test('is the same one if the lists of its filter are in another order', async () => {
+    const filter = { items: [{ types: ['a', 'b'], tags: ['c', 'd'] }, { tags: ['e'] }], prefixes: ['f', 'g'], categories: ['h', 'i'] }
+    const { store } = await open({ filter })
+    const items = [{ tags: ['e'] }, { types: ['b', 'a'], tags: ['d', 'c'] }, { types: ['a', 'b'], tags: ['d', 'c'] }]
+    const again = { filter: { items, prefixes: ['g', 'f'], categories: ['i', 'h'] }, partitions: 4, attemptsMax: 2 }
+    expect((await store.groups.put('g', again)).definition.attemptsMax).toBe(2)
+  })
+
   test.each<[GroupDefinition]>([
     [{ filter: { prefixes: ['a'] } }],
     [{ from: 2 }],

@@ -3,7 +3,7 @@
  * text. The rest may change. Two definitions belong to the same group if their fixed parts are identical.
  */
 import { checked, MalformedError, record, u53, text } from '@synod/codec'
-import type { EventFilter } from '../event-store.ts'
+import type { EventFilter, QueryItem } from '../event-store.ts'
 import type { GroupDefinition } from './consumer-groups.ts'
 import { groupFormat } from './group-format.ts'
 
@@ -25,16 +25,17 @@ export function definitionParts(definition: GroupDefinition): DefinitionParts {
 }
 
 /**
- * Normalises a filter, so that its JSON can be compared. Puts the fields into a fixed order, and leaves out empty
- * lists, which do not restrict the filter. Lists are not sorted, so a list in another order is another filter.
+ * Normalises a filter, so that its JSON can be compared. Puts the fields, the items and their lists into a fixed order.
+ * Leaves out repeated items and empty lists, which do not change the filter.
  */
 function plain({ items = [], prefixes = [], categories = [] }: EventFilter): EventFilter {
-  const fields: Required<EventFilter> = {
-    items: items.map(({ types = [], tags = [] }) => ({ ...(types.length > 0 && { types }), ...(tags.length > 0 && { tags }) })),
-    prefixes,
-    categories,
-  }
-  return Object.fromEntries(Object.entries(fields).filter(([, values]) => values.length > 0))
+  const texts = items.map(({ types = [], tags = [] }) => JSON.stringify(withoutEmpty({ types: types.toSorted(), tags: tags.toSorted() })))
+  const sorted = [...new Set(texts)].toSorted().map((item) => JSON.parse(item) as QueryItem)
+  return withoutEmpty<Required<EventFilter>>({ items: sorted, prefixes: prefixes.toSorted(), categories: categories.toSorted() })
+}
+
+function withoutEmpty<Lists extends Record<keyof Lists, readonly unknown[]>>(lists: Lists): Partial<Lists> {
+  return Object.fromEntries(Object.entries<readonly unknown[]>(lists).filter(([, values]) => values.length > 0)) as Partial<Lists>
 }
 
 /** Assembles a complete definition from its parts. Throws a MalformedError if the JSON text in `fixed` is invalid. */
