@@ -203,3 +203,16 @@ test('a read that arrives during a round does not wait for a tick, even if a nod
   lab.flow()
   expect(reads.map((id) => node.reads.get(id)?.index)).toEqual([0, 0])
 })
+
+test('an unused slot is closed if it holds up an entry that is too large for any slot but the next one', () => {
+  const lab = new FastLab(['n1', 'n2', 'n3'], { heldBytesMax: 100 })
+  // n1 assigns slot 1 to n3, which dies before it can use the slot.
+  lab.inject('n3', 'n1', { kind: 'ask', boot: 1, sequence: 1, count: 1 })
+  lab.node('n3').crash()
+  const offer = lab.node('n1').offer(new Uint8Array(101))
+  for (let turn = 0; turn < 100; turn++) {
+    lab.tick(25)
+    lab.flow()
+  }
+  expect(lab.node('n1').offers.get(offer)).toBe('offered')
+})
