@@ -55,7 +55,8 @@ export class Acceptor {
     return hasRoom
   }
 
+  /** A refusal waits for the disk too. Otherwise it could overtake this node's earlier vote for the same ballot. */
   #refuse(from: NodeId, ballot: Ballot, index: Index, promised: Ballot): void {
-    this.#outbox.send([from], { kind: 'nack', ballot, index, promised })
+    this.#outbox.answer(from, { kind: 'nack', ballot, index, promised })
   }
 }

@@ -167,7 +167,8 @@ export class SlotRounds {
   #onTimeout(index: Index, round: Round): void {
     const { clock, options, outbox, quorums, settings } = this.#core
     const silent = options.members.filter((node) => !round.yes.has(node) && !round.no.has(node))
-    if (round.phase === 'Fast') {
+    // A classic round needs answers from a quorum too, so it cannot help until that many nodes have answered.
+    if (round.phase === 'Fast' && quorums.phase1(new Set([...round.yes.keys(), ...round.no]))) {
       if (quorums.phase2(new Set(round.yes.keys()))) for (const node of silent) this.#peers.onSilent(node)
       return this.#prepare(index, round)
     }

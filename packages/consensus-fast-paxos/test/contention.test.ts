@@ -3,7 +3,7 @@
  * offers.
  */
 import { expect, test } from 'vitest'
-import { value, World } from '@synod/consensus/lab'
+import { calm, value, World } from '@synod/consensus/lab'
 import { protocol } from '@synod/consensus-fast-paxos'
 import { Oracle } from './oracle.ts'
 
@@ -49,4 +49,19 @@ test.each(['n1', 'n3'])('offers are also fast with %s down, when every round is 
   expect(latencies.length).toBeGreaterThan(250)
   expect(latencies[Math.floor(latencies.length * 0.95)]).toBeLessThan(40)
   expect(latencies.at(-1)).toBeLessThan(500)
+})
+
+test.each([
+  ['disks', { writeMs: [450, 550] }],
+  ['links', { messageMs: [225, 275] }],
+] as const)('slow %s delay an offer by about one round, not by a series of competing rounds', (_, slow) => {
+  const world = new World({ definition: protocol({}), members: ['n1', 'n2', 'n3'], seed: 1, oracle: ({ members }) => new Oracle(members) })
+  world.conditions = { ...calm, ...slow }
+  world.run(1_000)
+  const node = world.node('n1')
+  for (let turn = 0; turn < 5; turn++) {
+    const id = node.offer(value(`v${turn}`))
+    world.run(1_200, () => node.offers.get(id) !== 'open')
+    expect(node.offers.get(id)).toBe('offered')
+  }
 })
