@@ -179,8 +179,10 @@ export class Chair implements Protocol<ChairMessage> {
 
   /** The heartbeat. Reports what is decided, and resends entries that a member should have acknowledged by now. */
   #beat(): void {
-    const { decided, stored, held, sentBefore, last } = this.#state
+    const { decided, stored, held, sentBefore, last, writes } = this.#state
     this.#send(this.#others, { kind: 'decided', through: decided })
+    // Resent entries would wait for the disk, so they would pile up if it is stuck. Wait until it has caught up.
+    if (writes[0] !== undefined && writes[0].through <= sentBefore) return
     for (const member of this.#others) {
       let bytes = 0
       for (let index = Math.max(stored.get(member) ?? 0, decided) + 1; index <= sentBefore && bytes < resentBytesMax; index++) {

@@ -33,6 +33,14 @@ test('if the chair crashes before that, the index goes to another entry, and nob
   expect(lab.decided(1)).toBe('grace')
 })
 
+test('no copies of an entry pile up while the disk of the chair is stuck', () => {
+  const lab = openLab()
+  lab.node('n1').offer(value('ada'))
+  for (let beat = 0; beat < 50; beat++) lab.tick(100)
+  lab.node('n1').sync()
+  expect(lab.packets('store').map(({ to }) => to)).toEqual(['n2', 'n3'])
+})
+
 test('an answer to an earlier process of a node does not count as an answer to the current one', () => {
   const lab = openLab()
   const n2 = lab.node('n2')
