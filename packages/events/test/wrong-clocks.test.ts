@@ -146,6 +146,24 @@ test.each([0, 1, 2])('an outage counts although the clock of node %i is behind a
   expect(await cluster.shows('days', day + hour)).toEqual([])
 })
 
+test('an outage that did not count is not added to the age of later events after the next outage', async () => {
+  const cluster = await open(0, 0, 0)
+  await cluster.run(hour)
+  cluster.stop(1, 2)
+  cluster.setQuorum(false)
+  await cluster.run(7 * day)
+  // Only node 0 knows of the outage, because node 2 stays down and the clock of node 1 is behind.
+  cluster.setQuorum(true)
+  cluster.setWrong(-7 * day, 1)
+  cluster.start(1)
+  await cluster.run(day + hour)
+  await cluster.append('days')
+  await cluster.run(hour)
+  cluster.stop()
+  cluster.start()
+  expect(await cluster.shows('days', day + hour)).toEqual([1])
+})
+
 test('one node that keeps restarting does not keep an outage from counting', async () => {
   const cluster = await open(0, 0, 0)
   await cluster.run(hour)

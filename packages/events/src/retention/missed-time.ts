@@ -96,9 +96,14 @@ export class MissedTime {
    */
   apply(tick: Tick, last: Moment, now: Moment): Missed | undefined {
     const { node, voters } = tick
-    const witness = merge(tick, this.#witnesses.get(node), this.#absence !== undefined, now)
+    const before = this.#witnesses.get(node)
+    const witness = merge(tick, before, this.#absence !== undefined, now)
     this.#witnesses = new Map([...this.#witnesses, [node, witness] as const].filter(([voter]) => voters.includes(voter)))
     if (witness.aheadBefore !== undefined) this.#absence ??= last
+    // If the node's previous process had measured missed time that was never added, the node's claim includes that
+    // time. So the claims must not count for events that came after it.
+    if (this.#absence !== undefined && before !== undefined && before.nonce !== tick.nonce && before.time > last.time)
+      this.#absence = { ...this.#absence, position: Math.min(this.#absence.position, before.position) }
     const seen = this.#missing(voters, now, () => 0)
     if (seen !== undefined) return seen
     if (witness.aheadBefore === undefined && witness.time - now.time < missedMsMin) this.#endAbsence(0)
