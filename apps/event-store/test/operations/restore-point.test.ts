@@ -137,6 +137,17 @@ test('a cluster is restored up to an event in the middle of a slot, and up to a 
   await expect(restore({ time: Date.now() + 1e12 })).rejects.toThrow(/the newest backup was taken at/)
 })
 
+test('a cluster is restored up to a time even if the next backup came from a node that was cut off', async () => {
+  await using node = await openSoloNode(memory())
+  await append(node, 1)
+  // This backup is dated after the next append, but lacks it.
+  await backUp(node)
+  await append(node, 2)
+  const events = await all(node.events)
+  await backUp(node)
+  expect(await restore({ time: recordTimeOf(events.at(-1)!.record) })).toMatchObject({ position: events.length, events })
+})
+
 test('where the log was reclaimed between two backups, the refusal names the nearest positions that can be restored', async () => {
   await using node = await openSoloNode(memory())
   for (let number = 3; number <= 399; number += 11) {

@@ -133,21 +133,29 @@ class History {
   /** Returns the last position before the first event that was recorded after this time. */
   async positionAt(time: number): Promise<number> {
     const at = new Date(time).toISOString()
-    const later = this.#backups.find(({ backup }) => backup.takenAt.getTime() >= time)
-    if (later === undefined)
-      throw new RestorePointError(`the newest backup was taken at ${this.#backups.at(-1)!.backup.takenAt.toISOString()}, before ${at}`)
-    for await (const { page, base } of backedUpLog(this.#options.folder, later.manifest, 1, Infinity)) {
-      // Skip reclaimed slots. `pointAt` later rejects a position that lies in one of them.
-      if (page.kind === 'reclaimed') continue
-      for (const { index, entry } of page.slots) {
-        const late = eventsIn(entry).find((record) => recordTimeOf(record) > time)
-        if (late === undefined) continue
-        const position = await this.#positionBefore(later, base + index, late.byteOffset - entry.byteOffset)
-        if (position === 0) throw new RestorePointError(`the first event was recorded after ${at}`)
-        return position
+    // The first backup after this time may lack events from before it, if its node was cut off from the others. So the
+    // search continues in the next backups, as far as their log is complete.
+    let searched: KnownBackup | undefined
+    for (const later of this.#backups) {
+      if (later.backup.takenAt.getTime() < time || later.position <= (searched?.position ?? -1)) continue
+      for await (const { page, base } of backedUpLog(this.#options.folder, later.manifest, (searched?.manifest.slot ?? 0) + 1, Infinity)) {
+        if (page.kind === 'reclaimed') {
+          if (searched !== undefined) return searched.position
+          // Skip the reclaimed slots of the first backup. `pointAt` later rejects a position that lies in one of them.
+          continue
+        }
+        for (const { index, entry } of page.slots) {
+          const late = eventsIn(entry).find((record) => recordTimeOf(record) > time)
+          if (late === undefined) continue
+          const position = await this.#positionBefore(later, base + index, late.byteOffset - entry.byteOffset)
+          if (position === 0) throw new RestorePointError(`the first event was recorded after ${at}`)
+          return position
+        }
       }
+      searched = later
     }
-    return later.position
+    if (searched !== undefined) return searched.position
+    throw new RestorePointError(`the newest backup was taken at ${this.#backups.at(-1)!.backup.takenAt.toISOString()}, before ${at}`)
   }
 
   /**
