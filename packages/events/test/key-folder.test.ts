@@ -47,6 +47,15 @@ test('previous content is overwritten on the disk', async () => {
   await store.remove('a')
 })
 
+test('a file that a crash has left incomplete is overwritten on the disk', async () => {
+  const folder = await temporaryFolder()
+  await keyFolder(folder).load()
+  await writeFile(join(folder, 'a.new'), 'secret')
+  await link(join(folder, 'a.new'), `${folder}-seen`)
+  await keyFolder(folder).load()
+  expect([await readdir(folder), await readFile(`${folder}-seen`)]).toEqual([[], Buffer.alloc(6)])
+})
+
 test('previous content is overwritten completely, even if the disk takes only a part of a write', async () => {
   const folder = await temporaryFolder()
   const store = keyFolder(folder)

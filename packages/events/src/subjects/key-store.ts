@@ -40,13 +40,14 @@ export function keyFolder(folder: string): KeyStore {
     if (!isMade) await makeFolder(folder, 0o700)
     isMade = true
   }
+  const destroy = (path: string): Promise<void> => replace(path, () => rm(path, { force: true }), folder)
   return {
     async load() {
       await makeOnce()
       const contents = new Map<string, SavedKeys>()
       for (const file of await readdir(folder)) {
         // A crash may have left an incomplete file.
-        if (!file.endsWith(ending)) await rm(join(folder, file), { force: true })
+        if (!file.endsWith(ending)) await destroy(join(folder, file))
         else {
           const bytes = await readFile(join(folder, file))
           const content = bytes.subarray(hashBytes)
@@ -65,7 +66,7 @@ export function keyFolder(folder: string): KeyStore {
       await replace(path, () => rename(next, path), folder)
       return contentOf(path, content.length)
     },
-    remove: (name) => replace(pathOf(name), () => rm(pathOf(name), { force: true }), folder),
+    remove: (name) => destroy(pathOf(name)),
   }
 }
 
