@@ -160,8 +160,8 @@ class TermList implements Seek {
     }
     this.#at = leap(this.#keys, this.#at, key)
     const at = this.#keys[this.#at]
-    if (at !== undefined) return { at, isHit: true }
-    return this.#last === Infinity ? nowhere : this.#lack(this.#last + 1, undefined)
+    // A run ends with one of its keys, unless it reaches the end of the scan.
+    return at === undefined ? nowhere : { at, isHit: true }
   }
 
   upcoming(): readonly number[] {
