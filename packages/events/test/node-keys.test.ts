@@ -186,6 +186,14 @@ test('a key that was forgotten while the tree was being saved is gone, even if n
   expect([b.keys.key('customer-7', 0), b.keys.key('customer-8', 0)?.length]).toEqual([undefined, 32])
 })
 
+test('closing waits for a tree that is being saved, because the node may open its folder again at once', async () => {
+  const { b, offered, slow } = await offerToSlowDisk()
+  const closing = b.keys.close().then(() => 'closed')
+  expect(await Promise.race([closing, new Promise((resolve) => setImmediate(resolve, 'waiting'))])).toBe('waiting')
+  slow.resolve()
+  await Promise.all([offered, closing])
+})
+
 test('forgotten subjects take no memory for their keys', async () => {
   setFlagsFromString('--expose-gc')
   const usedBytes = (): number => {

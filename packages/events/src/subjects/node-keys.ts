@@ -246,6 +246,7 @@ export class NodeKeys {
   async close(): Promise<void> {
     this.#isClosed = true
     this.#closed.resolve()
+    await this.#keeping
     await this.#saving
   }
 
