@@ -194,6 +194,14 @@ test('closing waits for a tree that is being saved, because the node may open it
   await Promise.all([offered, closing])
 })
 
+test('a node that lacks the keys gives no pages for a snapshot, so that no backup silently lacks them', async () => {
+  const { keys } = await new Members().open('a')
+  expect(keys.pages()).toEqual([])
+  keys.use('ab'.repeat(16))
+  await keys.close()
+  expect(() => keys.pages()).toThrow('still fetching the keys')
+})
+
 test('forgotten subjects take no memory for their keys', async () => {
   setFlagsFromString('--expose-gc')
   const usedBytes = (): number => {

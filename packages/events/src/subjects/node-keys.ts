@@ -144,14 +144,17 @@ export class NodeKeys {
   key(subject: string, generation: number): Bytes | undefined {
     const cached = this.#cached.get(subject)
     if (cached?.generation === generation) return cached.key
-    const tree = this.#trees.get(this.#used ?? '')
-    if (tree === undefined)
-      throw new EventStoreError('unavailable', 'this node is still fetching the keys for personal data from its peers: ask another node')
-    const key = tree.key(leafOf(subject, generation))
+    const key = this.#usedTree().key(leafOf(subject, generation))
     if (key === undefined) return undefined
     if (this.#cached.size >= cachedMax) this.#cached.clear()
     this.#cached.set(subject, { generation, key })
     return key
+  }
+
+  #usedTree(): KeyTree {
+    const tree = this.#trees.get(this.#used ?? '')
+    if (tree !== undefined) return tree
+    throw new EventStoreError('unavailable', 'this node is still fetching the keys for personal data from its peers: ask another node')
   }
 
   /** Stores a new tree on a majority of the voters, and returns its id. */
@@ -217,12 +220,14 @@ export class NodeKeys {
     if (parts.length > 0) this.#saving ??= this.#save()
   }
 
-  /** The pages for a snapshot. */
+  /**
+   * Returns the pages for a snapshot. Throws an EventStoreError if this node lacks the keys, because a backup without
+   * them could not restore any personal data.
+   */
   pages(): readonly Bytes[] {
     const pages: Bytes[] = []
-    const tree = this.#trees.get(this.#used ?? '')
-    for (let from: number | undefined = 0; tree !== undefined && from !== undefined;) {
-      const page = pageOf(this.#used!, tree, from)
+    for (let from: number | undefined = 0; this.#used !== undefined && from !== undefined;) {
+      const page = pageOf(this.#used, this.#usedTree(), from)
       pages.push(Buffer.concat([Buffer.of(pageMark), encode(treePage, page)]))
       from = page.next
     }
