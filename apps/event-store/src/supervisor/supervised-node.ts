@@ -5,6 +5,7 @@
  * until the next `start` stops it and starts a new one.
  */
 import { spawn, type ChildProcess } from 'node:child_process'
+import { once } from 'node:events'
 import { closeSync, existsSync, openSync, renameSync, statSync } from 'node:fs'
 import { constants, getPriority, setPriority } from 'node:os'
 import { extname, join } from 'node:path'
@@ -151,14 +152,9 @@ export class SupervisedNode {
 
   /** Runs the process until it ends. `code` is absent if it was killed by a signal. */
   async #runOnce(): Promise<{ readonly code?: number; readonly why: string }> {
-    let config: string
     try {
-      config = this.#options.configure(await this.database())
-    } catch (error) {
-      return { code: exitCodes.failure, why: `its Postgres did not start: ${(error as Error).message}` }
-    }
-    if (this.#stopping.signal.aborted) return { why: 'stopped' }
-    return new Promise((resolve) => {
+      const config = this.#options.configure(await this.database())
+      if (this.#stopping.signal.aborted) return { why: 'stopped' }
       let failure: string | undefined
       const child = this.#spawn(config)
       this.#child = child
@@ -166,15 +162,12 @@ export class SupervisedNode {
         if ('optionsOf' in (message as object)) void this.#answer(child, message as OptionsQuestion)
         else failure = (message as { failed?: string }).failed
       })
-      child.once('error', (error) => resolve({ code: exitCodes.failure, why: `cannot be started: ${error.message}` }))
-      child.once('exit', (code, signal) => {
-        const how = code === null ? `was killed by ${signal}` : `exited with code ${code}`
-        resolve({
-          ...(code !== null && { code }),
-          why: failure === undefined ? `${how} (its log: ${this.#logFile})` : `${how}: ${failure}`,
-        })
-      })
-    })
+      const [code, signal] = (await once(child, 'exit')) as [number | null, NodeJS.Signals | null]
+      const how = code === null ? `was killed by ${signal}` : `exited with code ${code}`
+      return { ...(code !== null && { code }), why: failure === undefined ? `${how} (its log: ${this.#logFile})` : `${how}: ${failure}` }
+    } catch (error) {
+      return { code: exitCodes.failure, why: `cannot be started: ${(error as Error).message}` }
+    }
   }
 
   async #answer(child: ChildProcess, { optionsOf }: OptionsQuestion): Promise<void> {

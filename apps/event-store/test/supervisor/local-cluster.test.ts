@@ -1,8 +1,9 @@
-import { readFileSync } from 'node:fs'
-import { getPriority } from 'node:os'
+import { mkdirSync, mkdtempDisposableSync, readFileSync } from 'node:fs'
+import { getPriority, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
 import { isAlive } from '@synod/local-servers'
+import { SupervisedNode } from '../../src/supervisor/supervised-node.ts'
 import { startCluster } from '../fixtures/local-cluster.ts'
 
 test('while `start` waits for a node that hangs, it says which one', { timeout: 120_000 }, async () => {
@@ -38,4 +39,19 @@ test('`start` stops the databases and fails when its last node has ended for goo
   await expect.poll(() => isAlive(cluster.pid)).toBe(false)
   expect(isAlive(postgres)).toBe(false)
   await expect.poll(() => cluster.printed).toContain('error: no node is running')
+})
+
+test('a node whose log cannot be opened says so, and can be stopped', async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-supervised-'))
+  mkdirSync(join(folder.path, 'node.log'))
+  const unused = { configure: () => '', optionsOf: async () => undefined, report: () => {} }
+  const node = new SupervisedNode({ id: 'n1', folder: folder.path, restarts: false, ...unused })
+  try {
+    node.run()
+    await node.ended()
+    expect(node.over).toMatch(/^cannot be started: EISDIR.*node\.log/)
+    await node.stopProcess()
+  } finally {
+    await node.stopDatabase('immediate')
+  }
 })
