@@ -1,6 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs'
-import { basename } from 'node:path'
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 
 export function isAlive(pid: number): boolean {
@@ -22,25 +21,28 @@ export function startedAt(pid: number): string {
   return process.platform === 'linux' ? (statFields(pid)[19] ?? '') : ps(pid, 'lstart=')
 }
 
-/** Returns the running `postgres` processes whose working directory is `folder`: a postmaster and all its children. */
+/**
+ * Returns the `cluster_name` for the server in `folder`. Postgres shows this name in the command lines of all its
+ * processes, which every user can read. In a container, not even root can read their working directories.
+ */
+export function clusterNameOf(folder: string): string {
+  const { dev, ino } = statSync(folder, { bigint: true })
+  return `synod-${dev}-${ino}`
+}
+
+/** Returns the running processes of the server in `folder`: a postmaster and all its children. */
 export function postgresProcessesIn(folder: string): number[] {
-  if (process.platform !== 'linux') return []
-  const wanted = statSync(folder, { throwIfNoEntry: false })
-  if (wanted === undefined) return []
+  if (process.platform !== 'linux' || !existsSync(folder)) return []
+  const name = clusterNameOf(folder)
   return readdirSync('/proc')
-    .filter((name) => /^\d+$/.test(name))
+    .filter((entry) => /^\d+$/.test(entry))
     .map(Number)
     .filter((pid) => {
       try {
-        const cwd = statSync(`/proc/${pid}/cwd`)
-        return (
-          cwd.ino === wanted.ino &&
-          cwd.dev === wanted.dev &&
-          basename(readlinkSync(`/proc/${pid}/exe`)).startsWith('postgres') &&
-          isAlive(pid)
-        )
+        const command = readFileSync(`/proc/${pid}/cmdline`, 'utf8')
+        return command.includes(`\0cluster_name=${name}\0`) || command.startsWith(`postgres: ${name}: `)
       } catch {
-        return false // the process has ended, or belongs to another user
+        return false // the process has ended
       }
     })
 }

@@ -9,7 +9,7 @@ import { freePort } from './free-port.ts'
 import { ensureCluster, openForServer, serverEnvironment, superuser, writeRecord } from './postgres-cluster.ts'
 import { postgresSettings } from './postgres-settings.ts'
 import { readPostmasterFile, stopLeftover } from './postmaster-file.ts'
-import { postgresProcessesIn, signal, waitUntil } from './process-table.ts'
+import { clusterNameOf, postgresProcessesIn, signal, waitUntil } from './process-table.ts'
 import { ServerError } from './server-error.ts'
 import { unprivilegedUser } from './unprivileged-user.ts'
 
@@ -82,7 +82,7 @@ async function startIn(folder: string, options: PostgresOptions): Promise<Postgr
     for (let attempt = 1; ; attempt++) {
       const port = await freePort(record.port)
       if (port !== record.port) await writeRecord(folder, (record = { ...record, port }))
-      const started = await spawnPostgres(folder, programs, { ...settings, port: String(port) })
+      const started = await spawnPostgres(folder, programs, { ...settings, port: String(port), cluster_name: clusterNameOf(folder) })
       if (started.child !== undefined) return handle(folder, started.child, record.password, port, lock)
       // Another process may have taken the port since it was found to be free. If so, try another port.
       if (attempt === 3 || !started.log.includes('could not bind')) {

@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process'
 import {
   chmodSync,
   existsSync,
@@ -28,6 +29,10 @@ async function query(server: { readonly connectionString: string }, text: string
     await client.end()
   }
 }
+
+/** These arguments of `setpriv` take away a right that root does not have in a Docker container. */
+const withoutPtrace = ['--bounding-set', '-sys_ptrace']
+const canDropPtrace = process.getuid?.() === 0 && spawnSync('setpriv', [...withoutPtrace, 'true']).status === 0
 
 let folder: string
 let dataDir: string
@@ -106,6 +111,16 @@ describe('startPostgres', () => {
     expect(isRunning(printed.pid)).toBe(false)
     expect(await query(server, 'select 1 as one')).toEqual([{ one: 1 }])
     await server.stop()
+  })
+
+  it.runIf(canDropPtrace)('replaces a leftover server even if root may not inspect the processes of other users', async () => {
+    const left = await startPostgres({ dataDir })
+    rmSync(`${dataDir}.lock`)
+    const script = `import { startPostgres } from '@synod/local-servers'; await (await startPostgres({ dataDir: ${JSON.stringify(dataDir)} })).stop()`
+    const command = [...withoutPtrace, process.execPath, '--input-type=module', '--eval', script]
+    const { status, stderr } = spawnSync('setpriv', command, { cwd: import.meta.dirname, encoding: 'utf8' })
+    await left.stop('immediate')
+    expect({ status, stderr }).toEqual({ status: 0, stderr: '' })
   })
 
   it('does not stop an unrelated process that has the id in a stale postmaster.pid', async () => {
