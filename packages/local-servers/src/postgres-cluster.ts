@@ -13,7 +13,6 @@ import {
   rmSync,
   writeFileSync,
 } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { syncFolder, writeWhole } from '@synod/durable-files'
@@ -135,21 +134,21 @@ function giveToServer(path: string, folder: string): void {
 
 /**
  * Runs `initdb` with password authentication. Trust authentication would be unsafe: any local user can reach a loopback
- * port, and a Postgres superuser can run programs.
+ * port, and a Postgres superuser can run programs. The password file is passed as standard input, because the user who
+ * runs `initdb` may be unable to reach it by its path.
  */
 async function initdb(folder: string, programs: PostgresPrograms, password: string, durable: boolean): Promise<void> {
-  const secret = mkdtempSync(join(tmpdir(), 'synod-initdb-'))
-  const passwordFile = join(secret, 'password')
+  const passwordFile = `${folder}.password`
+  writeFileSync(passwordFile, password, { mode: 0o600, flag: 'wx' })
+  giveToServer(passwordFile, folder)
+  const secret = openSync(passwordFile, 'r')
   const seen = openForServer(folder)
   try {
-    writeFileSync(passwordFile, password, { mode: 0o600 })
-    giveToServer(passwordFile, folder)
-    giveToServer(secret, folder)
-    const child = spawn(programs.initdb, initdbArguments(seen.name, passwordFile, durable), {
+    const child = spawn(programs.initdb, initdbArguments(seen.name, durable), {
       ...unprivilegedUser(folder),
       cwd: '/',
       env: serverEnvironment(programs),
-      stdio: ['ignore', 'pipe', 'pipe', ...seen.stdio],
+      stdio: [secret, 'pipe', 'pipe', ...seen.stdio],
     })
     let output = ''
     child.stdout?.on('data', (chunk) => (output += String(chunk)))
@@ -158,12 +157,13 @@ async function initdb(folder: string, programs: PostgresPrograms, password: stri
     if (code !== 0) throw new ServerError('server_did_not_start', `initdb failed (${String(code)}) in ${folder}:\n${output.slice(-2000)}`)
   } finally {
     seen.close()
-    rmSync(secret, { recursive: true, force: true })
+    closeSync(secret)
+    rmSync(passwordFile, { force: true })
   }
 }
 
-function initdbArguments(folder: string, passwordFile: string, durable: boolean): string[] {
-  const access = ['-U', superuser, '--auth=scram-sha-256', `--pwfile=${passwordFile}`]
+function initdbArguments(folder: string, durable: boolean): string[] {
+  const access = ['-U', superuser, '--auth=scram-sha-256', '--pwfile=/dev/stdin']
   const contents = ['--locale=C', '--encoding=UTF8', '--data-checksums']
   return ['-D', folder, ...access, ...contents, ...(durable ? [] : ['--no-sync'])]
 }

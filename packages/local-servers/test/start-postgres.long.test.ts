@@ -16,7 +16,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { ServerError, startPostgres } from '@synod/local-servers'
 import { Client } from 'pg'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { isRunning, killHard, runAsChild } from './processes.ts'
 
 async function query(server: { readonly connectionString: string }, text: string): Promise<Record<string, unknown>[]> {
@@ -177,6 +177,14 @@ describe('startPostgres', () => {
     expect(started).toHaveLength(1)
     expect(await query(started[0]!, 'select 1 as one')).toEqual([{ one: 1 }])
     await started[0]!.stop()
+  })
+
+  it('creates a cluster even if the user of Postgres cannot enter the temporary folder', async ({ onTestFinished }) => {
+    vi.stubEnv('TMPDIR', folder)
+    onTestFinished(() => void vi.unstubAllEnvs())
+    const server = await startPostgres({ dataDir, settings: { fsync: 'off' } })
+    expect(await query(server, 'select 1 as one')).toEqual([{ one: 1 }])
+    await server.stop()
   })
 
   it('starts over after an interrupted initdb', async () => {
