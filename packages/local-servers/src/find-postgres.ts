@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process'
 import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, realpathSync } from 'node:fs'
-import { delimiter, dirname, join } from 'node:path'
+import { delimiter, dirname, join, resolve } from 'node:path'
 import { promisify } from 'node:util'
 import { installCondaPackage } from './conda-package.ts'
 import { downloadDebianPackage, libraryFolders, programCache } from './debian-package.ts'
@@ -116,7 +116,7 @@ function versionsIn(folder: string, name: string): string[] {
 
 /** Returns the Postgres programs in the folder, or undefined if they are missing or do not work. */
 async function programsIn(folder: string, environment: Readonly<Record<string, string>> = {}): Promise<PostgresPrograms | undefined> {
-  const [initdb, postgres] = [join(folder, 'initdb'), join(folder, 'postgres')]
+  const [initdb, postgres] = [resolve(folder, 'initdb'), resolve(folder, 'postgres')]
   if (!existsSync(initdb)) return undefined
   try {
     const { stdout } = await run(postgres, ['--version'], { timeout: 10_000, env: { ...process.env, ...environment } })

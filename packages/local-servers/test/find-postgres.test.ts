@@ -1,6 +1,6 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join, relative } from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { findPostgres } from '../src/find-postgres.ts'
 
@@ -16,6 +16,13 @@ afterEach(() => {
 it('refuses a SYNOD_POSTGRES_BIN without the programs', async () => {
   vi.stubEnv('SYNOD_POSTGRES_BIN', folder)
   await expect(findPostgres(join(folder, 'data'))).rejects.toMatchObject({ code: 'postgres_not_found' })
+})
+
+it('makes a relative SYNOD_POSTGRES_BIN absolute, because the programs run in another folder', { timeout: 600_000 }, async () => {
+  const { initdb, environment } = await findPostgres(folder)
+  for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value)
+  vi.stubEnv('SYNOD_POSTGRES_BIN', relative('.', dirname(initdb)))
+  expect(await findPostgres(folder)).toMatchObject({ initdb })
 })
 
 it('finds the version that wrote an existing data folder, or says which one to install', { timeout: 600_000 }, async () => {
