@@ -19,7 +19,13 @@ export interface TemporaryPostgres extends PostgresServer, AsyncDisposable {
 export async function temporaryPostgres(
   options: { readonly settings?: Readonly<Record<string, string>> } = {},
 ): Promise<TemporaryPostgres> {
-  return startIn(mkdtempSync(join(tmpdir(), 'synod-postgres-')), options.settings ?? {})
+  const folder = mkdtempSync(join(tmpdir(), 'synod-postgres-'))
+  try {
+    return await startIn(folder, options.settings ?? {})
+  } catch (error) {
+    rmSync(folder, { recursive: true, force: true, maxRetries: 5 })
+    throw error
+  }
 }
 
 async function startIn(folder: string, settings: Readonly<Record<string, string>>): Promise<TemporaryPostgres> {

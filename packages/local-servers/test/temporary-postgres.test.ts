@@ -1,4 +1,6 @@
-import { existsSync } from 'node:fs'
+import { existsSync, mkdtempDisposableSync, readdirSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { temporaryPostgres, testDatabase } from '@synod/local-servers'
 import { Client } from 'pg'
 import { expect, it, vi } from 'vitest'
@@ -22,6 +24,14 @@ it('a temporary server restarts with its data, and leaves no folder behind', asy
   expect(await answer(server.connectionString, 'select answer from kept')).toBe(42)
   await server.remove()
   expect(existsSync(server.dataDir)).toBe(false)
+})
+
+it('a temporary server that does not start leaves no folder behind', async ({ onTestFinished }) => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-no-postgres-'))
+  vi.stubEnv('TMPDIR', folder.path).stubEnv('SYNOD_POSTGRES_BIN', folder.path)
+  onTestFinished(() => void vi.unstubAllEnvs())
+  await expect(temporaryPostgres()).rejects.toMatchObject({ code: 'postgres_not_found' })
+  expect(readdirSync(folder.path)).toEqual([])
 })
 
 it('a temporary server ends when its process is killed', async () => {
