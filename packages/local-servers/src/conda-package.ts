@@ -1,10 +1,8 @@
 import { execFile } from 'node:child_process'
-import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
-import { lockFolder } from './folder-lock.ts'
-import { ServerError } from './server-error.ts'
+import { installOnce } from './install-once.ts'
 
 const run = promisify(execFile)
 const installers = ['micromamba', 'mamba', 'conda']
@@ -12,8 +10,7 @@ const installMillisecondsMax = 600_000
 
 /**
  * Installs a package from conda-forge once, into `<cache>/<name>-<version>`, with micromamba, mamba or conda, whichever
- * is found first. If another process is already installing the same package, waits until that is done. The package
- * cannot be installed elsewhere and then moved, because its files contain the folder's path.
+ * is found first. The package cannot be installed elsewhere and then moved, because its files contain their paths.
  * @returns the folder, which contains `bin`
  * @throws the installer's error, or an error saying that no installer was found
  */
@@ -24,29 +21,16 @@ export async function installCondaPackage(
   report: (message: string) => void,
 ): Promise<string> {
   const folder = join(cache, `${name}-${version}`)
-  const complete = join(folder, 'complete')
-  mkdirSync(cache, { recursive: true })
-  while (!existsSync(complete)) {
-    const lock = lockOrUndefined(`${folder}.lock`)
-    if (lock === undefined) {
-      await sleep(100)
-      continue
-    }
-    try {
-      if (existsSync(complete)) break
-      rmSync(folder, { recursive: true, force: true })
-      const installer = await firstInstaller()
-      report(`fetching ${name} ${version} from conda-forge`)
-      const what = ['--override-channels', '--channel', 'conda-forge', `${name}=${version}`]
-      await run(installer, ['create', '--yes', '--quiet', '--prefix', folder, ...what], { timeout: installMillisecondsMax })
-      // If this process is root, Postgres runs as another user. That user must be able to read the files, regardless of
-      // root's umask.
-      if (process.getuid?.() === 0) await run('chmod', ['-R', 'a+rX', folder])
-      writeFileSync(complete, '')
-    } finally {
-      lock.release()
-    }
-  }
+  await installOnce(folder, 'complete', async () => {
+    const installer = await firstInstaller()
+    report(`fetching ${name} ${version} from conda-forge`)
+    const what = ['--override-channels', '--channel', 'conda-forge', `${name}=${version}`]
+    await run(installer, ['create', '--yes', '--quiet', '--prefix', folder, ...what], { timeout: installMillisecondsMax })
+    // If this process is root, Postgres runs as another user. That user must be able to read the files, regardless of
+    // root's umask.
+    if (process.getuid?.() === 0) await run('chmod', ['-R', 'a+rX', folder])
+    writeFileSync(join(folder, 'complete'), '')
+  })
   return folder
 }
 
@@ -60,13 +44,4 @@ async function firstInstaller(): Promise<string> {
     }
   }
   throw new Error(`none of ${installers.join(', ')} is installed`)
-}
-
-function lockOrUndefined(file: string): { release(): void } | undefined {
-  try {
-    return lockFolder(file)
-  } catch (error) {
-    if (error instanceof ServerError && error.code === 'data_folder_in_use') return undefined
-    throw error
-  }
 }

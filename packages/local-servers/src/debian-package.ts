@@ -1,8 +1,9 @@
 import { execFile } from 'node:child_process'
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs'
 import { homedir, userInfo } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
+import { installOnce } from './install-once.ts'
 
 const run = promisify(execFile)
 const stepMillisecondsMax = 120_000
@@ -23,21 +24,28 @@ export function programCache(): string {
   return join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'synod')
 }
 
+interface DownloadOptions {
+  /** Whether to also unpack the dependencies that are missing on this machine, into the same folder. */
+  readonly withDependencies?: boolean
+  /** Called if the package is not in the cache yet. */
+  readonly report?: (message: string) => void
+}
+
 /**
- * Downloads a Debian package and unpacks it into `<cache>/<name>`, without running its scripts. By default,
+ * Downloads a Debian package once and unpacks it into `<cache>/<name>`, without running its scripts. By default,
  * dependencies are not included. apt keeps all its state in a temporary folder, so this does not require root and
  * changes nothing else on the machine. It takes about 3 s.
- * @param options.withDependencies also unpack the dependencies that are missing on this machine, into the same folder
  * @throws the error of apt-get or dpkg, or an error that they are not installed
  */
-export async function downloadDebianPackage(
-  name: string,
-  cache: string,
-  options: { readonly withDependencies?: boolean } = {},
-): Promise<void> {
-  mkdirSync(cache, { recursive: true })
-  const work = mkdtempSync(join(cache, 'download-'))
+export function downloadDebianPackage(name: string, cache: string, options: DownloadOptions = {}): Promise<void> {
   const kept = join(cache, name)
+  return installOnce(kept, 'usr', () => downloadInto(kept, name, options))
+}
+
+async function downloadInto(kept: string, name: string, options: DownloadOptions): Promise<void> {
+  options.report?.(`fetching ${name} from Debian’s packages`)
+  const work = `${kept}.download`
+  rmSync(work, { recursive: true, force: true }) // an interrupted download may have left it behind
   try {
     const apt = join(work, 'apt')
     const archives = join(apt, 'archives')
@@ -59,14 +67,7 @@ export async function downloadDebianPackage(
     if (files.length === 0) throw new Error('apt-get downloaded nothing')
     const unpacked = join(work, 'unpacked')
     for (const file of files) await run('dpkg', ['-x', join(archives, file), unpacked], { timeout: stepMillisecondsMax })
-    // Move the folder into place only when it is complete, because several test processes may download the package at
-    // the same time. The first one to finish wins.
-    if (!existsSync(join(kept, 'usr'))) {
-      rmSync(kept, { recursive: true, force: true })
-      renameSync(unpacked, kept)
-    }
-  } catch (error) {
-    if (!existsSync(join(kept, 'usr'))) throw error
+    renameSync(unpacked, kept)
   } finally {
     rmSync(work, { recursive: true, force: true })
   }

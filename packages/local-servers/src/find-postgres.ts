@@ -136,10 +136,7 @@ async function fromCondaForge(major: number, cache: string, report: (message: st
  */
 async function fromDebian(_major: number, cache: string, report: (message: string) => void): Promise<PostgresPrograms | undefined> {
   const folder = join(cache, 'postgresql')
-  if (!existsSync(folder)) {
-    report('fetching PostgreSQL from Debian’s packages')
-    await downloadDebianPackage('postgresql', cache, { withDependencies: true })
-  }
+  await downloadDebianPackage('postgresql', cache, { withDependencies: true, report })
   const [programs] = versionsIn(join(folder, 'usr', 'lib', 'postgresql'), '')
   return programs === undefined ? undefined : programsIn(programs, { LD_LIBRARY_PATH: libraryFolders(folder).join(':') })
 }

@@ -94,18 +94,17 @@ async function findProgram(program: Program): Promise<FoundProgram> {
     if (await answers(found, program)) return found
   }
   const folder = join(programCache(), program.package)
-  const downloaded = (): FoundProgram => ({
-    path: join(folder, program.packagePath),
-    environment: withDependencies ? { LD_LIBRARY_PATH: libraryFolders(join(folder, 'usr', 'lib')).join(':') } : {},
-  })
-  if (await answers(downloaded(), program)) return downloaded()
   try {
     await downloadDebianPackage(program.package, programCache(), { withDependencies })
   } catch (cause) {
     const reason = String(cause).slice(0, 500)
     throw new ServerError(code, `${program.package} is not installed, and could not be downloaded (${reason}): ${advice}`, { cause })
   }
-  if (await answers(downloaded(), program)) return downloaded()
+  const downloaded: FoundProgram = {
+    path: join(folder, program.packagePath),
+    environment: withDependencies ? { LD_LIBRARY_PATH: libraryFolders(join(folder, 'usr', 'lib')).join(':') } : {},
+  }
+  if (await answers(downloaded, program)) return downloaded
   throw new ServerError(code, `${folder} was downloaded, but its program does not respond to --version: ${advice}`)
 }
 

@@ -1,7 +1,9 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, join, relative } from 'node:path'
+import { delimiter, dirname, join, relative } from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { installCondaPackage } from '../src/conda-package.ts'
+import { downloadDebianPackage } from '../src/debian-package.ts'
 import { findPostgres } from '../src/find-postgres.ts'
 
 let folder: string
@@ -46,4 +48,16 @@ it('downloads Postgres once for processes that start at the same time', { timeou
   const all = await Promise.allSettled([1, 2, 3].map(() => findPostgres(folder, (message) => void reported.push(message))))
   expect(new Set(all.map(({ status }) => status)).size).toBe(1)
   expect(reported.filter((message) => message.includes('conda-forge')).length).toBeLessThanOrEqual(1)
+})
+
+it.for([
+  { installer: 'micromamba', install: (cache: string) => installCondaPackage('postgresql', '18', cache, () => {}) },
+  { installer: 'apt-get', install: (cache: string) => downloadDebianPackage('postgresql', cache) },
+])('runs $installer once for all nodes, even if it fails or is interrupted', async ({ installer, install }) => {
+  const [calls, cache] = [join(folder, 'calls'), join(folder, 'cache')]
+  writeFileSync(join(folder, installer), `#!/bin/sh\n[ "$1" = --version ] && exit\necho call >> '${calls}'\nkill -INT $$`, { mode: 0o755 })
+  vi.stubEnv('PATH', `${folder}${delimiter}${process.env.PATH}`)
+  await Promise.all([1, 2, 3].map(() => expect(install(cache)).rejects.toMatchObject({ signal: 'SIGINT' })))
+  expect(readFileSync(calls, 'utf8')).toBe('call\n')
+  expect(readdirSync(cache)).toEqual([])
 })
