@@ -4,7 +4,7 @@ import { open } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Command } from 'commander'
-import { describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 import { createProgram } from '../../src/command-line/program.ts'
 import { runSynodHere } from './run-synod-here.ts'
 import { main, runSynod, SynodProcess } from './run-synod.ts'
@@ -198,7 +198,11 @@ test('a command that waits says why', async () => {
 })
 
 describe('the completion of bash', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'synod-completion-'))
+  let folder: string
+  beforeAll(() => {
+    folder = mkdtempSync(join(tmpdir(), 'synod-completion-'))
+    return () => rmSync(folder, { recursive: true })
+  })
 
   /** Returns what bash offers for these words. The last word is the one being typed. */
   async function offered(...words: string[]): Promise<string[]> {
@@ -222,7 +226,6 @@ describe('the completion of bash', () => {
     expect(await offered('groups', 'c')).toEqual(['create', 'consume'])
     expect(await offered('groups', 'create', '--parti')).toEqual(['--partition-by-tag', '--partitions'])
     expect(await offered('streams', '--json', 'delete', '--e')).toEqual(['--expected'])
-    rmSync(folder, { recursive: true })
   })
 
   test('the scripts of the other shells have the same words', async () => {
