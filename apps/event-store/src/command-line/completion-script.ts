@@ -99,6 +99,7 @@ ${values.join('\n')}
     '') words='${[...namesOf(commands), '--help'].join(' ')}' ;;
 ${words.join('\n')}
   esac
+  compopt +o filenames 2>/dev/null # a command gets no slash, even if a folder has the same name
   COMPREPLY=($(compgen -W "$words" -- "$current"))
 }
 complete -o filenames -F _${name} ${name}

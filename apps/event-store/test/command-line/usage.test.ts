@@ -1,8 +1,9 @@
-import { spawnSync } from 'node:child_process'
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { spawn, spawnSync } from 'node:child_process'
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { open } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { text } from 'node:stream/consumers'
 import type { Command } from 'commander'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { createProgram } from '../../src/command-line/program.ts'
@@ -226,6 +227,16 @@ describe('the completion of bash', () => {
     expect(await offered('groups', 'c')).toEqual(['create', 'consume'])
     expect(await offered('groups', 'create', '--parti')).toEqual(['--partition-by-tag', '--partitions'])
     expect(await offered('streams', '--json', 'delete', '--e')).toEqual(['--expected'])
+  })
+
+  test.runIf(process.platform === 'linux')('adds a slash to a folder, but not to a command with the same name', async () => {
+    mkdirSync(join(folder, 'certificates'))
+    writeFileSync(join(folder, 'script'), (await runSynodHere(['completion', 'bash'], nowhere)).out)
+    const env = { PATH: process.env.PATH, HOME: folder }
+    // An interactive shell needs a session of its own, or it would take over the terminal.
+    const bash = spawn('bash', ['--norc', '-i'], { cwd: folder, env, detached: true, stdio: ['pipe', 'pipe', 'ignore'] })
+    bash.stdin.end('unset HISTFILE; . ./script; synod() { echo "$*"; }\nsynod cert\t\nsynod node --config cert\t\n')
+    expect(await text(bash.stdout)).toBe('certificates\nnode --config certificates/\n')
   })
 
   test('the scripts of the other shells have the same words', async () => {
