@@ -4,6 +4,7 @@
  */
 import { dataFolder } from '@synod/local-servers'
 import { packageName } from '../command-line/package-name.ts'
+import { word } from '../doctor/site.ts'
 import { exitCodes } from '../exit-codes.ts'
 import { stopSignals } from '../stop-signals.ts'
 import { paxosPackage, type WantedConsensus } from './cluster-file.ts'
@@ -66,7 +67,7 @@ export async function start(options: StartCommandOptions): Promise<number> {
   try {
     await supervisor.start()
     if (!ended.signalled()) process.stdout.write(`ready ${supervisor.urls.join(' ')}\n`)
-    if (supervisor.keys !== undefined) report(explain(supervisor.keys))
+    if (supervisor.keys !== undefined) report(explainKeys(supervisor.keys))
     await Promise.race([ended.promise, supervisor.ended()])
     report('stopping')
     await supervisor.stop()
@@ -79,10 +80,11 @@ export async function start(options: StartCommandOptions): Promise<number> {
   }
 }
 
-function explain({ tokenFile, authority }: NonNullable<Supervisor['keys']>): string {
+/** Tells the user what clients need, with commands that can be pasted into a shell. */
+export function explainKeys({ tokenFile, authority }: NonNullable<Supervisor['keys']>): string {
   return `other machines can reach the nodes, so clients have to prove who they are. They need copies of these two files:
-  export SYNOD_TOKEN=$(cat ${tokenFile})
-  export NODE_EXTRA_CA_CERTS=${authority}`
+  export SYNOD_TOKEN=$(cat ${word(tokenFile)})
+  export NODE_EXTRA_CA_CERTS=${word(authority)}`
 }
 
 /** @throws StartError */

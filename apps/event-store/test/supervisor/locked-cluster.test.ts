@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { trustAuthority } from '../../src/config/trust-authority.ts'
 import { exitCodes } from '../../src/exit-codes.ts'
+import { explainKeys } from '../../src/supervisor/start.ts'
 import { SynodProcess } from '../command-line/run-synod.ts'
 import { startCluster } from '../fixtures/local-cluster.ts'
 import { ask, post } from '../http/served.ts'
@@ -36,4 +37,10 @@ test('`start --host` lets only those in who have the token that it has made', { 
   expect(await run(token, 'backup', folder)).toEqual({ code: 0, text: expect.stringContaining('all events up to position 1') as string })
   expect(await run(token, 'switch', '--consensus', '@synod/consensus-raft')).toMatchObject({ code: 0 })
   expect((await ask(`${url}/cluster`, { headers })).body).toMatchObject({ protocol: '@synod/consensus-raft' })
+})
+
+test('the commands that `start --host` prints work if the path of the data folder has a space', () => {
+  const text = explainKeys({ tokenFile: '/my data/admin-token', authority: '/my data/authority.pem' })
+  expect(text).toContain("SYNOD_TOKEN=$(cat '/my data/admin-token')")
+  expect(text).toContain("NODE_EXTRA_CA_CERTS='/my data/authority.pem'")
 })
