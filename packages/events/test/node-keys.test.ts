@@ -28,7 +28,10 @@ class Members {
     member.keys.connect({
       nodes: () => [...this.#members.keys()].filter((other) => other !== name),
       ask: async (node, question) => {
-        const answer = this.#members.get(node)?.isDown === false ? await this.#answerers.get(node)?.(question) : undefined
+        const answerer = this.#members.get(node)?.isDown === false ? this.#answerers.get(node) : undefined
+        const answer = await Promise.resolve(answerer?.(question)).catch((error: Error) => {
+          throw new LogError('refused', error.message)
+        })
         if (answer === undefined) throw new LogError('unavailable', `${node} did not answer`)
         return answer
       },
@@ -195,11 +198,22 @@ test('closing waits for a tree that is being saved, because the node may open it
 })
 
 test('a node that lacks the keys gives no pages for a snapshot, so that no backup silently lacks them', async () => {
-  const { keys } = await new Members().open('a')
+  const members = new Members()
+  const [{ keys }, peer] = [await members.open('a'), await members.open('b')]
   expect(keys.pages()).toEqual([])
+  peer.isDown = true
   keys.use('ab'.repeat(16))
   await keys.close()
   expect(() => keys.pages()).toThrow('still fetching the keys')
+})
+
+test('if every node has lost the keys, the other data can still be backed up, and readers learn that the keys are lost', async () => {
+  const members = new Members()
+  const [{ keys }] = [await members.open('a'), await members.open('b')]
+  keys.use('ab'.repeat(16))
+  await expect.poll(() => keys.pages()).toEqual([])
+  expect(() => keys.key('customer-7', 0)).toThrow('no node has the keys')
+  await keys.close()
 })
 
 test('forgotten subjects take no memory for their keys', async () => {

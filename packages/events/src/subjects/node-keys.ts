@@ -93,6 +93,8 @@ export class NodeKeys {
   #restored: TreePage[] = []
   #peers: MachinePeers | undefined
   #isLoaded = false
+  /** True if all peers said that they lack the tree too, when they were last asked. */
+  #isLost = false
   readonly #closed = Promise.withResolvers<void>()
   #isClosed = false
 
@@ -154,7 +156,10 @@ export class NodeKeys {
   #usedTree(): KeyTree {
     const tree = this.#trees.get(this.#used ?? '')
     if (tree !== undefined) return tree
-    throw new EventStoreError('unavailable', 'this node is still fetching the keys for personal data from its peers: ask another node')
+    const why = this.#isLost
+      ? 'no node has the keys for personal data: put back the folder "keys" of a node, or restore a backup (docs/personal-data.md)'
+      : 'this node is still fetching the keys for personal data from its peers: ask another node'
+    throw new EventStoreError('unavailable', why)
   }
 
   /** Stores a new tree on a majority of the voters, and returns its id. */
@@ -222,9 +227,10 @@ export class NodeKeys {
 
   /**
    * Returns the pages for a snapshot. Throws an EventStoreError if this node lacks the keys, because a backup without
-   * them could not restore any personal data.
+   * them could not restore any personal data. But if no node has them, all other data must still get its backups.
    */
   pages(): readonly Bytes[] {
+    if (this.#isLost && !this.isComplete) return []
     const pages: Bytes[] = []
     for (let from: number | undefined = 0; this.#used !== undefined && from !== undefined;) {
       const page = pageOf(this.#used, this.#usedTree(), from)
@@ -264,7 +270,8 @@ export class NodeKeys {
       return new Uint8Array(0)
     }
     const tree = this.#trees.get(question.tree)
-    return tree && encode(treePage, pageOf(question.tree, tree, question.from))
+    if (tree === undefined) throw new Error('this node does not have these keys')
+    return encode(treePage, pageOf(question.tree, tree, question.from))
   }
 
   async #hold(root: Bytes): Promise<string> {
@@ -305,15 +312,19 @@ export class NodeKeys {
   /** Asks the peers for the tree, and retries until the tree arrives or is no longer needed. Never rejects. */
   async #fetch(id: string): Promise<void> {
     while (!this.#isClosed && (this.#used ?? id) === id) {
+      let isLost = true
       for (const node of this.#peers?.nodes() ?? []) {
         try {
           await this.#keep(id, await this.#ask(node, id))
           return
         } catch (error) {
-          if ((error as LogError).code === 'closed') return
-          // Ignore the error. Another peer may have the tree, or a later attempt may succeed.
+          // Another peer may have the tree, or a later attempt may succeed.
+          const { code } = error as LogError
+          if (code === 'closed') return
+          isLost &&= code === 'refused'
         }
       }
+      this.#isLost = isLost
       await pause(this.#options.scheduler, retryMs)
     }
   }
