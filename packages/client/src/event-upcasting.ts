@@ -46,8 +46,7 @@ export class EventUpcasting {
     if (items === undefined || this.isEmpty) return filter
     const widened = items.map(({ types, ...rest }) => ({
       ...rest,
-      // The added types are sorted, because the filters of consumer groups are compared as text.
-      ...(types !== undefined && { types: [...new Set([...types, ...types.flatMap((type) => this.#sources.get(type) ?? []).toSorted()])] }),
+      ...(types !== undefined && { types: [...new Set([...types, ...types.flatMap((type) => this.#sources.get(type) ?? [])])] }),
     }))
     return { ...filter, items: widened }
   }
