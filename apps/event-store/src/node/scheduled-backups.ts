@@ -61,7 +61,7 @@ export class ScheduledBackups {
       const due = (this.#lastAt ?? 0) + this.#options.everyMinutes * minute
       const wait = Math.max(due - Date.now(), earliest - performance.now())
       // Only the signal can end the pause early, and the next line checks the signal.
-      await sleep(Math.min(wait, lookMilliseconds), undefined, { signal, ref: false }).catch(() => undefined)
+      await sleep(Math.max(0, Math.min(wait, lookMilliseconds)), undefined, { signal, ref: false }).catch(() => undefined)
       if (wait > lookMilliseconds || signal.aborted) continue
       earliest = performance.now() + ((await this.#take()) ? 0 : pauseMilliseconds)
     }
