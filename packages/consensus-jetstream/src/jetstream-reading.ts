@@ -14,18 +14,19 @@ const heartbeatMs = 250
  */
 const silenceMsMax = 1250
 
+/** Reading ends as soon as one of the signals aborts. The signal's reason becomes part of the error. */
 export async function* readStream(
   connection: NatsConnection,
   stream: JetstreamStream,
   from: number,
-  signal: AbortSignal,
+  ...signals: readonly AbortSignal[]
 ): AsyncIterable<SequencedMessage[]> {
   const reading = new Reading(from, (stalled) => connection.publish(stalled))
   const subject = createInbox()
   const subscription = connection.subscribe(subject, {
     callback: (error, message) => (error === null ? reading.onMessage(message) : reading.end(error.message)),
   })
-  signal.addEventListener('abort', () => reading.end('the stream has more messages, but none of them arrived'), { once: true })
+  for (const signal of signals) signal.addEventListener('abort', () => reading.end(String(signal.reason)), { once: true })
   // The subscription closes with the connection. Waiting on the connection itself would leak a callback per read.
   void subscription.closed.then(() => reading.end('the connection to NATS was lost'))
   try {

@@ -70,6 +70,7 @@ class JetstreamSequencer implements Sequencer {
   #link: Link | undefined
   #why: string
   #replies = 0
+  #reading = new AbortController()
   readonly #counters = { natsConnectionsOpened: 0, natsConnectionsSilent: 0, natsDialsFailed: 0, publishesRefused: 0 }
 
   constructor({ self, configuration }: Pick<SequencerOptions, 'self' | 'configuration'>, options: JetstreamOptions, nats: NatsServers) {
@@ -131,7 +132,8 @@ class JetstreamSequencer implements Sequencer {
 
   async *read(from: number, signal: AbortSignal): AsyncIterable<readonly SequencedMessage[]> {
     const { connection, stream } = this.#linked()
-    yield* readStream(connection, stream, from, signal)
+    this.#reading = new AbortController()
+    yield* readStream(connection, stream, from, signal, this.#reading.signal)
   }
 
   counters(): Readonly<Record<string, number>> {
@@ -179,9 +181,14 @@ class JetstreamSequencer implements Sequencer {
     }
   }
 
-  /** If this user may not publish to the stream, the server reports an error instead of answering the messages. */
+  /**
+   * If this user may not publish to the stream, the server reports an error instead of answering the messages. If the
+   * user may not answer flow control, the server reports an error too, and stops delivering.
+   */
   #onServerError(error: Error): void {
-    if (!(error instanceof PermissionViolationError) || error.subject !== this.#name) return
+    if (!(error instanceof PermissionViolationError)) return
+    if (error.subject.startsWith('$JS.FC.')) this.#reading.abort(error.message)
+    if (error.subject !== this.#name) return
     for (const refuse of this.#link?.published.values() ?? []) refuse(error.message)
     this.#link?.published.clear()
   }

@@ -143,7 +143,8 @@ export class StreamFollower {
       this.#shortSince = undefined
       this.#why = undefined
       const hasMore = newest > order.sequence || !order.isConfirmed
-      if (hasMore && scheduler.now() - (this.#waitingSince ?? Infinity) >= stallMs) this.#reading.abort()
+      if (hasMore && scheduler.now() - (this.#waitingSince ?? Infinity) >= stallMs)
+        this.#reading.abort('the stream has more messages, but none of them arrived')
       return
     }
     this.#shortSince ??= scheduler.now()

@@ -250,6 +250,20 @@ describe('one NATS server', () => {
       .toMatch(/the stream refuses messages: Permissions Violation for Publish to "synod-/)
   })
 
+  test('that does not let the user answer flow control is reported with the missing permission', async () => {
+    const subjects = ['$JS.API.>', '_INBOX.>', '*']
+    await using strict = await startNats({ jetstream: true, credentials: { user: 'u', password: 'p', subjects } })
+    vi.stubEnv('NATS_URL', `nats://u:p@${strict.host}:${strict.port}`)
+    nodes = new LogletNodes(loglet({ replicas: 1 }), 1)
+    await nodes.start()
+    await nodes.available()
+    const { loglet: n1 } = nodes.node('n1')
+    const reasons = new Set<string | undefined>()
+    n1.onStatus(() => reasons.add(n1.status().why))
+    void n1.offer(new Uint8Array(8 * 1024 * 1024))
+    await expect.poll(() => [...reasons].join()).toMatch(/the stream cannot be read: Permissions Violation for Publish to "\$JS\.FC\./)
+  })
+
   test('closing does not wait for a stopped server', async () => {
     nodes = new LogletNodes(logletAt(one, { replicas: 1 }))
     await nodes.start()
