@@ -31,6 +31,7 @@ export async function* readStream(
   void subscription.closed.then(() => reading.end('the connection to NATS was lost'))
   try {
     await stream.deliver(from, subject, heartbeatMs)
+    yield []
     for (;;) yield await reading.next()
   } finally {
     reading.end('reading was stopped')

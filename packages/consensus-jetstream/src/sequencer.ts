@@ -31,7 +31,8 @@ export interface Sequencer {
   /**
    * Reads all messages, starting at this sequence number, and never ends on its own. It reads only a limited number of
    * messages ahead of the caller. Throws a SequencerError when the signal aborts or the connection is lost. To
-   * continue, the caller has to start again. There may be only one reader at a time.
+   * continue, the caller has to start again. There may be only one reader at a time. The first batch is empty, and
+   * shows that the engine has agreed to deliver the messages.
    */
   read(from: number, signal: AbortSignal): AsyncIterable<readonly SequencedMessage[]>
   counters(): Readonly<Record<string, number>>

@@ -43,7 +43,8 @@ export class StreamFollower {
   #waitingSince: number | undefined
   #reading = new AbortController()
   #failures = 0
-  #why: string | undefined = 'the stream has not been read yet'
+  /** The most recent problem. It remains the reason until the stream can be used again. */
+  #why = 'the stream has not been read yet'
   #shortSince: number | undefined
   /**
    * True if, at any time since reading started, the stream had fewer messages than expected. In that case, reading has
@@ -61,7 +62,7 @@ export class StreamFollower {
   get why(): string | undefined {
     if (this.#shortSince === undefined && this.#failures < failuresMax && this.#isReading && this.#options.order.isConfirmed)
       return undefined
-    return this.#why ?? 'the stream is being read again, starting at the last known message'
+    return this.#why
   }
 
   /**
@@ -96,14 +97,13 @@ export class StreamFollower {
   async #read(): Promise<void> {
     const { sequencer, order, scheduler, onTaken, onChange } = this.#options
     const from = order.begin()
-    this.#isReading = true
     this.#isDoubted = false
     this.#waitingSince = scheduler.now()
     this.#reading = new AbortController()
-    onChange()
     for await (const messages of sequencer.read(from, this.#reading.signal)) {
       if (this.#closed || this.#isDoubted) return
-      const wasConfirmed = order.isConfirmed
+      const wasConfirmed = this.#isReading && order.isConfirmed
+      this.#isReading = true
       const taken: Taken[] = []
       for (const message of messages) {
         const one = order.take(message)
@@ -141,7 +141,6 @@ export class StreamFollower {
     this.#failures = 0
     if (newest >= known) {
       this.#shortSince = undefined
-      this.#why = undefined
       const hasMore = newest > order.sequence || !order.isConfirmed
       if (hasMore && scheduler.now() - (this.#waitingSince ?? Infinity) >= stallMs)
         this.#reading.abort('the stream has more messages, but none of them arrived')

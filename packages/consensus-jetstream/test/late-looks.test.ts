@@ -36,3 +36,31 @@ test('a late answer describes the length of the stream at the time of the questi
   expect(broken).toEqual([])
   follower.stop()
 })
+
+test('an empty stream that cannot be read never counts as usable', async () => {
+  const scheduler = new VirtualScheduler()
+  const sequencer: Sequencer = {
+    messageBytesMax: 1024,
+    publish: () => false,
+    newest: () => Promise.resolve(0),
+    read: () => {
+      throw new SequencerError('unavailable', 'there are too many consumers')
+    },
+    counters: () => ({}),
+    close: () => Promise.resolve(),
+  }
+  const reasons: (string | undefined)[] = []
+  const follower: StreamFollower = new StreamFollower({
+    sequencer,
+    order: new EntryOrder(['n1'], 0, undefined),
+    scheduler,
+    onTaken: () => undefined,
+    onChange: () => reasons.push(follower.why),
+    onBroken: (why) => reasons.push(why),
+    onFailure: (error) => reasons.push(String(error)),
+  })
+  await scheduler.run(3000)
+  follower.stop()
+  expect(new Set(reasons.slice(2))).toEqual(new Set(['there are too many consumers']))
+  expect(reasons).not.toContain(undefined)
+})

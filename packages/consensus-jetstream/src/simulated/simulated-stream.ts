@@ -190,6 +190,7 @@ class SimulatedSequencer implements Sequencer {
     const life = this.#life()
     let next = from
     signal.addEventListener('abort', () => this.#stream.wake(), { once: true })
+    if (life !== undefined) yield []
     while (life !== undefined && this.#life() === life && !signal.aborted) {
       const batch = this.#stream.from(next)
       next = (batch.at(-1)?.sequence ?? next - 1) + 1
