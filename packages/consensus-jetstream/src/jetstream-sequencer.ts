@@ -9,7 +9,7 @@ import type { Configuration } from '@synod/log'
 import { PersistentConnection } from '@synod/nats-dial'
 import type { NatsServers } from '@synod/nats-dial/nats-url'
 import { readStream } from './jetstream-reading.ts'
-import { isElecting, JetstreamStream, streamName } from './jetstream-stream.ts'
+import { isDenied, isElecting, JetstreamStream, streamName } from './jetstream-stream.ts'
 import type { JetstreamOptions } from './options.ts'
 import { SequencerError, type SequencedMessage, type Sequencer, type SequencerFactory, type SequencerOptions } from './sequencer.ts'
 
@@ -48,11 +48,10 @@ async function prepare(configuration: Configuration, options: JetstreamOptions, 
   try {
     for (const startedAt = performance.now(); ; await sleep(prepareAgainMs)) {
       try {
-        // The first call might only create the stream. The second call confirms that the stream's leader is responding.
         await sequencer.newest(true)
-        await sequencer.newest(false)
-        return
+        return await sequencer.check()
       } catch (error) {
+        if (!(error instanceof SequencerError) || isDenied(error)) throw error
         if (performance.now() - startedAt > (isElecting(error) ? electionMsMax : prepareMsMax)) throw error
       }
     }
@@ -128,6 +127,10 @@ class JetstreamSequencer implements Sequencer {
 
   async newest(make: boolean): Promise<number> {
     return this.#linked().stream.newest(make)
+  }
+
+  async check(): Promise<void> {
+    return this.#linked().stream.check()
   }
 
   async *read(from: number, signal: AbortSignal): AsyncIterable<readonly SequencedMessage[]> {

@@ -15,7 +15,7 @@ import {
   type JetStreamManager,
   type StreamConfig,
 } from '@nats-io/jetstream'
-import { TimeoutError, type NatsConnection } from '@nats-io/transport-node'
+import { createInbox, headers, PermissionViolationError, TimeoutError, type NatsConnection } from '@nats-io/transport-node'
 import type { Configuration } from '@synod/log'
 import { SequencerError } from './sequencer.ts'
 
@@ -56,12 +56,16 @@ const readOnly = {
 
 export class JetstreamStream {
   readonly name: string
+  readonly #connection: NatsConnection
   readonly #replicas: number
+  readonly #answerMsMax: number
   readonly #manager: Promise<JetStreamManager>
 
   constructor(connection: NatsConnection, name: string, replicas: number, answerMsMax: number) {
     this.name = name
+    this.#connection = connection
     this.#replicas = replicas
+    this.#answerMsMax = answerMsMax
     this.#manager = jetstreamManager(connection, { checkAPI: false, timeout: answerMsMax })
     // Avoids an unhandled rejection. The error still reaches every caller that awaits the manager later.
     this.#manager.catch(() => undefined)
@@ -85,6 +89,29 @@ export class JetstreamStream {
     }
     await this.#make(manager)
     return 0
+  }
+
+  /**
+   * Confirms that the stream's leader answers, and that this user may publish to the stream and read it. Rejects with a
+   * SequencerError, or with a RangeError if the stream has too few replicas.
+   */
+  async check(): Promise<void> {
+    const manager = await this.#manager
+    // The server refuses a message with this header, so the stream stays as it is.
+    const elsewhere = headers()
+    elsewhere.set('Nats-Expected-Stream', 'none')
+    const [{ config }] = await Promise.all([
+      manager.streams.info(this.name),
+      this.#connection.request(this.name, '', { headers: elsewhere, timeout: this.#answerMsMax }),
+    ]).catch((error: unknown) => {
+      throw asSequencerError(error, `the stream ${this.name} cannot be used`)
+    })
+    if (config.num_replicas < this.#replicas)
+      throw new RangeError(
+        `the stream ${this.name} already exists with ${config.num_replicas} of ${this.#replicas} replicas: give it more replicas, or delete it if it is empty`,
+      )
+    // Nobody subscribes to this subject, so the server soon removes the consumer again.
+    await this.deliver(1, createInbox(), 100)
   }
 
   /**
@@ -143,6 +170,11 @@ const clusterNotAvailable = 10008
 export function isElecting(error: unknown): boolean {
   const cause = error instanceof SequencerError ? error.cause : undefined
   return cause instanceof TimeoutError || (cause instanceof JetStreamApiError && cause.code === clusterNotAvailable)
+}
+
+/** Whether the error was caused by a permission that this user lacks. */
+export function isDenied(error: unknown): boolean {
+  return error instanceof PermissionViolationError || (error instanceof Error && isDenied(error.cause))
 }
 
 function asSequencerError(error: unknown, what: string): SequencerError {

@@ -146,6 +146,7 @@ describe('the stream', () => {
       max_msgs: -1,
       max_bytes: -1,
     })
+    expect((await manager.streams.info(name)).state.last_seq).toBe(0)
     await expect(manager.streams.purge(name)).rejects.toThrow(/purge/)
     await expect(manager.streams.deleteMessage(name, 1)).rejects.toThrow(/delete/)
     await close()
@@ -213,6 +214,23 @@ describe('one NATS server', () => {
     const factory = loglet({ replicas: 1 })
     nodes = new LogletNodes(factory)
     await expect(factory.prepare!(nodes.configuration)).rejects.toThrow(/Permissions Violation for Subscription to "_INBOX/)
+  })
+
+  test.each([
+    ['read the stream', ['$JS.API.STREAM.>', '_INBOX.>', '*'], /Permissions Violation for Publish to "\$JS\.API\.CONSUMER\./],
+    ['publish to the stream', ['$JS.>', '_INBOX.>'], /Permissions Violation for Publish to "synod-/],
+  ])('that does not let the user %s is refused before the epoch begins', async (_, subjects, why) => {
+    await using strict = await startNats({ jetstream: true, credentials: { user: 'u', password: 'p', subjects } })
+    vi.stubEnv('NATS_URL', `nats://u:p@${strict.host}:${strict.port}`)
+    const factory = loglet({ replicas: 1 })
+    await expect(factory.prepare!(new LogletNodes(factory).configuration)).rejects.toThrow(why)
+  })
+
+  test('a stream from an earlier attempt is refused if it has too few replicas', async () => {
+    const factory = logletAt(one, { replicas: 1 })
+    const { configuration } = new LogletNodes(factory)
+    await factory.prepare!(configuration)
+    await expect(logletAt(one).prepare!(configuration)).rejects.toThrow(/already exists with 1 of 3 replicas/)
   })
 
   test('a failed attempt to read leaves nothing in memory', async () => {
