@@ -1,3 +1,5 @@
+import { plainBytes } from '@synod/codec'
+
 /** Extracts frames from a stream of bytes. Each frame is preceded by its length as a u32. */
 export class FrameReader {
   readonly #frameBytesMax: number
@@ -25,7 +27,7 @@ export class FrameReader {
       if (length > this.#frameBytesMax) return undefined
       this.#wanted = 4 + length
       if (rest.length < this.#wanted) break
-      frames.push(rest.subarray(4, this.#wanted))
+      frames.push(plainBytes(rest.subarray(4, this.#wanted)))
       rest = rest.subarray(this.#wanted)
     }
     this.#chunks = [rest]

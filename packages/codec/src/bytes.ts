@@ -1,5 +1,16 @@
-/** Bytes that are sent or stored. The underlying buffer may also contain other data. */
+/**
+ * Bytes that are sent or stored. The underlying buffer may also contain other data. Transports, log stores and loglets
+ * hand over plain Uint8Arrays, never Node's Buffers.
+ */
 export type Bytes = Uint8Array
+
+/**
+ * Returns a plain Uint8Array over the same memory. A Buffer is avoided because its `slice` returns a view instead of a
+ * copy, and because views of a Buffer take longer to create.
+ */
+export function plainBytes({ buffer, byteOffset, length }: Bytes): Bytes {
+  return new Uint8Array(buffer, byteOffset, length)
+}
 
 export function bytesEqual(left: Bytes, right: Bytes): boolean {
   if (left === right) return true

@@ -3,7 +3,7 @@
  * publishers may be interleaved. The result depends only on the messages in the stream. So all nodes agree on which
  * message completes which entry, no matter where they started reading.
  */
-import type { Bytes, NodeId } from '@synod/codec'
+import { plainBytes, type Bytes, type NodeId } from '@synod/codec'
 import type { StreamMessage } from './stream-message.ts'
 
 interface Incomplete {
@@ -45,7 +45,7 @@ export class Assembler {
     entry.newest = sequence
     if (entry.parts.length < parts) return undefined
     this.#incomplete.delete(from)
-    return Buffer.concat(entry.parts)
+    return plainBytes(Buffer.concat(entry.parts))
   }
 
   /**

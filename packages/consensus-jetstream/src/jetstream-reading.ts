@@ -3,6 +3,7 @@
  * control. The heartbeats reveal a server that has gone silent, and flow control makes the server wait for a slow
  * reader.
  */
+import { plainBytes } from '@synod/codec'
 import { createInbox, type Msg, type NatsConnection } from '@nats-io/transport-node'
 import type { JetstreamStream } from './jetstream-stream.ts'
 import { SequencerError, type SequencedMessage } from './sequencer.ts'
@@ -88,7 +89,7 @@ class Reading {
     if (delivered !== ++this.#delivered) return this.end('messages were lost on their way from the server')
     // A lagging replica may start with an older message than requested.
     if (sequence < this.#from) return
-    this.#messages.push({ sequence, data: message.data })
+    this.#messages.push({ sequence, data: plainBytes(message.data) })
     this.#wake()
   }
 

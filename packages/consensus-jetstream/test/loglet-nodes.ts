@@ -145,7 +145,10 @@ function textsOf(delivered: readonly DecidedEntry[]): string[] {
 
 async function collect({ loglet, delivered, failures }: LogletNode): Promise<void> {
   try {
-    for await (const batch of loglet.decided(1)) delivered.push(...batch)
+    for await (const batch of loglet.decided(1)) {
+      delivered.push(...batch)
+      expect(batch.some(({ entry }) => Buffer.isBuffer(entry))).toBe(false)
+    }
   } catch (error) {
     failures.push(error as Error)
   }

@@ -1,3 +1,4 @@
+import { plainBytes } from '@synod/codec'
 import { ReadSideError, rebuildHint } from '@synod/events'
 
 /** A row as pg returns it in `rowMode: 'array'`. */
@@ -9,7 +10,7 @@ export type Query = (name: string, statement: string, values: readonly unknown[]
 /** Returns a column value as bytes. Throws a ReadSideError `damaged` if the value has a different type. */
 export function bytes(value: Row[number] | undefined): Uint8Array {
   if (!Buffer.isBuffer(value)) throw damaged('a binary column has no value, or one of the wrong type')
-  return new Uint8Array(value.buffer, value.byteOffset, value.length)
+  return plainBytes(value)
 }
 
 export function text(value: Row[number] | undefined): string {

@@ -8,7 +8,7 @@
  * ones.
  */
 import { crc32 } from 'node:zlib'
-import { ByteReader, ByteWriter, MalformedError, type Bytes } from '@synod/codec'
+import { ByteReader, ByteWriter, MalformedError, plainBytes, type Bytes } from '@synod/codec'
 import type { Epoch, Index, StoreOperation } from '@synod/log'
 
 /**
@@ -56,7 +56,7 @@ export function recordAt(segment: Buffer, at: number, salt: number): FoundRecord
   if (end > segment.length) return undefined
   const body = segment.subarray(at + headBytes, end)
   if (crc32(body, salt) !== segment.readUInt32BE(at + 8)) return undefined
-  const reader = new ByteReader(body)
+  const reader = new ByteReader(plainBytes(body))
   const sequence = reader.u53()
   const operations = Array.from({ length: reader.count(9) }, () => readOperation(reader))
   reader.end()

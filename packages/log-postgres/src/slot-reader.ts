@@ -7,7 +7,7 @@
  */
 import { connectionOptions, openPool, readRows, type CopiedRow } from '@synod/postgres-schema'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Bytes } from '@synod/codec'
+import { plainBytes, type Bytes } from '@synod/codec'
 import { missingSlice, reclaimedError, StoreError, type Epoch, type Index, type KeptEntry, type Slice, type StoredSlot } from '@synod/log'
 import type pg from 'pg'
 import { slotChecksum } from './checksum.ts'
@@ -286,9 +286,10 @@ function columnsOf(group: readonly Place[]): string[] {
 
 /** Groups kept parts by slot. The rows must be sorted by `index` and then by `start`. */
 function entriesOf(rows: readonly KeptColumns[]): KeptEntry[] {
-  const entries: { index: Index; parts: { offset: number; bytes: Buffer }[] }[] = []
-  for (const { index: digits, start: offset, bytes } of rows) {
+  const entries: { index: Index; parts: { offset: number; bytes: Bytes }[] }[] = []
+  for (const { index: digits, start: offset, bytes: buffer } of rows) {
     const index = Number(digits)
+    const bytes = plainBytes(buffer)
     const last = entries.at(-1)
     if (last?.index === index) last.parts.push({ offset, bytes })
     else entries.push({ index, parts: [{ offset, bytes }] })

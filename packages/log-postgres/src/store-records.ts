@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
+import { plainBytes, type Bytes } from '@synod/codec'
 import {
   requireOwner,
   StoreError,
@@ -112,7 +113,7 @@ async function readGenesis(client: Queryable, schema: string): Promise<Genesis |
 }
 
 /** Throws a StoreError `damaged` if a value has a wrong checksum. */
-export async function readMeta(client: Queryable, schema: string, epoch: Epoch): Promise<ReadonlyMap<string, Buffer>> {
+export async function readMeta(client: Queryable, schema: string, epoch: Epoch): Promise<ReadonlyMap<string, Bytes>> {
   const { rows } = await client.query<{ key: string; value: Buffer; checksum: number }>(
     `select key, value, checksum from "${schema}".meta where epoch = $1 order by key`,
     [epoch],
@@ -122,7 +123,7 @@ export async function readMeta(client: Queryable, schema: string, epoch: Epoch):
       throw new StoreError('damaged', `the value ${key} of epoch ${epoch} has a wrong checksum: replace this node`)
     }
   }
-  return new Map(rows.filter(({ key }) => epoch !== 0 || key !== lostKey).map(({ key, value }) => [key, value]))
+  return new Map(rows.filter(({ key }) => epoch !== 0 || key !== lostKey).map(({ key, value }) => [key, plainBytes(value)]))
 }
 
 /** Returns the last decided index of each epoch that has one. */

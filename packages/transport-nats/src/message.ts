@@ -14,7 +14,7 @@
  * if it arrives after a frame from a later connection. Without certificates, anybody who may publish on the subject can
  * claim to be any node.
  */
-import { ByteReader, type Bytes, bytesToHex, ByteWriter, hexToBytes, isNodeId, MalformedError, type NodeId } from '@synod/codec'
+import { ByteReader, type Bytes, bytesToHex, ByteWriter, hexToBytes, isNodeId, MalformedError, plainBytes, type NodeId } from '@synod/codec'
 import { isSubject } from './address.ts'
 import { sealBytes, sessionBytes } from './session.ts'
 
@@ -102,8 +102,7 @@ export function encodeHandshake(head: Head, { id, answerTo, part }: Handshake): 
  * valid.
  */
 export function decodeMessage(bytes: Bytes): Message {
-  // Use a plain Uint8Array, so that the decoded frames are not Buffers: `slice` on a Buffer does not copy.
-  const reader = new ByteReader(new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length))
+  const reader = new ByteReader(plainBytes(bytes))
   if (reader.u32() !== magic) throw new MalformedError('this is not a message from a Synod node')
   if (reader.u8() !== version) return { kind: 'otherVersion' }
   const kind = kinds[reader.u8()]

@@ -31,7 +31,7 @@ export interface Transport {
   send(to: NodeId, frame: Bytes): void
   /**
    * Sets the listener. There can be only one. Frames that arrive before it is set are dropped. Without `credentials`,
-   * `from` is only the id that the sender claims to have.
+   * `from` is only the id that the sender claims to have. `frame` is never a Buffer (see `plainBytes`).
    */
   onFrame(listener: (from: NodeId, frame: Bytes) => void): void
   /**

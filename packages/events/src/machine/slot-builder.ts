@@ -129,7 +129,7 @@ export class SlotBuilder {
 
 /**
  * Copies the entry if it is a small view of a large buffer. Otherwise the in-memory tail (tail.ts) would keep the whole
- * buffer alive. The entry may be a Buffer, whose `slice` does not copy.
+ * buffer alive.
  */
 function compact(entry: Bytes): Bytes {
   return entry.buffer.byteLength > entry.length * 2 + 4096 ? new Uint8Array(entry) : entry

@@ -3,9 +3,10 @@ import type { Epoch, Index } from '../slot.ts'
 
 /**
  * Converts byte arrays to base64 and each map to a sorted list of entries, so that values are compared by content and
- * failure messages are short.
+ * failure messages are short. A Buffer never equals a plain Uint8Array, because a store must not return Buffers.
  */
 export function plain(value: unknown): unknown {
+  if (Buffer.isBuffer(value)) return `Buffer ${value.toString('base64')}`
   if (value instanceof Uint8Array) return Buffer.from(value.buffer, value.byteOffset, value.byteLength).toString('base64')
   if (value instanceof Map) return [...value].map(plain).toSorted((left, right) => (String(left) < String(right) ? -1 : 1))
   if (Array.isArray(value)) return value.map(plain)

@@ -94,7 +94,7 @@ export function writingCases({ opened, recoveredFrom }: StoreFixture): void {
 
     it('accepts several entries of 8 MiB at the same time', async () => {
       const { disk, store } = await opened()
-      const large = randomBytes(8 * 1024 * 1024)
+      const large = new Uint8Array(randomBytes(8 * 1024 * 1024))
       const header = bytes('header')
       await Promise.all([1, 2, 3].map((index) => store.write([{ op: 'slot', epoch: 1, index, header, entry: large }])))
       const [part] = await store.slices([{ epoch: 1, index: 2, offset: 5_000_001, length: 1000 }])

@@ -52,6 +52,7 @@ export function deliveryCases(subject: TransportConformance): void {
         )
         expect(from).toBe('n1')
       }
+      expect(inbox.received.some(({ frame }) => Buffer.isBuffer(frame))).toBe(false)
     })
 
     test('at least nine out of ten frames arrive on a healthy link, unchanged, and no others', async () => {

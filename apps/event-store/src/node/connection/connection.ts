@@ -6,7 +6,7 @@
  * The connection ends when the client goes away or breaks the protocol, when the client is silent or reads no data for
  * too long, or when the node stops. If the node stops, it answers the open requests first.
  */
-import { MalformedError, type Bytes } from '@synod/codec'
+import { MalformedError, plainBytes, type Bytes } from '@synod/codec'
 import { readClientFrame, unauthenticatedCode, type ClientMessage, type RequestNumber } from '@synod/client-protocol'
 import type { WebSocket } from 'ws'
 import type { Caller } from '../access/caller.ts'
@@ -299,12 +299,4 @@ function begins(message: ClientMessage): message is Extract<ClientMessage, { req
     default:
       return true
   }
-}
-
-/**
- * Returns a plain Uint8Array over the same memory. A Buffer is avoided because its `slice` returns a view instead of a
- * copy, and because views of a Buffer take longer to create.
- */
-function plainBytes({ buffer, byteOffset, length }: Buffer): Bytes {
-  return new Uint8Array(buffer, byteOffset, length)
 }
