@@ -24,13 +24,14 @@ test('a link shows the same events again', () => {
 })
 
 test('a list of values can be edited as text', () => {
-  const values = names.map((all) => all.filter((value) => !value.includes('"')))
+  const values = fc.oneof(names, fc.uniqueArray(fc.string({ minLength: 1, unit: fc.constantFrom('a', '"', ',', ' ') })))
   fc.assert(
     fc.property(values, (all) => {
       expect(parseList(formatList(all))).toEqual(all)
     }),
   )
   expect(parseList(' OrderPlaced , OrderPaid,, "a, b" ,OrderPaid')).toEqual(['OrderPlaced', 'OrderPaid', 'a, b'])
+  expect(parseList('size:27", title:"Emma", "a, ""b"""')).toEqual(['size:27"', 'title:"Emma"', 'a, "b"'])
 })
 
 test('an address that somebody mistyped shows all events', () => {

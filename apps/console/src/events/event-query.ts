@@ -51,12 +51,16 @@ export function toFilter({ types, tags, prefixes, categories }: EventQuery): Eve
   return { ...(types.length + tags.length > 0 && { items: [{ types, tags }] }), prefixes, categories }
 }
 
-/** Splits what the user typed at the commas. A value that contains a comma has to be in double quotes. */
+/**
+ * Splits what the user typed at the commas. A value that contains a comma has to be in double quotes. Between those
+ * quotes, a double quote is written twice, as in CSV.
+ */
 export function parseList(text: string): readonly string[] {
-  const values = [...text.matchAll(/"([^"]*)"|[^,"]+/g)].map(([whole, quoted]) => quoted ?? whole.trim())
+  const found = [...text.matchAll(/\s*"((?:[^"]|"")*)"\s*(?=,|$)|[^,]+/g)]
+  const values = found.map(([whole, quoted]) => quoted?.replaceAll('""', '"') ?? whole.trim())
   return [...new Set(values.filter((value) => value !== ''))]
 }
 
 export function formatList(values: readonly string[]): string {
-  return values.map((value) => (/^\s|,|\s$/.test(value) ? `"${value}"` : value)).join(', ')
+  return values.map((value) => (/^[\s"]|,|\s$/.test(value) ? `"${value.replaceAll('"', '""')}"` : value)).join(', ')
 }
