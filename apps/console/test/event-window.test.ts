@@ -1,3 +1,6 @@
+import { setImmediate } from 'node:timers/promises'
+import { setFlagsFromString } from 'node:v8'
+import { runInNewContext } from 'node:vm'
 import { expect, test } from 'vitest'
 import { EventWindow } from '../src/events/event-window.ts'
 import type { StoredEvent } from '../src/store.ts'
@@ -27,6 +30,21 @@ test('large events leave room for fewer', () => {
   const data = 'x'.repeat(1024 * 1024)
   for (let position = 1; position <= 100; position++) events.addNewest(eventAt(position, data))
   expect(positionsOf(events)).toEqual([100n, 70n])
+})
+
+test('an event that was dropped from the list takes no memory', async () => {
+  const events = new EventWindow()
+  const data = 'x'.repeat(20 * 1024 * 1024)
+  const added = [1, 2].map((position) => {
+    events.addNewest(eventAt(position, data))
+    return new WeakRef(events.at(0)!)
+  })
+  await setImmediate() // a weak reference holds its target until the current task ends
+  setFlagsFromString('--expose-gc')
+  const collectGarbage = runInNewContext('gc') as () => void
+  collectGarbage()
+  expect(added.map((event) => event.deref()?.position)).toEqual([undefined, 2n])
+  expect(events.length).toBe(1)
 })
 
 test('older events go to the end, until there is no room', () => {

@@ -10,12 +10,8 @@ export const charactersMax = 32 * 1024 * 1024
 const overhead = 256
 
 export class EventWindow {
+  /** The oldest event comes first. */
   #events: StoredEvent[] = []
-  /**
-   * The index of the oldest event in the array. Dropped events stay in the array before this index for a while, because
-   * removing them one by one would shift all other events each time.
-   */
-  #first = 0
   #characters = 0
   /**
    * The lowest revision or position that the backward search has reached. If undefined, the search continues from the
@@ -28,16 +24,16 @@ export class EventWindow {
   isFull = false
 
   get length(): number {
-    return this.#events.length - this.#first
+    return this.#events.length
   }
 
   /** Returns the event at this index. The newest event has index 0. */
   at(index: number): StoredEvent | undefined {
-    return index < 0 || index >= this.length ? undefined : this.#events[this.#events.length - 1 - index]
+    return this.#events[this.length - 1 - index]
   }
 
   get oldest(): StoredEvent | undefined {
-    return this.at(this.length - 1)
+    return this.#events[0]
   }
 
   /** Adds a new event, and forgets the oldest ones if there are too many. */
@@ -45,14 +41,11 @@ export class EventWindow {
     this.#events.push(event)
     this.#characters += sizeOf(event)
     while (this.length > 1 && this.#isFull) {
-      const oldest = this.#events[this.#first++]
+      const oldest = this.#events.shift()
       if (oldest !== undefined) this.#characters -= sizeOf(oldest)
       this.searchedDownTo = undefined
       this.isComplete = false
     }
-    if (this.#first < eventsMax) return
-    this.#events = this.#events.slice(this.#first)
-    this.#first = 0
   }
 
   /** Adds events that are older than all events in the list. `events` is ordered newest first. */
@@ -63,14 +56,13 @@ export class EventWindow {
       this.#characters += sizeOf(event)
       taken.push(event)
     }
-    this.#events = [...taken.toReversed(), ...this.#events.slice(this.#first)]
-    this.#first = 0
+    this.#events = [...taken.toReversed(), ...this.#events]
     this.isFull = taken.length < events.length
   }
 
   copy(): EventWindow {
     const copy = new EventWindow()
-    copy.#events = this.#events.slice(this.#first)
+    copy.#events = [...this.#events]
     copy.#characters = this.#characters
     copy.searchedDownTo = this.searchedDownTo
     copy.isComplete = this.isComplete
