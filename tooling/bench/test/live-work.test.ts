@@ -30,9 +30,13 @@ it('appends at the given rate, and measures how long each event takes to arrive'
   expect(new Set(delays).size).toBe(100)
 })
 
-it('reports how many events never arrived', { timeout: 60_000 }, async () => {
+it('reports how many events never arrived, even if others arrived twice', { timeout: 60_000 }, async () => {
   const oneRound = { ...options, plan: { ...plan, rounds: 1 } }
-  const [figures] = await liveWork([targetOf((number, deliver) => void (number % 10 === 0 || deliver(number)))], oneRound)
+  const target = targetOf((number, deliver) => {
+    if (number % 10 !== 0) deliver(number)
+    if (number % 10 === 1) deliver(number)
+  })
+  const [figures] = await liveWork([target], oneRound)
   expect(figures?.rounds[0]?.missing).toBe(5)
 })
 
