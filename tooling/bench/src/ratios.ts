@@ -19,8 +19,9 @@ export interface Bound {
   readonly atMost?: number
 }
 
+/** A ratio of 0 or infinity meets no goal, because it means that one of the two stores answered nothing. */
 export function isWithin(ratio: number, { atLeast = 0, atMost = Infinity }: Bound): boolean {
-  return ratio >= atLeast && ratio <= atMost
+  return ratio > 0 && ratio < Infinity && ratio >= atLeast && ratio <= atMost
 }
 
 /** Returns a text such as `≥ 2.00 met`. */

@@ -28,6 +28,18 @@ it('prints each goal beside its ratio, and says whether it is met', () => {
   expect(text).toMatch(/Synod, n1, leader +│ +401 │ +× 1\.10 │ +50 │ ≤ 350 missed/)
 })
 
+it('says that a goal is missed if one of the two stores answered nothing', () => {
+  const result = resultOf()
+  const nothing = { ...median, appendsPerSecond: 0, p50Milliseconds: 0, p99Milliseconds: 0 }
+  const append = [
+    { ...ofAppend, store: 'synod', name: 'Synod', inFlight: 1, median: nothing },
+    { ...ofAppend, store: 'etcd', name: 'etcd', inFlight: 1, median },
+  ] as const
+  const conditional = [{ ...result.conditional[0]!, etcd: nothing }]
+  const text = benchReport({ ...result, append, conditional, comparisons: compare({ ...result, append }) })
+  expect(text.match(/(Synod|conditional) ÷ etcd.*/g)?.map((line) => /met|missed/.exec(line)?.[0])).toEqual(['missed', 'missed'])
+})
+
 it('prints the cost of each protocol relative to Multi-Paxos, and the longest pause after each kind of kill', () => {
   const rows = benchReport(resultOf())
     .split('\n')
