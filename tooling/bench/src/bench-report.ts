@@ -22,20 +22,19 @@ export function benchReport(result: BenchResult): string {
     ...[...clients].map(([name, client]) => `client     ${name}: ${client}`),
     `published  ${kurrentFigures}`,
     ...missing.map(({ store, why }) => `missing    ${store}: ${why}`),
-    ...failures(result).map((line) => `FAILURES   ${line}`),
+    ...failures(result),
     ...benchTables(result).map((table) => `\n${table.title}\n${drawn(table)}`),
   ].join('\n')
 }
 
-/** Formats only the tables, as Markdown, for use in a document. */
+/** Formats only the tables and the failures, as Markdown, for use in a document. */
 export function benchMarkdown(result: BenchResult): string {
-  return benchTables(result)
-    .map(({ title, columns, rows }) => {
-      const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`
-      const rule = columns.map(({ align }) => (align === 'right' ? '---:' : '---'))
-      return [`**${title}**`, '', line(columns.map(({ head }) => head)), line(rule), ...rows.map(line)].join('\n')
-    })
-    .join('\n\n')
+  const tables = benchTables(result).map(({ title, columns, rows }) => {
+    const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`
+    const rule = columns.map(({ align }) => (align === 'right' ? '---:' : '---'))
+    return [`**${title}**`, '', line(columns.map(({ head }) => head)), line(rule), ...rows.map(line)].join('\n')
+  })
+  return [...tables, ...failures(result)].join('\n\n')
 }
 
 function drawn({ columns, rows }: BenchTable): string {
@@ -66,5 +65,5 @@ function failures({ append, conditional, live, protocols }: BenchResult): string
     ...live.flatMap(({ name, rounds }) =>
       rounds.filter(({ missing }) => missing > 0).map(({ missing }) => `${name}, live: ${missing} events did not arrive`),
     ),
-  ]
+  ].map((line) => `FAILURES   ${line}`)
 }

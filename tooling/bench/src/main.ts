@@ -69,7 +69,7 @@ const options = new Command('bench')
       .conflicts('catchUp'),
   )
   .option('--json', 'print the result as one JSON object')
-  .option('--markdown', 'print only the tables, as Markdown')
+  .option('--markdown', 'print only the tables and the failures, as Markdown')
   .addHelpText(
     'after',
     `

@@ -50,8 +50,9 @@ it('prints the cost of each protocol relative to Multi-Paxos, and the longest pa
   expect(benchReport(resultOf())).toMatch(/^FAILURES +Synod, 256 in flight: 5 appends failed.*unavailable/m)
 })
 
-it('gives the same tables as Markdown', () => {
+it('gives the same tables and failures as Markdown', () => {
   const lines = benchMarkdown(resultOf()).split('\n')
+  expect(lines).toContain('FAILURES   Synod, live: 2 events did not arrive')
   expect(lines).toContain('| 256 | Synod | 1,234 | 1.50 | 20.00 | 0.125 | 0.25 | on two disks |  |')
   expect(lines.filter((line) => line.startsWith('**'))).toHaveLength(6)
   const cellsOf = (start: string): number[] => lines.filter((line) => line.startsWith(start)).map((line) => line.split('|').length)
