@@ -47,7 +47,7 @@ function drawn({ columns, rows }: BenchTable): string {
   return table.toString()
 }
 
-function failures({ append, conditional, live, protocols }: BenchResult): string[] {
+function failures({ append, conditional, live, memory, protocols }: BenchResult): string[] {
   return [
     ...[...append, ...protocols].flatMap(({ name, inFlight, rounds }) =>
       rounds
@@ -65,5 +65,6 @@ function failures({ append, conditional, live, protocols }: BenchResult): string
     ...live.flatMap(({ name, rounds }) =>
       rounds.filter(({ missing }) => missing > 0).map(({ missing }) => `${name}, live: ${missing} events did not arrive`),
     ),
+    ...memory.flatMap(({ name, failure }) => (failure === undefined ? [] : `${name}, memory: ${failure}`)),
   ].map((line) => `FAILURES   ${line}`)
 }

@@ -11,6 +11,8 @@ export interface MemoryFigures {
   readonly seconds: number
   readonly appendsPerSecond: number
   readonly nodes: readonly NodeMemory[]
+  /** Why the figures cannot be trusted: a node ended, or an append failed. */
+  readonly failure?: string
 }
 
 /** The resident memory of the node process itself, in bytes. */
@@ -44,11 +46,16 @@ export async function memoryWork(targets: readonly Target[], { plan, report, sig
   const samples = nodes.map((): number[] => [])
   const sample = (): void => nodes.forEach(({ pid }, index) => samples[index]?.push(residentBytes(pid)))
   const sampling = setInterval(sample, milliseconds / samplesCount)
-  const { appendsPerSecond } = await runRound(target, { inFlight, milliseconds, signal }).finally(() => clearInterval(sampling))
+  const round = await runRound(target, { inFlight, milliseconds, signal }).finally(() => clearInterval(sampling))
   sample()
   const { key: store, name } = target
   const memories = nodes.map((node, index) => nodeMemory(node, samples[index] ?? []))
-  return [{ store, name, inFlight, seconds: milliseconds / 1000, appendsPerSecond, nodes: memories }]
+  const ended = nodes.find((_, index) => samples[index]?.includes(0))
+  const failure = ended === undefined ? round.failure : `${ended.id} ended while it was measured`
+  const { appendsPerSecond } = round
+  return [
+    { store, name, inFlight, seconds: milliseconds / 1000, appendsPerSecond, nodes: memories, ...(failure !== undefined && { failure }) },
+  ]
 }
 
 function nodeMemory({ id, isLeader, postgresPid }: NodeProcess, samples: readonly number[]): NodeMemory {
@@ -69,6 +76,7 @@ function meanOfTenth(samples: readonly number[], from: number): number {
   return part.reduce((sum, sample) => sum + sample, 0) / part.length
 }
 
+/** Returns 0 if the process has ended. */
 function residentBytes(pid: number): number {
   return kibibytes(`/proc/${pid}/status`, 'VmRSS') ?? 0
 }

@@ -11,6 +11,7 @@ it('prints the machine, the missing stores and the failures before the figures, 
   expect(lines).toContainEqual(expect.stringMatching(/^FAILURES +Synod, 256 in flight: 3 appends failed.*busy/))
   expect(lines).toContainEqual(expect.stringMatching(/^FAILURES +Synod, live: 2 events did not arrive/))
   expect(lines).toContainEqual(expect.stringMatching(/^FAILURES +Synod, conditional: 3 appends failed.*condition/))
+  expect(lines).toContainEqual(expect.stringMatching(/^FAILURES +Synod, memory: n1 ended/))
   const stores = lines.filter((line) => /│ (Synod|JetStream) +│.*on two disks/.test(line))
   expect(stores).toHaveLength(2)
   expect(stores[0]).toMatch(/256 │.*1,234 │ +1\.50 │ +20\.00 │ +0\.125 │ +0\.25 │/)
@@ -171,7 +172,7 @@ function resultOf(): BenchResult {
     conditional,
     replay,
     live,
-    memory: [{ store: 'synod', name: 'Synod', inFlight: 256, seconds: 1, appendsPerSecond: 1, nodes: [node] }],
+    memory: [{ store: 'synod', name: 'Synod', inFlight: 256, seconds: 1, appendsPerSecond: 1, nodes: [node], failure: 'n1 ended' }],
     protocols,
     comparisons: compare({ append, replay, live }),
     missing: [{ store: 'Third', why: 'not installed' }],

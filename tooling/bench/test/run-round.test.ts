@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { setImmediate } from 'node:timers/promises'
-import { medianOf, processorSeconds, runRound, type Target } from '@synod/bench'
+import { medianOf, memoryWork, processorSeconds, runRound, type BenchPlan, type Target } from '@synod/bench'
 import { expect, it } from 'vitest'
 
 it('keeps the given number of appends in flight, and counts all that were answered', async () => {
@@ -62,6 +62,22 @@ it('counts the processor time of the store, including its child processes', { ti
   expect(processorSeconds([1])).toBeTypeOf('number')
   expect(round.storeSecondsPer1000).toBeGreaterThan(300)
   expect(round.storeSecondsPer1000).toBeLessThan(5_000)
+})
+
+it.skipIf(process.platform !== 'linux')('reports a failure if a node ends or appends fail while memory is measured', async () => {
+  const measure = (pid: number, append: () => Promise<void>): Promise<unknown> => {
+    const node = { id: 'n1', url: '', pid, postgresPid: pid, isLeader: true }
+    const options = { plan: { memoryMilliseconds: 20 } as BenchPlan, report: () => {}, signal: new AbortController().signal }
+    return memoryWork([{ ...targetOf(append), nodes: () => Promise.resolve([node]) }], options)
+  }
+  const child = spawn('cat')
+  const ended = once(child, 'close')
+  const endNode = async (): Promise<void> => {
+    child.kill()
+    await ended
+  }
+  expect(await measure(child.pid!, endNode)).toMatchObject([{ failure: 'n1 ended while it was measured' }])
+  expect(await measure(process.pid, () => Promise.reject(new Error('no quorum')))).toMatchObject([{ failure: 'no quorum' }])
 })
 
 function targetOf(append: (turn: number) => Promise<void>): Target {
