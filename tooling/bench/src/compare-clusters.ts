@@ -3,7 +3,7 @@
  * necessary because the speed of a shared machine fluctuates by more than most of the differences being measured. Each
  * ratio compares two rounds that ran one after the other.
  */
-import { readFileSync } from 'node:fs'
+import { loadavg } from 'node:os'
 import Table from 'cli-table3'
 import type { ClusterGoal } from './goals.ts'
 import { describeMachine } from './machine.ts'
@@ -151,7 +151,7 @@ export function comparedReport(
   })
   const failures = figures.flatMap(({ base, other }) => [...base, ...other]).reduce((sum, round) => sum + round.failures, 0)
   return [
-    `machine    ${cores} cores (${processor}), load ${readFileSync('/proc/loadavg', 'utf8').split(' ')[0]}; a write and its fdatasync take ${syncMilliseconds.toFixed(2)} ms`,
+    `machine    ${cores} cores (${processor}), load ${loadavg()[0]!.toFixed(2)}; a write and its fdatasync take ${syncMilliseconds.toFixed(2)} ms`,
     `load       ${figures[0]?.other.length} rounds of each cluster, in turn; three nodes; an answered append is on disk at two of them`,
     ...(failures > 0 ? [`FAILURES   ${failures} appends failed and are not counted`] : []),
     table.toString(),
