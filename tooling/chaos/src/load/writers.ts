@@ -1,9 +1,10 @@
 /** Clients that append to a few streams, often with an expected revision, and read in between. */
 import { randomUUID } from 'node:crypto'
-import { StreamNotFoundError, UnavailableError, WrongExpectedRevisionError } from '@synod/client'
+import { StreamNotFoundError, UnavailableError, WrongExpectedRevisionError, type RecordedEvent } from '@synod/client'
 import type { Consistency, Expected } from '@synod/event-record'
+import type { SeenEvent } from '@synod/simulator/checkers'
 import type { Dice } from '@synod/simulator/dice'
-import { seen, type ChaosClient, type History } from './history.ts'
+import { seen, type ChaosClient, type ChaosEvent, type History } from './history.ts'
 import type { Pace } from './pace.ts'
 
 const streams = Array.from({ length: 12 }, (_, at) => `order-${at}`)
@@ -65,14 +66,23 @@ async function read(name: string, client: ChaosClient, history: History, dice: D
   const stream = dice.chance(0.5) ? undefined : dice.pick(streams)
   const call = performance.now()
   try {
-    const read = stream === undefined ? client.readAll(page) : client.readStream(stream, page)
-    const events = (await Array.fromAsync(read)).map(seen)
+    const events = await eventsOf(stream === undefined ? client.readAll(page) : client.readStream(stream, page))
     const common = { client: name, call, returned: performance.now(), consistency: page.consistency, events, page }
     // Retention may have hidden some events, so the page may not show where the log or the stream ends. Record the
     // weakest bound here. The final checks work out a tighter one.
     if (stream === undefined) history.reads.push({ ...common, kind: 'readAll', head: { atLeast: 0 } })
     else history.reads.push({ ...common, kind: 'readStream', stream, revision: { atLeast: -1 } })
   } catch (error) {
-    if (!(error instanceof UnavailableError || error instanceof StreamNotFoundError)) throw error
+    if (!(error instanceof UnavailableError)) throw error
+  }
+}
+
+/** A stream that was not found counts as an empty page, so that the checkers judge this answer too. */
+async function eventsOf(read: AsyncIterable<RecordedEvent<ChaosEvent>>): Promise<SeenEvent[]> {
+  try {
+    return await Array.fromAsync(read, seen)
+  } catch (error) {
+    if (error instanceof StreamNotFoundError) return []
+    throw error
   }
 }
