@@ -1,6 +1,8 @@
 export { faults } from './faults/index.ts'
 export { History, type ChaosClient } from './load/history.ts'
+export { Load } from './load/load.ts'
 export type { Pace } from './load/pace.ts'
 export { write } from './load/writers.ts'
+export { Cluster } from './machines/cluster.ts'
 export { chaosReport } from './report.ts'
 export { runChaos, type ChaosOptions, type ChaosResult } from './run-chaos.ts'

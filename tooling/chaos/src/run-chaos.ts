@@ -45,6 +45,7 @@ const calmMillisecondsMax = 3_000
 
 export async function runChaos(options: ChaosOptions): Promise<ChaosResult> {
   const { folder, report, signal, milliseconds } = options
+  if (options.faults.length === 0) throw new Error('no fault is left to inject, so the run would prove nothing')
   const dice = new Dice(options.seed)
   report(`founding a cluster in ${folder}`)
   const cluster = await Cluster.found(options)
@@ -58,8 +59,7 @@ export async function runChaos(options: ChaosOptions): Promise<ChaosResult> {
   let waiting: Fault[] = []
   while (performance.now() - begun < milliseconds && !signal.aborted) {
     if (waiting.length === 0) waiting = dice.shuffled(options.faults)
-    const fault = waiting.shift()
-    if (fault === undefined) break
+    const fault = waiting.shift()!
     try {
       const done = await strike(fault, cluster, load, dice)
       struck.push(done)

@@ -1,0 +1,43 @@
+/** Tests the course of a chaos run in virtual time, with stand-ins for the cluster and the load. */
+import { mkdtempSync, rmSync } from 'node:fs'
+import { syncBuiltinESMExports } from 'node:module'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import timers from 'node:timers/promises'
+import { Cluster, History, Load, runChaos, type ChaosOptions, type ChaosResult } from '@synod/chaos'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+
+let folder: string
+let history: History
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'synod-chaos-test-'))
+  history = new History()
+  const done = (): Promise<void> => Promise.resolve()
+  vi.spyOn(Cluster, 'found').mockResolvedValue({ machines: [], healthy: done, stop: done } as unknown as Cluster)
+  vi.spyOn(Load, 'start').mockResolvedValue({ history, endAppends: done, stop: done } as unknown as Load)
+  // The fake timers of vitest do not replace node:timers/promises.
+  let now = 0
+  vi.spyOn(performance, 'now').mockImplementation(() => now)
+  vi.spyOn(timers, 'setTimeout').mockImplementation((milliseconds = 0) => {
+    now += milliseconds
+    return now < 600_000 ? Promise.resolve(undefined) : Promise.reject(new Error('the run does not end'))
+  })
+  syncBuiltinESMExports()
+})
+
+afterEach(() => {
+  vi.restoreAllMocks()
+  syncBuiltinESMExports()
+  rmSync(folder, { recursive: true })
+})
+
+/** Runs for a virtual minute. */
+function run(faults: ChaosOptions['faults']): Promise<ChaosResult> {
+  const options = { folder, faults, milliseconds: 60_000, seed: '1', report: () => {}, signal: new AbortController().signal }
+  return runChaos(options as unknown as ChaosOptions)
+}
+
+test('a run in which no fault is possible does not pass', async () => {
+  await expect(run([])).rejects.toThrow('no fault')
+})
