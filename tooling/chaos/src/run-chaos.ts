@@ -7,7 +7,7 @@ import type { Fault } from './faults/fault.ts'
 import { judge, type Violation } from './judge.ts'
 import { saveHistory } from './load/history.ts'
 import { Load } from './load/load.ts'
-import { Cluster, NotHealthyError, type ClusterOptions } from './machines/cluster.ts'
+import { Cluster, NotHealthyError, recovered, type ClusterOptions } from './machines/cluster.ts'
 
 export interface ChaosOptions extends ClusterOptions {
   readonly faults: readonly Fault[]
@@ -101,7 +101,7 @@ async function strike(fault: Fault, cluster: Cluster, { history }: Load, dice: D
   await fault.run({ cluster, dice, struck: () => (from = performance.now()) })
   await cluster.healthy()
   const next = (): number | undefined => history.acknowledged.find(({ called }) => called > from)?.at
-  while (next() === undefined) await sleep(50)
+  await recovered(() => (next() === undefined ? 'no append was acknowledged' : undefined))
   const to = performance.now()
   await sleep(dice.between(0, calmMillisecondsMax))
   return { fault: fault.name, from, to, recovery: (next() ?? to) - from }

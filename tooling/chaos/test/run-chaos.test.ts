@@ -41,3 +41,8 @@ function run(faults: ChaosOptions['faults']): Promise<ChaosResult> {
 test('a run in which no fault is possible does not pass', async () => {
   await expect(run([])).rejects.toThrow('no fault')
 })
+
+test('a run fails if the nodes serve but acknowledge no append after a fault', async () => {
+  const { violations } = await run([{ name: 'calm', does: '', run: () => Promise.resolve() }])
+  expect(violations).toEqual([{ kind: 'liveness', message: 'calm: still not healthy after 120 s: no append was acknowledged' }])
+})

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Disk } from '../machines/disk.ts'
 import { copyData, damageJournal, damageWal, setBack } from '../machines/disk-damage.ts'
-import type { Cluster } from '../machines/cluster.ts'
+import { recovered, type Cluster } from '../machines/cluster.ts'
 import type { Machine } from '../machines/machine.ts'
 import type { Fault } from './fault.ts'
 
@@ -105,10 +105,9 @@ async function cutPower(machine: Machine): Promise<void> {
   machine.keep()
 }
 
-async function serving(cluster: Cluster, machine: Machine): Promise<void> {
-  for (;;) {
+function serving(cluster: Cluster, machine: Machine): Promise<void> {
+  return recovered(async () => {
     const described = await cluster.describe([machine.url])
-    if (described?.nodes.find(({ id }) => id === machine.id)?.state === 'serving') return
-    await sleep(200)
-  }
+    return described?.nodes.find(({ id }) => id === machine.id)?.state === 'serving' ? undefined : `${machine.id} is not serving`
+  })
 }

@@ -51,6 +51,15 @@ export class NotHealthyError extends Error {
   override readonly name = 'NotHealthyError'
 }
 
+/** Waits until `troubleOf` returns undefined. @throws NotHealthyError that names the trouble, if that takes too long */
+export async function recovered(troubleOf: () => Promise<string | undefined> | string | undefined): Promise<void> {
+  for (const deadline = performance.now() + recoveryMilliseconds; ; await sleep(100)) {
+    const trouble = await troubleOf()
+    if (trouble === undefined) return
+    if (performance.now() > deadline) throw new NotHealthyError(`still not healthy after ${recoveryMilliseconds / 1000} s: ${trouble}`)
+  }
+}
+
 export class Cluster {
   readonly machines: readonly Machine[]
   readonly consensus: Consensus
@@ -120,14 +129,16 @@ export class Cluster {
 
   /** Returns the machine of the leader, or any machine if the protocol has no leader. */
   async leader(): Promise<Machine> {
-    for (;;) {
+    let leads: Machine | undefined
+    await recovered(async () => {
       for (const url of this.urls) {
         const described = await this.describe([url])
-        const leads = this.machines.find(({ id }) => id === (described?.role === 'replica' ? described.id : described?.leader))
-        if (leads !== undefined) return leads
+        leads = this.machines.find(({ id }) => id === (described?.role === 'replica' ? described.id : described?.leader))
+        if (leads !== undefined) return undefined
       }
-      await sleep(50)
-    }
+      return 'there is no leader'
+    })
+    return leads!
   }
 
   /**
@@ -149,12 +160,8 @@ export class Cluster {
   }
 
   /** Resolves when every node serves. @throws Error that says what is wrong, if that takes too long */
-  async healthy(milliseconds = recoveryMilliseconds): Promise<void> {
-    for (const deadline = performance.now() + milliseconds; ; await sleep(100)) {
-      const trouble = await this.trouble()
-      if (trouble === undefined) return
-      if (performance.now() > deadline) throw new NotHealthyError(`still not healthy after ${milliseconds / 1000} s: ${trouble}`)
-    }
+  healthy(): Promise<void> {
+    return recovered(() => this.trouble())
   }
 
   /** Runs a command of `synod` that talks to the nodes, as an operator would. */
