@@ -61,7 +61,8 @@ export async function runChaos(options: ChaosOptions): Promise<ChaosResult> {
     if (waiting.length === 0) waiting = dice.shuffled(options.faults)
     const fault = waiting.shift()!
     try {
-      const done = await strike(fault, cluster, load, dice)
+      // Each fault has its own dice, because the number of draws in a fault may depend on the speed of the machine.
+      const done = await strike(fault, cluster, load, dice.named(`fault${struck.length}`))
       struck.push(done)
       const left = Math.max(0, milliseconds - (performance.now() - begun))
       report(

@@ -46,3 +46,16 @@ test('a run fails if the nodes serve but acknowledge no append after a fault', a
   const { violations } = await run([{ name: 'calm', does: '', run: () => Promise.resolve() }])
   expect(violations).toEqual([{ kind: 'liveness', message: 'calm: still not healthy after 120 s: no append was acknowledged' }])
 })
+
+test('the seed decides the order of the faults, however many random numbers a fault draws', async () => {
+  history.acknowledged.push({ called: Infinity, at: 0 })
+  const orderWith = async (draws: number): Promise<string[]> => {
+    const faults: ChaosOptions['faults'] = ['a', 'b', 'c'].map((name) => ({
+      name,
+      does: '',
+      run: ({ dice }) => Promise.resolve(void Array.from({ length: draws }, () => dice.unit())),
+    }))
+    return (await run(faults)).struck.slice(0, 15).map(({ fault }) => fault)
+  }
+  expect(await orderWith(1)).toEqual(await orderWith(2))
+})
