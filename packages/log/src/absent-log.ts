@@ -10,15 +10,15 @@
  * `founding`, such nodes can also found a new cluster (found-together.ts).
  */
 import { bytesEqual, type Bytes, decode, encode } from '@synod/codec'
-import { configurationShape, type Configuration } from './configuration.ts'
+import { configurationShape, type Configuration } from './members/configuration.ts'
 import { firstFormats, knownFormats } from './formats.ts'
-import { founderShape, foundTogether, planShape, requireSamePlan, type Founding } from './found-together.ts'
-import { openLogPeers } from './log-peers.ts'
-import type { LogExchange } from './log-exchange.ts'
+import { founderShape, foundTogether, planShape, requireSamePlan, type Founding } from './members/found-together.ts'
+import { openLogPeers } from './peers/log-peers.ts'
+import type { LogExchange } from './peers/log-exchange.ts'
 import { LogError, type LogSpace, type LogStatus, type OrderedLog, type Outcome } from './ordered-log.ts'
-import { answerPrepare, encodeJoined } from './reconfiguration.ts'
+import { answerPrepare, encodeJoined } from './members/reconfiguration.ts'
 import type { Slot } from './slot.ts'
-import { drawIncarnation } from './incarnation.ts'
+import { drawIncarnation } from './members/incarnation.ts'
 import type { CompleteOptions } from './virtual-log-options.ts'
 
 /**

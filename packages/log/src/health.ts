@@ -1,7 +1,7 @@
 import type { NodeId } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
-import type { Epochs } from './epochs.ts'
-import type { Split } from './other-epochs.ts'
+import type { Epochs } from './epochs/epochs.ts'
+import type { Split } from './epochs/other-epochs.ts'
 import type { LogStatus } from './ordered-log.ts'
 import type { Slot } from './slot.ts'
 

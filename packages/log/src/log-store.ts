@@ -3,7 +3,7 @@
  * the consensus protocol. A batch of operations is atomic (an idea from OmniPaxos). One process owns a store at a time.
  */
 import type { Bytes, NodeId } from '@synod/codec'
-import type { Genesis } from './configuration.ts'
+import type { Genesis } from './members/configuration.ts'
 import type { Epoch, Index } from './slot.ts'
 
 export type StoreOperation =

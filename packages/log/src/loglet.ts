@@ -5,11 +5,11 @@
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
-import type { Configuration } from './configuration.ts'
+import type { Configuration } from './members/configuration.ts'
 import type { LogStore, RecoveredEpoch } from './log-store.ts'
-import type { PeerNetwork } from './peer-network.ts'
+import type { PeerNetwork } from './peers/peer-network.ts'
 import type { Index } from './slot.ts'
-import type { SurvivorRules } from './survivors.ts'
+import type { SurvivorRules } from './forced-end/survivors.ts'
 
 /** What a loglet guarantees. The conformance suite tests this. */
 export interface Capabilities {

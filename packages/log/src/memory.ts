@@ -1,2 +1,2 @@
-export { MemoryDisk, type MemoryDiskCopy } from './memory-disk.ts'
-export { memoryLogStore } from './memory-log-store.ts'
+export { MemoryDisk, type MemoryDiskCopy } from './memory/memory-disk.ts'
+export { memoryLogStore } from './memory/memory-log-store.ts'

@@ -3,10 +3,10 @@
  * knowing the leader. A proposal has three possible outcomes (see `Outcome`).
  */
 import type { Bytes, NodeId } from '@synod/codec'
-import type { Configuration } from './configuration.ts'
-import type { Entry, Envelope } from './entry.ts'
+import type { Configuration } from './members/configuration.ts'
+import type { Entry, Envelope } from './entries/entry.ts'
 import type { KeptSlot, Piece } from './log-store.ts'
-import type { Change } from './change.ts'
+import type { Change } from './members/change.ts'
 import type { Formats } from './formats.ts'
 import type { Epoch, Slot } from './slot.ts'
 

@@ -4,8 +4,8 @@
  * the State Machine Approach", 1990).
  */
 import type { Bytes } from '@synod/codec'
-import type { Envelope } from './entry.ts'
-import type { MachinePeers } from './machine-peers.ts'
+import type { Envelope } from './entries/entry.ts'
+import type { MachinePeers } from './peers/machine-peers.ts'
 import type { Slot } from './slot.ts'
 import type { MachineSnapshots } from './snapshot/machine-snapshots.ts'
 

@@ -4,7 +4,7 @@ import { MalformedError, type Bytes } from '@synod/codec'
 import { fuzzDecoder } from '@synod/codec/fuzz'
 import { decodeEntry, encodeEntry, LogError, noopEntry } from '@synod/log'
 import { expect, test } from 'vitest'
-import { LogState } from '../src/log-state.ts'
+import { LogState } from '../src/entries/log-state.ts'
 
 test('150,000 hostile entries are rejected or valid, and use no memory afterwards', () => {
   const command = (blobs: number) => ({

@@ -1,8 +1,8 @@
 import type { NodeId } from '@synod/codec'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
 import { expect, it } from 'vitest'
-import { EpochChain } from '../src/epoch-chain.ts'
-import { watchMissingSlots } from '../src/missing-slots.ts'
+import { EpochChain } from '../src/epochs/epoch-chain.ts'
+import { watchMissingSlots } from '../src/snapshot/missing-slots.ts'
 import { LogError } from '../src/ordered-log.ts'
 import { genesis } from './support/open-node.ts'
 

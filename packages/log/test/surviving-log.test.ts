@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { chainStart } from '../src/chain-hash.ts'
-import { readSurvivingLog } from '../src/surviving-log.ts'
+import { chainStart } from '../src/history/chain-hash.ts'
+import { readSurvivingLog } from '../src/forced-end/surviving-log.ts'
 
 test('a forced end keeps very many slots that no survivor has applied', async () => {
   const { slots } = await readSurvivingLog({

@@ -5,9 +5,9 @@
  * has its own identity. The two clusters cannot be mixed up, even if the old one is still running.
  */
 import { bytesEqual, bytesToHex, hexToBytes, type Bytes } from '@synod/codec'
-import { chainKey, installingKey, logValue } from '../log-values.ts'
-import { clusterIdentity, type Genesis } from '../configuration.ts'
-import { encodeEntry } from '../entry-codec.ts'
+import { chainKey, installingKey, logValue } from '../store/log-values.ts'
+import { clusterIdentity, type Genesis } from '../members/configuration.ts'
+import { encodeEntry } from '../entries/entry-codec.ts'
 import { StoreError, type LogStore } from '../log-store.ts'
 import { encodeLogPage, type LogPage } from '../snapshot/log-page.ts'
 import { installSnapshot, type InstallProgress } from '../snapshot/install-snapshot.ts'

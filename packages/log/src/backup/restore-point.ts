@@ -4,10 +4,10 @@
  * applies the slots after the earlier backup again.
  */
 import type { Bytes } from '@synod/codec'
-import { chainStart } from '../chain-hash.ts'
-import { decodeEntry, encodeEntry } from '../entry-codec.ts'
-import { EpochChain } from '../epoch-chain.ts'
-import { chainKey } from '../log-values.ts'
+import { chainStart } from '../history/chain-hash.ts'
+import { decodeEntry, encodeEntry } from '../entries/entry-codec.ts'
+import { EpochChain } from '../epochs/epoch-chain.ts'
+import { chainKey } from '../store/log-values.ts'
 import type { Slot } from '../slot.ts'
 import { decodeLogPage, encodeLogPage, type LogPage } from '../snapshot/log-page.ts'
 import { digestOf, type LogPageDigest, type Manifest } from '../snapshot/manifest.ts'

@@ -5,7 +5,7 @@
 import { bytesEqual, seededDice, type Bytes } from '@synod/codec'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
 import { afterEach, describe, expect, it } from 'vitest'
-import { noopEntry } from '../entry-codec.ts'
+import { noopEntry } from '../entries/entry-codec.ts'
 import type { Index } from '../slot.ts'
 import { largeEntries } from './large-entries.ts'
 import { LogletCluster, type CreateLoglet } from './loglet-cluster.ts'

@@ -3,7 +3,7 @@
  * that can be compared.
  */
 import type { Bytes } from '@synod/codec'
-import type { Genesis } from '../configuration.ts'
+import type { Genesis } from '../members/configuration.ts'
 import type { StoreOperation } from '../log-store.ts'
 import type { Epoch, Index } from '../slot.ts'
 import { plain } from './plain.ts'

@@ -4,8 +4,8 @@
  * fails. The store never returns damaged data.
  */
 import type { Bytes } from '@synod/codec'
-import type { Genesis } from '../configuration.ts'
-import type { EpochChain } from '../epoch-chain.ts'
+import type { Genesis } from '../members/configuration.ts'
+import type { EpochChain } from '../epochs/epoch-chain.ts'
 import {
   isReclaimed,
   missingSlot,

@@ -5,9 +5,9 @@
  */
 import { ByteReader, ByteWriter } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
-import type { EpochChain } from '../epoch-chain.ts'
+import type { EpochChain } from '../epochs/epoch-chain.ts'
 import { StoreError, type LogStore, type Recovered } from '../log-store.ts'
-import { logValue, writeLogValue } from '../log-values.ts'
+import { logValue, writeLogValue } from '../store/log-values.ts'
 import type { Slot } from '../slot.ts'
 import { repeat } from '../waiting.ts'
 

@@ -4,9 +4,9 @@
  */
 import { bytesEqual, record, u53, unlessMalformed, type Bytes, type NodeId, decode, encode } from '@synod/codec'
 import { pause, type Scheduler } from '@synod/scheduler'
-import { decodeEntriesAnswer, encodeEntriesQuestion, type EntriesAnswer } from '../decided-entries.ts'
-import { branchBytes, type EpochChain } from '../epoch-chain.ts'
-import type { LogExchange, Topic } from '../log-exchange.ts'
+import { decodeEntriesAnswer, encodeEntriesQuestion, type EntriesAnswer } from '../epochs/decided-entries.ts'
+import { branchBytes, type EpochChain } from '../epochs/epoch-chain.ts'
+import type { LogExchange, Topic } from '../peers/log-exchange.ts'
 import type { KeptSlot, Piece } from '../log-store.ts'
 import type { DecidedEntry } from '../loglet.ts'
 import { LogError } from '../ordered-log.ts'

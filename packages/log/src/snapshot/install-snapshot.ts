@@ -7,9 +7,9 @@
  */
 import { MalformedError, type Bytes } from '@synod/codec'
 import { pause, type Scheduler, systemScheduler } from '@synod/scheduler'
-import { EpochChain } from '../epoch-chain.ts'
+import { EpochChain } from '../epochs/epoch-chain.ts'
 import type { LogStore, Recovered, RecoveredEpoch, StoreOperation } from '../log-store.ts'
-import { chainKey, installingKey, logValue } from '../log-values.ts'
+import { chainKey, installingKey, logValue } from '../store/log-values.ts'
 import type { Epoch, Slot } from '../slot.ts'
 import { decodeLogPage, type LogPage } from './log-page.ts'
 import type { MachineSnapshots } from './machine-snapshots.ts'

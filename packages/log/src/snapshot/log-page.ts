@@ -5,7 +5,7 @@
 import { bytes, list, MalformedError, messages, record, u53, type Bytes } from '@synod/codec'
 import type { KeptEntry, StoredSlot } from '../log-store.ts'
 import type { Epoch, Index } from '../slot.ts'
-import { checkKeptEntries } from '../store-operation-checker.ts'
+import { checkKeptEntries } from '../store/store-operation-checker.ts'
 
 interface Place {
   readonly epoch: Epoch

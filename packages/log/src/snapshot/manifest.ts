@@ -5,8 +5,8 @@
  */
 import { hash } from 'node:crypto'
 import { bytes, ByteReader, ByteWriter, bytesToHex, list, MalformedError, record, u53, type Bytes, hex } from '@synod/codec'
-import { EpochChain } from '../epoch-chain.ts'
-import { chainKey } from '../log-values.ts'
+import { EpochChain } from '../epochs/epoch-chain.ts'
+import { chainKey } from '../store/log-values.ts'
 import { fixed, map, text } from '../shapes.ts'
 import type { Epoch, Index, Slot } from '../slot.ts'
 import { SnapshotError } from './snapshot-error.ts'

@@ -4,7 +4,7 @@
  *
  *     repetition-executed
  *     an entry is executed at most once (bug 16)
- *     packages/log/src/executed-entries.ts
+ *     packages/log/src/entries/executed-entries.ts
  *     - return at >= 0
  *     + return true
  *     seeds basic 100

@@ -1,0 +1,211 @@
+/**
+ * Applies decided entries in slot order. The state machine executes each entry that has not been executed before. The
+ * state of the log is saved from time to time, so that the next start only has to apply the entries after the saved
+ * state.
+ */
+import type { Bytes } from '@synod/codec'
+import type { Scheduler } from '@synod/scheduler'
+import { nextHash, type RecentHashes } from '../history/chain-hash.ts'
+import { decodeEntry } from './entry-codec.ts'
+import type { Entry, EntryId, Envelope } from './entry.ts'
+import type { Epochs } from '../epochs/epochs.ts'
+import { LogState } from './log-state.ts'
+import type { LogStore, Recovered } from '../log-store.ts'
+import { logValue, stateKey, writeLogValue } from '../store/log-values.ts'
+import type { AppliedEntry } from '../ordered-log.ts'
+import type { Slot } from '../slot.ts'
+import type { StateMachine } from '../state-machine.ts'
+
+interface ApplierOptions<O> {
+  readonly epochs: Epochs
+  readonly store: LogStore
+  readonly machine: StateMachine<O>
+  readonly scheduler: Scheduler
+  /** The state of the log is saved after this many slots. */
+  readonly saveSlotsMax: number
+  readonly state: LogState
+  readonly hashes: RecentHashes
+  /**
+   * Called after an entry with commands has been applied. Not called for slots that the machine had already flushed
+   * before the node started. `outputs` contains the machine's answer to each command. It is undefined if the entry is a
+   * duplicate that has already been executed.
+   */
+  readonly onApplied: (id: EntryId, slot: Slot, outputs: readonly O[] | undefined) => void
+  /** Called when everything up to this slot has been applied. */
+  readonly onAdvance: (slot: Slot) => void
+  readonly onFailure: (error: unknown) => void
+}
+
+/** After working for about this long, the applier pauses, so that frames and timers can be handled. */
+const turnMs = 10
+/** The state of the log is saved after this many bytes of entries, even if `saveSlotsMax` has not been reached. */
+const saveBytesMax = 64 * 1024 * 1024
+
+/**
+ * Returns the saved state of the log if the machine has flushed every slot that this state covers. Otherwise returns an
+ * empty state, and the whole log is applied again.
+ */
+export function recoverState(recovered: Recovered, flushed: Slot): LogState {
+  const saved = logValue(recovered, stateKey)
+  const state = saved && LogState.decode(saved)
+  return state !== undefined && state.slot <= flushed ? state : new LogState()
+}
+
+function commandsOf(slots: readonly AppliedEntry[]): readonly Envelope[] {
+  const lists = slots.map(({ entry }) => (entry.kind === 'commands' ? entry.commands : []))
+  return lists.length === 1 ? lists[0]! : lists.flat()
+}
+
+export class Applier<O> {
+  readonly #options: ApplierOptions<O>
+  readonly #state: LogState
+  readonly #machine: StateMachine<O>
+  #unsaved: { readonly slot: Slot; readonly bytes: Bytes } | undefined
+  /** The slot at which the state was last encoded. */
+  #encodedSlot: Slot
+  #savedSlot: Slot
+  /** Resolves when the latest save is complete. Each save waits for the previous one. */
+  #saving: Promise<void> = Promise.resolve()
+  #bytesSinceSave = 0
+
+  constructor(options: ApplierOptions<O>) {
+    this.#options = options
+    this.#state = options.state
+    this.#machine = options.machine
+    this.#savedSlot = this.#encodedSlot = options.state.slot
+  }
+
+  /**
+   * Slots up to and including this one do not have to be applied again after a restart. The state of the log at this
+   * slot is durable, and the machine has synced at least up to this slot.
+   */
+  get savedSlot(): Slot {
+    return this.#savedSlot
+  }
+
+  /** Applies entries until the epochs are closed. Rejects if the store is damaged or the machine halts. */
+  async run(): Promise<void> {
+    const { epochs, scheduler, onAdvance } = this.#options
+    await this.#replay()
+    let turnBegan = scheduler.now()
+    for await (const batch of epochs.decided(this.#state.slot + 1)) {
+      const slots = batch.map(({ slot, entry: bytes }) => ({ slot, bytes, entry: decodeEntry(bytes) }))
+      const wait = this.#machine.prefetch?.(commandsOf(slots))
+      if (wait !== undefined) await wait
+      for (const decided of slots) this.#applySlot(decided)
+      onAdvance(this.#state.slot)
+      this.#saveWhenDue()
+      if (scheduler.now() - turnBegan < turnMs) continue
+      // A node that is far behind always has another batch to apply. Yield between batches so that frames and timers
+      // are handled.
+      await new Promise<void>((resolve) => scheduler.defer(resolve))
+      turnBegan = scheduler.now()
+    }
+  }
+
+  /** Resolves when no save is under way. */
+  saved(): Promise<void> {
+    return this.#saving
+  }
+
+  /**
+   * Saves the state of the log at a clean shutdown, after the machine has flushed and synced everything. The next start
+   * then has nothing to apply again.
+   */
+  async saveAll(): Promise<void> {
+    const { slot } = this.#state
+    if (this.#machine.flushed() >= slot) await this.#save(slot, this.#state.encode())
+  }
+
+  /** Reads applied entries from the store, in ascending order and without gaps. */
+  entries(from: Slot, to: Slot): AsyncIterable<AppliedEntry> {
+    return this.#stored(from, Math.min(to, this.#state.slot))
+  }
+
+  async *#stored(from: Slot, to: Slot): AsyncIterable<AppliedEntry> {
+    for await (const batch of this.#options.epochs.stored(from, to))
+      for (const { slot, entry: bytes } of batch) yield { slot, entry: decodeEntry(bytes), bytes }
+  }
+
+  /**
+   * Brings the saved state of the log up to date by replaying the slots that the machine flushed after that state was
+   * saved. The machine does not execute these slots again.
+   */
+  async #replay(): Promise<void> {
+    const flushed = this.#machine.flushed()
+    if (this.#state.slot >= flushed) return
+    for await (const { slot, entry, bytes } of this.#stored(this.#state.slot + 1, flushed)) {
+      this.#judge(slot, entry)
+      this.#advance(slot, bytes)
+    }
+    this.#options.onAdvance(this.#state.slot)
+  }
+
+  /** Specified: LogRepair.tla, Apply. */
+  #applySlot({ slot, bytes, entry }: AppliedEntry): void {
+    const isNew = this.#judge(slot, entry)
+    if (entry.kind !== 'commands') {
+      this.#advance(slot, bytes)
+      this.#machine.slotApplied(slot)
+      return
+    }
+    const { id, commands } = entry
+    const outputs = isNew ? commands.map((command, index) => this.#machine.apply(command, { slot, index, entry: bytes })) : undefined
+    this.#advance(slot, bytes)
+    this.#machine.slotApplied(slot)
+    this.#options.onApplied(id, slot, outputs)
+  }
+
+  /** Adds the entry to the table of executed entries. Returns whether the machine has to execute it. */
+  #judge(slot: Slot, entry: Entry): boolean {
+    const { epochs } = this.#options
+    const { executed } = this.#state
+    if (slot !== this.#state.slot + 1) throw new Error(`slot ${slot} came after slot ${this.#state.slot}`)
+    if (entry.kind === 'commands') return executed.add(entry.id)
+    if (entry.kind === 'seal' && epochs.chain.endOf(entry.next.epoch - 1) === slot) executed.clear()
+    return false
+  }
+
+  #advance(slot: Slot, bytes: Bytes): void {
+    const state = this.#state
+    state.hash = nextHash(state.hash, slot, bytes)
+    state.slot = slot
+    this.#options.hashes.add(slot, state.hash)
+    this.#bytesSinceSave += bytes.length
+  }
+
+  #saveWhenDue(): void {
+    const { saveSlotsMax } = this.#options
+    const { slot } = this.#state
+    if (this.#unsaved === undefined && (slot - this.#encodedSlot >= saveSlotsMax || this.#bytesSinceSave >= saveBytesMax)) {
+      this.#unsaved = { slot, bytes: this.#state.encode() }
+      this.#encodedSlot = slot
+      this.#bytesSinceSave = 0
+    }
+    this.#saveFlushed()
+  }
+
+  #saveFlushed(): void {
+    const unsaved = this.#unsaved
+    if (unsaved === undefined || unsaved.slot > this.#machine.flushed()) return
+    this.#unsaved = undefined
+    this.#saving = this.#saving
+      .then(() => this.#syncAndSave(unsaved.slot, unsaved.bytes))
+      .catch((error: unknown) => this.#options.onFailure(error))
+  }
+
+  /**
+   * Syncs the machine, and then saves the state of the log. In the opposite order, a crash could roll the machine back
+   * to a slot before the saved state, which would make that state useless. Without a usable saved state, a node cannot
+   * start once slots have been reclaimed.
+   */
+  async #syncAndSave(slot: Slot, value: Bytes): Promise<void> {
+    await this.#machine.sync?.()
+    await this.#save(slot, value)
+  }
+
+  async #save(slot: Slot, value: Bytes): Promise<void> {
+    await writeLogValue(this.#options.store, stateKey, value)
+    this.#savedSlot = Math.max(this.#savedSlot, slot)
+  }
+}

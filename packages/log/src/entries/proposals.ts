@@ -1,0 +1,264 @@
+/**
+ * The commands that this node has proposed. All commands of one turn of the event loop become one entry. This node
+ * keeps offering the entry until the entry is applied here, or until all callers have given up. The entry keeps the
+ * same id, so it is executed at most once, no matter how often it is offered (executed-entries.ts).
+ */
+import type { Bytes } from '@synod/codec'
+import type { Scheduler } from '@synod/scheduler'
+import { encodeEntry, envelopeBytes } from './entry-codec.ts'
+import type { EntryId, Envelope, Proposer } from './entry.ts'
+import type { Outcome } from '../ordered-log.ts'
+import type { Slot } from '../slot.ts'
+import type { VirtualLogLimits, VirtualLogOptions } from '../virtual-log-options.ts'
+
+const retryMs = 25
+/** The maximum total size of the waiting commands in bytes. Further commands are refused as `busy`. */
+const pendingBytesMax = 64 * 1024 * 1024
+
+interface Proposal<O> {
+  readonly command: Envelope
+  readonly bytes: number
+  readonly signal: AbortSignal | undefined
+  readonly settle: (outcome: Outcome<O>) => void
+  /** The batch that contains the command. Undefined while the command is still in the queue. */
+  batch: Batch<O> | undefined
+  settled: boolean
+}
+
+/** The commands of one entry. */
+interface Batch<O> {
+  readonly number: number
+  proposals: readonly Proposal<O>[]
+  /**
+   * The encoded entry. Undefined as long as it is certain that no node has received the entry. While it is undefined, a
+   * command is removed from the batch if its caller gives up.
+   */
+  entry: Bytes | undefined
+}
+
+export class Proposals<O> {
+  readonly #proposer: Proposer
+  readonly #limits: VirtualLogLimits
+  readonly #scheduler: Scheduler
+  readonly #offer: (entry: Bytes) => Promise<'offered' | 'refused' | 'abandoned'>
+  readonly #onBatch: NonNullable<VirtualLogOptions<O>['onBatch']>
+  readonly #signals = new AbortGroups<Proposal<O>>((proposal) => this.#giveUp(proposal, 'timeout'))
+  /** The commands that are not in a batch yet. */
+  #queue: Proposal<O>[] = []
+  /** The batches that have not been applied yet, by number, ascending. */
+  readonly #batches = new Map<number, Batch<O>>()
+  /** The batches that must be offered again. They take priority over new batches. */
+  #again: Batch<O>[] = []
+  #number = 0
+  /** The number of waiting commands, queued or offered. */
+  #open = 0
+  #openBytes = 0
+  /**
+   * The number of offers in progress, which is limited by `offersMax`. A failed offer is still counted until its batch
+   * is put into `#again`.
+   */
+  #offers = 0
+  /** Incremented when a new loglet takes over. The outcomes of offers from earlier generations are ignored. */
+  #generation = 0
+  #turnScheduled = false
+  #closed = false
+  readonly #counters = { proposed: 0, batches: 0, offeredAgain: 0, busy: 0 }
+
+  constructor(
+    proposer: Proposer,
+    limits: VirtualLogLimits,
+    scheduler: Scheduler,
+    offer: (entry: Bytes) => Promise<'offered' | 'refused' | 'abandoned'>,
+    onBatch: VirtualLogOptions<O>['onBatch'] = () => {},
+  ) {
+    this.#proposer = proposer
+    this.#limits = limits
+    this.#scheduler = scheduler
+    this.#offer = offer
+    this.#onBatch = onBatch
+  }
+
+  propose(command: Envelope, signal: AbortSignal | undefined): Promise<Outcome<O>> {
+    const bytes = envelopeBytes(command)
+    const { batchBytesMax, pendingCommandsMax } = this.#limits
+    if (this.#closed) return Promise.resolve({ fate: 'never', why: 'notServing' })
+    if (bytes > batchBytesMax) return Promise.resolve({ fate: 'never', why: 'tooLarge' })
+    // The length of the queue counts too, because commands whose callers have given up remain in the queue until they
+    // reach its front.
+    if (Math.max(this.#open, this.#queue.length) >= pendingCommandsMax || this.#openBytes + bytes > pendingBytesMax) {
+      this.#counters.busy++
+      return Promise.resolve({ fate: 'never', why: 'busy' })
+    }
+    if (signal?.aborted === true) return Promise.resolve({ fate: 'never', why: 'notServing' })
+    this.#counters.proposed++
+    return new Promise((settle) => {
+      const proposal: Proposal<O> = { command, bytes, signal, settle, batch: undefined, settled: false }
+      if (signal !== undefined) this.#signals.add(signal, proposal)
+      this.#open++
+      this.#openBytes += bytes
+      this.#queue.push(proposal)
+      this.#scheduleTurn()
+    })
+  }
+
+  /**
+   * Must be called for every entry that this node applies, even if another node proposed it. `outputs` is undefined if
+   * the entry was not executed.
+   */
+  onApplied({ node, boot, nonce, number }: EntryId, slot: Slot, outputs: readonly O[] | undefined): void {
+    const proposer = this.#proposer
+    if (nonce !== proposer.nonce || node !== proposer.node || boot !== proposer.boot) return
+    const batch = this.#batches.get(number)
+    if (batch === undefined) return
+    this.#batches.delete(number)
+    for (const [at, proposal] of batch.proposals.entries())
+      this.#settle(
+        proposal,
+        outputs === undefined ? { fate: 'never', why: 'notServing' } : { fate: 'answered', slot, output: outputs[at]! },
+      )
+  }
+
+  /** Called when a new loglet takes over. Every batch that has not been applied yet is offered to this loglet. */
+  onEpoch(): void {
+    this.#generation++
+    this.#offers = 0
+    this.#again = [...this.#batches.values()]
+    this.#scheduleTurn()
+  }
+
+  close(): void {
+    this.#closed = true
+    for (const proposal of [...this.#queue, ...[...this.#batches.values()].flatMap(({ proposals }) => proposals)])
+      this.#giveUp(proposal, 'closed')
+  }
+
+  counters(): Readonly<Record<string, number>> {
+    const { pendingCommandsMax, offersMax } = this.#limits
+    const now = { open: this.#open, openBytes: this.#openBytes, queued: this.#queue.length, offers: this.#offers }
+    return { ...this.#counters, ...now, pendingCommandsMax, pendingBytesMax, offersMax }
+  }
+
+  #scheduleTurn(): void {
+    const hasWork = this.#queue.length > 0 || this.#again.length > 0
+    if (this.#turnScheduled || this.#closed || !hasWork || this.#offers >= this.#limits.offersMax) return
+    this.#turnScheduled = true
+    this.#scheduler.defer(() => {
+      this.#turnScheduled = false
+      while (!this.#closed && this.#offers < this.#limits.offersMax) {
+        const batch = this.#takeAgain() ?? this.#takeNew()
+        if (batch === undefined) return
+        this.#offerBatch(batch)
+      }
+    })
+  }
+
+  #takeAgain(): Batch<O> | undefined {
+    for (let batch = this.#again.shift(); batch !== undefined; batch = this.#again.shift()) {
+      const open = batch.proposals.filter(({ settled }) => !settled)
+      if (open.length > 0) {
+        if (batch.entry === undefined) batch.proposals = open
+        this.#counters.offeredAgain += open.length
+        return batch
+      }
+      this.#batches.delete(batch.number)
+    }
+    return undefined
+  }
+
+  #takeNew(): Batch<O> | undefined {
+    const { batchCommandsMax, batchBytesMax } = this.#limits
+    const proposals: Proposal<O>[] = []
+    const batch: Batch<O> = { number: this.#number + 1, proposals, entry: undefined }
+    let bytes = 0
+    let taken = 0
+    for (const proposal of this.#queue) {
+      if (!proposal.settled) {
+        if (proposals.length >= batchCommandsMax || (proposals.length > 0 && bytes + proposal.bytes > batchBytesMax)) break
+        proposal.batch = batch
+        proposals.push(proposal)
+        bytes += proposal.bytes
+      }
+      taken++
+    }
+    this.#queue = taken === this.#queue.length ? [] : this.#queue.slice(taken)
+    if (proposals.length === 0) return undefined
+    this.#batches.set(++this.#number, batch)
+    return batch
+  }
+
+  #offerBatch(batch: Batch<O>): void {
+    const { number, proposals } = batch
+    const isFirst = batch.entry === undefined
+    batch.entry ??= encodeEntry({ kind: 'commands', id: { ...this.#proposer, number }, commands: proposals.map(({ command }) => command) })
+    this.#offers++
+    this.#counters.batches++
+    this.#onBatch({ commands: proposals.length, bytes: batch.entry.length })
+    const generation = this.#generation
+    const onSettled = (as: 'offered' | 'refused' | 'abandoned'): void => {
+      if (generation !== this.#generation) return
+      if (as === 'offered') return this.#endOffer()
+      if (as === 'refused' && isFirst) batch.entry = undefined
+      this.#scheduler.at(this.#scheduler.now() + retryMs, () => {
+        if (generation !== this.#generation) return
+        this.#again.push(batch)
+        this.#endOffer()
+      })
+    }
+    this.#offer(batch.entry).then(onSettled, () => onSettled('abandoned'))
+  }
+
+  #endOffer(): void {
+    this.#offers--
+    this.#scheduleTurn()
+  }
+
+  #giveUp(proposal: Proposal<O>, why: 'timeout' | 'closed'): void {
+    this.#settle(proposal, proposal.batch?.entry === undefined ? { fate: 'never', why: 'notServing' } : { fate: 'unknown', why })
+  }
+
+  #settle(proposal: Proposal<O>, outcome: Outcome<O>): void {
+    if (proposal.settled) return
+    proposal.settled = true
+    this.#open--
+    this.#openBytes -= proposal.bytes
+    if (proposal.signal !== undefined) this.#signals.delete(proposal.signal, proposal)
+    proposal.settle(outcome)
+  }
+}
+
+/**
+ * Groups waiting calls by their abort signal, so that each signal has only one listener. Hundreds of commands may share
+ * a signal, and adding or removing a listener takes time proportional to the number of listeners.
+ */
+class AbortGroups<T> {
+  readonly #onAbort: (waiting: T) => void
+  readonly #groups = new Map<AbortSignal, { readonly waiting: Set<T>; readonly listener: () => void }>()
+
+  constructor(onAbort: (waiting: T) => void) {
+    this.#onAbort = onAbort
+  }
+
+  /**
+   * Registers a call with its signal. The caller must eventually call `delete`, even if the signal has been aborted.
+   */
+  add(signal: AbortSignal, call: T): void {
+    const group = this.#groups.get(signal)
+    if (group !== undefined) {
+      group.waiting.add(call)
+      return
+    }
+    const waiting = new Set([call])
+    const listener = (): void => {
+      for (const each of waiting) this.#onAbort(each)
+    }
+    this.#groups.set(signal, { waiting, listener })
+    signal.addEventListener('abort', listener, { once: true })
+  }
+
+  delete(signal: AbortSignal, call: T): void {
+    const group = this.#groups.get(signal)
+    if (group === undefined || !group.waiting.delete(call) || group.waiting.size > 0) return
+    this.#groups.delete(signal)
+    signal.removeEventListener('abort', group.listener)
+  }
+}

@@ -1,0 +1,133 @@
+/**
+ * Linearizable reads. A read first needs a barrier (`Loglet.barrier`), which tells it how much of the log it must see.
+ * Several reads can share one barrier. Reads that arrive while a barrier is under way wait for the next one, because a
+ * barrier only covers reads that arrived before it was requested.
+ */
+import type { Scheduler } from '@synod/scheduler'
+import type { Epochs } from '../epochs/epochs.ts'
+import type { LogState } from './log-state.ts'
+import { LogError } from '../ordered-log.ts'
+import type { Epoch, Slot } from '../slot.ts'
+import type { SlotWaiters } from './slot-waiters.ts'
+
+/**
+ * The result of a barrier. A read has to see every slot up to `slot`. If the epoch ended at or before that slot, the
+ * result is invalid (see `#isVoid`).
+ */
+interface Place {
+  readonly epoch: Epoch
+  readonly slot: Slot
+}
+
+interface Read {
+  readonly signal: AbortSignal | undefined
+  readonly resolve: (place: Place) => void
+  readonly reject: (error: Error) => void
+}
+
+const retryMs = 25
+/** The maximum number of waiting reads. Further reads are refused as `busy`. */
+const readsMax = 16_384
+
+interface ReadsOptions {
+  readonly scheduler: Scheduler
+  readonly epochs: Epochs
+  readonly state: LogState
+  readonly waiters: SlotWaiters
+  /** Returns a reason if reads should fail immediately, or undefined if they should wait for a quorum. */
+  readonly refusal: () => string | undefined
+}
+
+export class Reads {
+  readonly #options: ReadsOptions
+  #arrived: Read[] = []
+  #waiting = 0
+  #underWay = false
+  readonly #counters = { barriers: 0, reads: 0 }
+
+  constructor(options: ReadsOptions) {
+    this.#options = options
+  }
+
+  /**
+   * Resolves with the last slot that the read has to see, once this node has applied every slot up to that one. Rejects
+   * with a LogError: `busy`, `aborted`, `closed`, or `unavailable` if there is no quorum and none is expected soon.
+   */
+  async read(signal: AbortSignal | undefined): Promise<Slot> {
+    const { state, waiters, refusal } = this.#options
+    for (;;) {
+      const why = refusal()
+      if (why !== undefined) throw new LogError('unavailable', why)
+      const place = await this.#nextBarrier(signal)
+      while (!this.#isVoid(place) && state.slot < place.slot) await waiters.reached(place.slot, signal)
+      if (!this.#isVoid(place)) return place.slot
+    }
+  }
+
+  counters(): Readonly<Record<string, number>> {
+    return { ...this.#counters, readsWaiting: this.#waiting, readsMax }
+  }
+
+  /**
+   * Whether the epoch ended at or before this slot. If so, the next epoch may have acknowledged entries before the
+   * barrier was requested, and a read that only waits for this slot would miss them. Specified: Epochs.tla, IsVoid.
+   */
+  #isVoid({ epoch, slot }: Place): boolean {
+    const end = this.#options.epochs.chain.endOf(epoch)
+    return end !== undefined && slot >= end
+  }
+
+  async #nextBarrier(signal: AbortSignal | undefined): Promise<Place> {
+    if (this.#waiting >= readsMax)
+      throw new LogError('busy', `${readsMax} reads are already waiting for a quorum here: try again in a moment`)
+    this.#counters.reads++
+    this.#waiting++
+    try {
+      return await new Promise<Place>((resolve, reject) => {
+        this.#arrived.push({ signal, resolve, reject })
+        if (!this.#underWay) this.#begin((run) => this.#options.scheduler.defer(run))
+      })
+    } finally {
+      this.#waiting--
+    }
+  }
+
+  #begin(wait: (run: () => void) => void): void {
+    this.#underWay = true
+    wait(() => void this.#round())
+  }
+
+  async #round(): Promise<void> {
+    const { scheduler, refusal } = this.#options
+    const reads = this.#arrived.filter((read) => !abort(read))
+    this.#arrived = []
+    if (reads.length === 0) {
+      this.#underWay = false
+      return
+    }
+    this.#counters.barriers++
+    let failed = false
+    try {
+      const place = await this.#barrier()
+      for (const read of reads) read.resolve(place)
+    } catch (error) {
+      failed = true
+      const why = refusal()
+      if (why !== undefined) for (const read of reads) read.reject(new LogError('unavailable', why, { cause: error }))
+      else this.#arrived = reads.concat(this.#arrived)
+    }
+    if (this.#arrived.length === 0) this.#underWay = false
+    else this.#begin((run) => (failed ? void scheduler.at(scheduler.now() + retryMs, run) : scheduler.defer(run)))
+  }
+
+  async #barrier(): Promise<Place> {
+    const { record, loglet } = this.#options.epochs.running
+    return { epoch: record.configuration.epoch, slot: record.base + (await loglet.barrier()) }
+  }
+}
+
+function abort({ signal, reject }: Read): boolean {
+  if (signal?.aborted !== true) return false
+  reject(new LogError('aborted', 'the read was aborted before a quorum had answered'))
+  return true
+}

@@ -1,0 +1,156 @@
+/**
+ * The chain of epochs records which configuration is in force for each range of slots. An epoch begins after the seal
+ * that ended the previous one. Entries that an epoch decided after its seal are void, and are never applied (VirtualLog
+ * in Balakrishnan et al., "Virtual Consensus in Delos", OSDI 2020).
+ *
+ * If the chain in a store shows an epoch as sealed, that store also contains every slot of the epoch.
+ */
+import { hash } from 'node:crypto'
+import { ByteReader, ByteWriter, bytesEqual, list, MalformedError, optional, record, u53, type Bytes, encode } from '@synod/codec'
+import { configurationShape, type Configuration } from '../members/configuration.ts'
+import { fixed } from '../shapes.ts'
+import type { Epoch, Index, Slot } from '../slot.ts'
+import { takenVotesShape, type TakenVotes } from '../forced-end/taken-votes.ts'
+
+export interface EpochRecord {
+  readonly configuration: Configuration
+  /** The slot of the seal that ended the previous epoch, or 0. The slot of an entry is `base` plus its index. */
+  readonly base: Slot
+  /**
+   * A hash of all seals that led to this epoch. If an operator ends an epoch by force while a quorum is still serving
+   * it, that quorum carries on separately. There can then be two epochs with the same number but different branches.
+   */
+  readonly branch: Bytes
+  /**
+   * The votes that were taken into account when the previous epoch was ended by force. Absent if that epoch ended
+   * normally.
+   */
+  readonly taken?: TakenVotes
+}
+
+export const branchBytes = 8
+
+/** The branch of the first epoch. */
+export const rootBranch: Bytes = new Uint8Array(branchBytes)
+
+export const epochRecordShape = record<EpochRecord>({
+  base: u53,
+  branch: fixed(branchBytes),
+  configuration: configurationShape,
+  taken: optional(takenVotesShape),
+})
+const recordsShape = list(epochRecordShape, 64)
+const version = 1
+/** The maximum number of epochs in a chain. This is enough for a change every minute for a year. */
+const epochsMax = 524_288
+
+export class EpochChain {
+  readonly #records: readonly EpochRecord[]
+
+  private constructor(records: readonly EpochRecord[]) {
+    this.#records = records
+  }
+
+  static begin(configuration: Configuration): EpochChain {
+    return new EpochChain([{ configuration, base: 0, branch: rootBranch }])
+  }
+
+  /** Throws a MalformedError if the bytes are invalid. */
+  static decode(bytes: Bytes): EpochChain {
+    const reader = new ByteReader(bytes)
+    const format = reader.u8()
+    if (format !== version)
+      throw new MalformedError(`the chain of epochs has version ${format}, but this build only knows version ${version}`)
+    const records = recordsShape.read(reader)
+    reader.end()
+    const isSound = records.every(({ base, configuration }, at) => {
+      const before = records[at - 1]
+      if (before === undefined) return base === 0
+      return (
+        base > before.base &&
+        configuration.epoch === before.configuration.epoch + 1 &&
+        configuration.cluster === before.configuration.cluster
+      )
+    })
+    if (!isSound || records.length === 0 || records.length > epochsMax) throw new MalformedError('the chain of epochs is inconsistent')
+    return new EpochChain(records)
+  }
+
+  encode(): Bytes {
+    const writer = new ByteWriter(512).u8(version)
+    recordsShape.write(writer, this.#records)
+    return writer.finish()
+  }
+
+  get current(): EpochRecord {
+    return this.#records.at(-1)!
+  }
+
+  get first(): EpochRecord {
+    return this.#records[0]!
+  }
+
+  /** The last epoch that began because an operator ended the one before it by force. 0 if there is none. */
+  get lastForced(): Epoch {
+    return this.#records.findLast(({ taken }) => taken !== undefined)?.configuration.epoch ?? 0
+  }
+
+  /** Whether one of the two chains is a prefix of the other. */
+  isOneBranchWith(other: EpochChain): boolean {
+    const last = Math.min(this.current.configuration.epoch, other.current.configuration.epoch)
+    return bytesEqual(this.of(last)?.branch ?? rootBranch, other.of(last)?.branch ?? rootBranch)
+  }
+
+  /** Returns the chain as it was when this slot was applied. */
+  asOf(slot: Slot): EpochChain {
+    return new EpochChain(this.#records.filter(({ base }, at) => at === 0 || base <= slot))
+  }
+
+  /** Returns the chain for a new cluster whose log begins with this cluster's slots. */
+  foundedAs(founding: Configuration): EpochChain {
+    const { cluster } = founding
+    return new EpochChain(
+      this.#records.map((record, at) => ({ ...record, configuration: at === 0 ? founding : { ...record.configuration, cluster } })),
+    )
+  }
+
+  /** Returns the chain after a seal at this slot. */
+  sealed(slot: Slot, next: Configuration, taken?: TakenVotes): EpochChain {
+    const begun = { configuration: next, base: slot, branch: this.current.branch, ...(taken !== undefined && { taken }) }
+    const branch = new Uint8Array(hash('sha256', encode(epochRecordShape, begun), 'buffer').subarray(0, branchBytes))
+    return new EpochChain([...this.#records, { ...begun, branch }])
+  }
+
+  /**
+   * Whether a seal with this next configuration would end the current epoch. A seal that was meant for an earlier epoch
+   * never ends the current one, even if it is decided late.
+   */
+  leadsTo({ cluster, epoch }: Configuration): boolean {
+    const { configuration } = this.current
+    return cluster === configuration.cluster && epoch === configuration.epoch + 1
+  }
+
+  of(epoch: Epoch): EpochRecord | undefined {
+    return this.#records[epoch - this.first.configuration.epoch]
+  }
+
+  /** The slot of the seal that ended the epoch. Undefined if the epoch is the current one, or unknown. */
+  endOf(epoch: Epoch): Slot | undefined {
+    return this.of(epoch + 1)?.base
+  }
+
+  place(slot: Slot): { readonly epoch: Epoch; readonly index: Index } {
+    const { base, configuration } = this.#records.findLast((each) => each.base < slot) ?? this.first
+    return { epoch: configuration.epoch, index: slot - base }
+  }
+
+  /**
+   * Yields the slots from `from` to `to`, both inclusive, as one range of indexes for each epoch, in ascending order.
+   */
+  *ranges(from: Slot, to: Slot): Iterable<{ readonly epoch: Epoch; readonly base: Slot; readonly from: Index; readonly to: Index }> {
+    for (const { base, configuration } of this.#records) {
+      const end = Math.min(to, this.endOf(configuration.epoch) ?? to)
+      if (end > base && from <= end) yield { epoch: configuration.epoch, base, from: Math.max(from, base + 1) - base, to: end - base }
+    }
+  }
+}

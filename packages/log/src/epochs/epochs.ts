@@ -1,0 +1,403 @@
+/**
+ * Runs the epochs of the log, one after another. It opens the loglet of the current epoch, delivers the decided entries
+ * of all epochs as a single sequence of slots, and opens the next epoch when it reaches a seal. Entries that an epoch
+ * decided after its seal are void, and are never delivered.
+ *
+ * Before a node applies a seal, it records in its stored chain of epochs that the epoch is sealed. As a result, a node
+ * that takes part in an epoch has every slot of the earlier epochs, and a restarted node never reopens an epoch that it
+ * knows has ended.
+ */
+import { type Bytes, bytesEqual, type NodeId } from '@synod/codec'
+import type { Scheduler } from '@synod/scheduler'
+import { clusterIdentity, type Configuration } from '../members/configuration.ts'
+import { decodeEntry, encodeEntry, isSeal } from '../entries/entry-codec.ts'
+import type { Entry } from '../entries/entry.ts'
+import type { EpochChain, EpochRecord } from './epoch-chain.ts'
+import { firstFormats, formatsText, isKnown, type Formats } from '../formats.ts'
+import { FollowedLoglet } from './followed-loglet.ts'
+import type { FrameRouter } from '../peers/frame-router.ts'
+import type { LogExchange } from '../peers/log-exchange.ts'
+import { missingSlot, type LogStore, type Recovered, type StoreOperation } from '../log-store.ts'
+import { chainKey } from '../store/log-values.ts'
+import type { Loglet, LogletFactory } from '../loglet.ts'
+import { LogError } from '../ordered-log.ts'
+import { OtherEpochs, type ShownSeal, type Split } from './other-epochs.ts'
+import { PeerNetwork, type Opening } from '../peers/peer-network.ts'
+import { recoverEpoch } from './recover-epoch.ts'
+import type { Epoch, Slot } from '../slot.ts'
+import type { SurvivingLog } from '../forced-end/surviving-log.ts'
+import type { SurvivorRules } from '../forced-end/survivors.ts'
+import type { TakenVotes } from '../forced-end/taken-votes.ts'
+import { digestVotes, storedHeaders } from '../forced-end/voter-state.ts'
+
+interface EpochsOptions {
+  readonly self: NodeId
+  readonly incarnation: string
+  /** Why the store was set back and had to begin a new incarnation. Absent if it was not set back. */
+  readonly setBack?: string
+  /**
+   * If set, this node must neither vote nor learn, and the value says why. The slots that the node has applied can
+   * still be read.
+   */
+  readonly halted?: string
+  readonly boot: number
+  readonly nonce: number
+  /** The formats that this build knows. */
+  readonly known: Formats
+  readonly store: LogStore
+  readonly recovered: Recovered
+  readonly router: FrameRouter
+  readonly exchange: LogExchange
+  /** The peers that can be asked for decided slots. */
+  readonly peers: () => readonly NodeId[]
+  readonly scheduler: Scheduler
+  /** See `PeerNetworkOptions`. */
+  readonly accepts: (from: NodeId, opening: Opening) => boolean
+  readonly loadLoglet: (protocol: string, protocolOptions: string) => Promise<LogletFactory>
+  /** Called before anything is sent to the voters of an epoch. */
+  readonly onOpening: (configuration: Configuration) => void
+  /** Called after an epoch has been opened or reopened. */
+  readonly onOpened: () => void
+  readonly onStatus: () => void
+  readonly warn?: (message: string) => void
+  readonly onFailure: (error: Error) => void
+}
+
+interface SlotEntry {
+  readonly slot: Slot
+  readonly entry: Bytes
+}
+
+type Seal = Extract<Entry, { kind: 'seal' }>
+
+/** The epoch that is open on this node. */
+interface RunningEpoch {
+  readonly record: EpochRecord
+  readonly loglet: Loglet
+  readonly mode: string
+  /** Absent if this node takes no part in the epoch. */
+  readonly survivors?: SurvivorRules
+  /** True if this node takes no part in the epoch, and only learns what its peers have applied. */
+  readonly isFollowed: boolean
+  readonly counters: () => Readonly<Record<string, number>>
+}
+
+export class Epochs {
+  readonly #options: EpochsOptions
+  #chain: EpochChain
+  #running: RunningEpoch | undefined
+  /**
+   * Present while an operator is ending the running epoch by force: the configuration of the next epoch, and the slots
+   * that survive.
+   */
+  #forced: { readonly next: Configuration; readonly log: SurvivingLog } | undefined
+  /**
+   * Set when a peer in a later epoch has proved that the running epoch has ended. Holds that peer and the seal that it
+   * sent as proof. This node still has to fetch the slots up to that later epoch.
+   */
+  #shownEnd: { readonly seal: ShownSeal; readonly peer: NodeId } | undefined
+  readonly #others: OtherEpochs
+  /** The last slot that `fillUp` has fetched. Undefined if `fillUp` is not running. */
+  #filled: Slot | undefined
+  #closed = false
+
+  constructor(options: EpochsOptions, chain: EpochChain) {
+    this.#options = options
+    this.#chain = chain
+    this.#others = new OtherEpochs({
+      ...options,
+      chain: () => this.#chain,
+      part: () => ({ hasVote: this.#running?.isFollowed === false, isAvailable: this.#running?.loglet.status().available === true }),
+      isTakenOver: (taken) => this.#isTakenOver(this.running, taken),
+      onOver: (peer, seal) => {
+        this.#shownEnd = { peer, seal }
+        // Closing the loglet ends this node's part in the epoch. The generator `decided()` then fetches the remaining
+        // slots from the peers.
+        void this.running.loglet.close()
+      },
+      onSplit: options.onStatus,
+    })
+  }
+
+  get chain(): EpochChain {
+    return this.#chain
+  }
+
+  /** The members that continue in another branch of the log. */
+  get split(): Split | undefined {
+    return this.#others.split
+  }
+
+  get filled(): Slot | undefined {
+    return this.#filled
+  }
+
+  get running(): RunningEpoch {
+    if (this.#running === undefined) throw new Error('no epoch is open yet')
+    return this.#running
+  }
+
+  /**
+   * Opens the current epoch. `flushed` is the last slot that the machine has flushed. Rejects with a StoreError, or
+   * with a LogError if this build does not know the formats of the epoch.
+   */
+  async open(flushed: Slot): Promise<void> {
+    const record = this.#chain.current
+    const { epoch, formats = firstFormats } = record.configuration
+    const { self, known } = this.#options
+    if (!isKnown(formats, known))
+      throw new LogError(
+        'unknown_version',
+        `since epoch ${epoch}, the cluster has used the formats ${formatsText(formats)}, and this build of Synod only knows ${formatsText(known)}: start ${self} with the version that the other nodes run`,
+      )
+    const factory = await this.#load(record.configuration)
+    const { store, recovered } = this.#options
+    // A node that only learns from its peers does not need the protocol's saved state, so it skips `recoverEpoch`. The
+    // call could even fail: it reads the last decided slot as of the time the store was opened, and that slot may have
+    // been reclaimed since.
+    const own = typeof factory === 'string' ? undefined : await recoverEpoch(store, recovered, epoch, Math.max(0, flushed - record.base))
+    if (this.#closed) return
+    this.#options.onOpening(record.configuration)
+    this.#running = typeof factory === 'string' ? this.#follow(record, factory) : this.#takePart(record, factory, own!)
+    this.#running.loglet.onStatus(() => this.#options.onStatus())
+    this.#options.onOpened()
+  }
+
+  /**
+   * Fetches the slots that are missing at the end of a store that was set back, up to the last slot that the state
+   * machine has flushed. These slots are needed because the flushed events refer to their entries. Resolves with false
+   * if the log was closed before all of them were fetched.
+   */
+  async fillUp(flushed: Slot): Promise<boolean> {
+    const { base, configuration } = this.#chain.current
+    const { recovered, halted } = this.#options
+    const { decidedThrough = 0, reclaimedThrough = 0 } = recovered.epochs.find(({ epoch }) => epoch === configuration.epoch) ?? {}
+    const stored = base + decidedThrough
+    if (stored > flushed || halted !== undefined || !this.running.isFollowed) return true
+    // Check whether the last decided slot in the store is a seal. An earlier process may have fetched the seal and then
+    // died before it saved the new chain.
+    if (decidedThrough > reclaimedThrough)
+      for await (const batch of this.stored(stored, stored))
+        for (const { slot, entry } of batch) {
+          const seal = this.#successorIn(entry)
+          if (seal !== undefined) await this.#seal(slot, seal)
+        }
+    if (stored === flushed) return true
+    let filled = (this.#filled = stored)
+    for await (const batch of this.decided(stored + 1)) {
+      filled = this.#filled = batch.at(-1)!.slot
+      if (filled >= flushed) break
+    }
+    this.#filled = undefined
+    return filled >= flushed
+  }
+
+  /** Reads the slots from `from` to `to`, both inclusive, from this node's own store. */
+  async *stored(from: Slot, to: Slot): AsyncIterable<readonly SlotEntry[]> {
+    let next = from
+    for (const { epoch, base, from: first, to: last } of this.#chain.ranges(from, to)) {
+      for await (const batch of this.#options.store.read(epoch, first, last)) {
+        for (const { index } of batch) if (base + index !== next++) throw missingSlot(epoch, next - 1 - base)
+        yield batch.map(({ index, entry }) => ({ slot: base + index, entry }))
+      }
+      if (next <= base + last) throw missingSlot(epoch, next - base)
+    }
+  }
+
+  /** Yields decided slots in order, each once, until `close` is called. A seal is always the last slot of its batch. */
+  async *decided(from: Slot): AsyncIterable<readonly SlotEntry[]> {
+    let next = from
+    for await (const batch of this.stored(next, this.#chain.current.base)) {
+      yield batch
+      next += batch.length
+    }
+    // `fillUp` may have stopped reading right after a seal, before the next epoch was opened.
+    if (this.running.record !== this.#chain.current) await this.#openNext()
+    while (!this.#closed) {
+      const { record, loglet } = this.running
+      const { base } = record
+      for await (const batch of loglet.decided(next - base)) {
+        const seal = batch.findIndex(({ entry }) => this.#successorIn(entry) !== undefined)
+        const slots = (seal < 0 ? batch : batch.slice(0, seal + 1)).map(({ index, entry }) => ({ slot: base + index, entry }))
+        if (seal >= 0) await this.#seal(base + batch[seal]!.index, this.#successorIn(batch[seal]!.entry)!)
+        next += slots.length
+        yield slots
+        if (seal >= 0) break
+      }
+      if (this.#forced !== undefined && record === this.#chain.current) {
+        await loglet.close()
+        await this.#sealByForce(record, this.#forced.next, this.#forced.log)
+        for await (const batch of this.stored(next, this.#chain.current.base)) {
+          next += batch.length
+          yield batch
+        }
+      }
+      this.#forced = undefined
+      if (!this.#closed) await this.#openNext()
+    }
+  }
+
+  /**
+   * Ends the running epoch after the slots in `log`, without the vote of any other node. The caller must be sure that
+   * no slots survive other than those in `log`, and that the epoch does not continue on other nodes.
+   */
+  async force(next: Configuration, log: SurvivingLog): Promise<void> {
+    this.#forced = { next, log }
+    await this.running.loglet.close()
+  }
+
+  async close(): Promise<void> {
+    this.#closed = true
+    this.#others.close()
+    await this.#running?.loglet.close()
+  }
+
+  /** Returns the seal if this entry ends the current epoch. Specified: Epochs.tla, End. */
+  #successorIn(entry: Bytes): Seal | undefined {
+    if (!isSeal(entry)) return undefined
+    const decoded = decodeEntry(entry)
+    return decoded.kind === 'seal' && this.#chain.leadsTo(decoded.next) ? decoded : undefined
+  }
+
+  /** Specified: Epochs.tla, Apply. */
+  async #seal(slot: Slot, { next, taken }: Seal, more: readonly StoreOperation[] = []): Promise<void> {
+    const { base, configuration } = this.#chain.current
+    const { epoch } = configuration
+    const index = slot - base
+    const chain = this.#chain.sealed(slot, next, taken)
+    await this.#options.store.write([
+      { op: 'decidedThrough', epoch, index },
+      { op: 'meta', epoch: 0, key: chainKey, value: chain.encode() },
+      ...more,
+    ])
+    this.#chain = chain
+  }
+
+  /**
+   * Writes the surviving slots and a seal after them, and declares all of them decided. The generator `decided()`
+   * delivers them afterwards.
+   */
+  async #sealByForce({ base, configuration }: EpochRecord, next: Configuration, { slots, taken }: SurvivingLog): Promise<void> {
+    const { self } = this.#options
+    const { epoch } = configuration
+    if (!(await this.#isTakenOver(this.running, taken)))
+      throw new LogError('restart', `${self} voted while it was ending epoch ${epoch} by force: it will restart, and the epoch continues`)
+    const index = (slots.at(-1)?.slot ?? base + taken.from - 1) + 1 - base
+    const seal: Seal = { kind: 'seal', next, taken }
+    const entry = encodeEntry(seal)
+    const written = slots.map(({ slot, ...stored }): StoreOperation => ({ op: 'slot', epoch, index: slot - base, ...stored }))
+    // The slots and the seal must become durable in one write. The protocol of this epoch cannot read these slots, so
+    // the epoch must never be reopened once the slots have been written.
+    await this.#seal(base + index, seal, [...written, { op: 'slot', epoch, index, header: new Uint8Array(0), entry }])
+  }
+
+  /** Whether all of this node's votes were taken into account when the epoch was ended by force (taken-votes.ts). */
+  async #isTakenOver({ record, survivors }: RunningEpoch, { from, digests }: TakenVotes): Promise<boolean> {
+    const { self, store } = this.#options
+    const { epoch, voters } = record.configuration
+    const digest = digests.get(self)
+    if (digest === undefined || survivors === undefined) return false
+    const members = voters.map(({ node }) => node)
+    return bytesEqual(digestVotes(await storedHeaders(store, epoch, from), survivors, members), digest)
+  }
+
+  /** Closes the previous epoch's loglet, and opens the current epoch's loglet. */
+  async #openNext(): Promise<void> {
+    const { record, loglet, isFollowed } = this.running
+    await loglet.close()
+    const taken = isFollowed || record !== this.#chain.current ? undefined : this.#shownEnd?.seal.next.taken
+    if (taken !== undefined && !(await this.#isTakenOver(this.running, taken)))
+      throw new LogError(
+        'restart',
+        `${this.#options.self} has voted since epoch ${record.configuration.epoch} was ended by force: it will restart, and stay in that epoch`,
+      )
+    this.#options.router.close(record.configuration.epoch)
+    // The new epoch is only just beginning, so the machine cannot have flushed any of its slots.
+    await this.open(0)
+  }
+
+  /**
+   * Returns the loglet's factory, or the reason why this node only learns from its peers.
+   * Specified: Epochs.tla, TakesPart.
+   */
+  async #load({ epoch, protocol, protocolOptions, voters }: Configuration): Promise<LogletFactory | string> {
+    const { self, incarnation, setBack, halted, loadLoglet } = this.#options
+    if (halted !== undefined) return halted
+    const own = voters.find(({ node }) => node === self)
+    if (own === undefined) return `${self} is not a member of the cluster: add it with "synod members add", or stop it`
+    if (own.incarnation !== incarnation && setBack !== undefined)
+      return `the store of ${self} was set back (${setBack}): it is catching up with the other nodes, and will then get its vote back`
+    if (own.incarnation !== incarnation)
+      return `${self} has a new store and no vote: once it has caught up, "synod members replace ${self}" gives it its vote back`
+    if (this.#isOver(epoch)) return `epoch ${epoch} is over, and ${self} is fetching the rest of it`
+    try {
+      return await loadLoglet(protocol, protocolOptions)
+    } catch (error) {
+      // If the other nodes can load the package, this node can still learn the decided entries from them.
+      return `the consensus package of epoch ${epoch} cannot be loaded: ${(error as Error).message}`
+    }
+  }
+
+  #isOver(epoch: Epoch): boolean {
+    return this.#shownEnd !== undefined && this.#shownEnd.seal.current > epoch
+  }
+
+  #takePart(record: EpochRecord, factory: LogletFactory, recovered: Awaited<ReturnType<typeof recoverEpoch>>): RunningEpoch {
+    const { self, incarnation, boot, nonce, store, router, scheduler, accepts, warn, onFailure } = this.#options
+    const { configuration } = record
+    const network = new PeerNetwork({
+      transport: router.open(configuration.epoch, record.branch),
+      self,
+      incarnation,
+      boot,
+      nonce,
+      identity: clusterIdentity(this.#chain.first.configuration),
+      configuration,
+      branch: record.branch,
+      accepts,
+      warn,
+    })
+    const loglet = factory.open({ self, configuration, store, boot, recovered, network, scheduler, seed: nonce, onFailure })
+    const { mode, survivors } = factory
+    return { record, loglet, mode, survivors, isFollowed: false, counters: () => ({ ...network.counters(), ...loglet.counters() }) }
+  }
+
+  #follow(record: EpochRecord, why: string): RunningEpoch {
+    const { self, incarnation, store, exchange, scheduler, peers, halted, onFailure } = this.#options
+    const { epoch, voters } = record.configuration
+    const first = this.#shownEnd?.peer
+    const hasVote = voters.some((voter) => voter.node === self && voter.incarnation === incarnation)
+    // This node has stopped voting because a peer has proved that the epoch has ended. If that peer stops answering,
+    // this node's vote may be needed to end the epoch. To vote again, the node must restart, because its promises are
+    // loaded only when the store is opened.
+    const onSilent = (): void =>
+      onFailure(
+        new LogError(
+          'restart',
+          `${first} stopped answering before ${self} knew how epoch ${epoch} ended: ${self} will restart, and vote in that epoch again`,
+        ),
+      )
+    const onGivenUp = (): void =>
+      onFailure(
+        new LogError(
+          'invalid_configuration',
+          `${self} has applied slots that were discarded when epoch ${epoch} was ended by force: empty its store, and add it again (synod members add ${self})`,
+        ),
+      )
+    const next = this.#shownEnd?.seal.next
+    const loglet = new FollowedLoglet({
+      epoch,
+      branch: record.branch,
+      ...(next?.configuration.epoch === epoch + 1 && { nextBranch: next.branch }),
+      onGivenUp,
+      store,
+      exchange,
+      // Start with the peer that proved that the epoch has ended.
+      peers: () => (halted !== undefined ? [] : first === undefined ? peers() : [first, ...peers().filter((peer) => peer !== first)]),
+      scheduler,
+      why,
+      ...(first !== undefined && hasVote && this.#isOver(epoch) && { source: { peer: first, onSilent } }),
+    })
+    return { record, loglet, mode: '', isFollowed: true, counters: () => loglet.counters() }
+  }
+}

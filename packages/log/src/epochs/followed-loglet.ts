@@ -1,0 +1,138 @@
+/**
+ * The loglet for an epoch that this node only follows, without taking part in consensus. It fetches the entries that
+ * the peers have applied, stores them, and delivers them. It refuses offers and reads. A node follows an epoch in this
+ * way if it has no vote yet, if it missed the end of the epoch, or if it cannot load the consensus package.
+ */
+import { type NodeId, unlessMalformed } from '@synod/codec'
+import type { Scheduler } from '@synod/scheduler'
+import { decodeEntriesAnswer, encodeEntriesQuestion, type AskedEpoch } from './decided-entries.ts'
+import type { LogExchange } from '../peers/log-exchange.ts'
+import type { LogStore, StoreOperation } from '../log-store.ts'
+import type { DecidedEntry, Loglet, LogletStatus } from '../loglet.ts'
+import { LogError } from '../ordered-log.ts'
+import type { Index } from '../slot.ts'
+
+interface FollowedLogletOptions extends AskedEpoch {
+  readonly store: LogStore
+  readonly exchange: LogExchange
+  readonly peers: () => readonly NodeId[]
+  readonly scheduler: Scheduler
+  /** Tells an operator why this node takes no part in the epoch. */
+  readonly why: string
+  /** Called if the epoch turns out to have ended before a slot that this node has applied. */
+  readonly onGivenUp: () => void
+  /**
+   * Present if this node has stopped voting because `peer` has proved that the epoch has ended. `onSilent` is called if
+   * the peer stops answering.
+   */
+  readonly source?: { readonly peer: NodeId; readonly onSilent: () => void }
+}
+
+const answerMs = 1000
+/** How long to pause after a peer has sent no new entries or has not answered. */
+const pauseMs = 25
+const sourceSilentMs = 1500
+
+export class FollowedLoglet implements Loglet {
+  readonly #options: FollowedLogletOptions
+  #decidedHigh: Index = 0
+  #fetched = 0
+  #peer = 0
+  #sourceHeardAt: number
+  #closed = false
+  #wake = (): void => {}
+
+  constructor(options: FollowedLogletOptions) {
+    this.#options = options
+    this.#sourceHeardAt = options.scheduler.now()
+  }
+
+  offer(): Promise<'refused'> {
+    return Promise.resolve('refused')
+  }
+
+  barrier(): Promise<Index> {
+    return Promise.reject(new LogError('unavailable', this.#options.why))
+  }
+
+  async *decided(from: Index): AsyncIterable<readonly DecidedEntry[]> {
+    for (let next = from; !this.#closed;) {
+      const entries = await this.#fetch(next)
+      if (entries.length === 0) {
+        await this.#pause()
+        continue
+      }
+      await this.#store(entries)
+      next += entries.length
+      this.#decidedHigh = next - 1
+      this.#fetched += entries.length
+      yield entries
+    }
+  }
+
+  status(): LogletStatus {
+    return { role: 'learner', available: false, why: this.#options.why, decidedHigh: this.#decidedHigh }
+  }
+
+  onStatus(): void {}
+
+  stepDown(): Promise<void> {
+    return Promise.resolve()
+  }
+
+  counters(): Readonly<Record<string, number>> {
+    return { entriesFollowed: this.#fetched }
+  }
+
+  close(): Promise<void> {
+    this.#closed = true
+    this.#wake()
+    return Promise.resolve()
+  }
+
+  /**
+   * Fetches entries from the current peer. If the peer has no new entries or does not answer, returns an empty list,
+   * and the next call tries the next peer.
+   */
+  async #fetch(from: Index): Promise<readonly DecidedEntry[]> {
+    const { exchange, peers, onGivenUp } = this.#options
+    const known = peers()
+    const peer = known[this.#peer % known.length]
+    if (peer === undefined) return []
+    const answer = await exchange.ask(peer, 'entries', encodeEntriesQuestion(this.#options, from), answerMs).catch(() => undefined)
+    this.#checkSource(peer, answer !== undefined)
+    const entries = answer === undefined ? undefined : unlessMalformed(() => decodeEntriesAnswer(answer, from))
+    if (entries !== undefined && typeof entries !== 'string' && entries.length > 0) return entries
+    if (entries === 'ended' && !this.#closed) onGivenUp()
+    this.#peer++
+    // The entry is decided, but this peer has reclaimed it. missing-slots.ts finds out whether all peers have reclaimed
+    // it.
+    if (entries === 'reclaimed') this.#decidedHigh = Math.max(this.#decidedHigh, from)
+    return []
+  }
+
+  #checkSource(peer: NodeId, hasAnswered: boolean): void {
+    const { source, scheduler } = this.#options
+    if (this.#closed || peer !== source?.peer) return
+    if (hasAnswered) this.#sourceHeardAt = scheduler.now()
+    else if (scheduler.now() - this.#sourceHeardAt >= sourceSilentMs) source.onSilent()
+  }
+
+  async #store(entries: readonly DecidedEntry[]): Promise<void> {
+    const { store, epoch } = this.#options
+    const slots = entries.map((slot): StoreOperation => ({ op: 'slot', epoch, ...slot }))
+    await store.write([...slots, { op: 'decidedThrough', epoch, index: entries.at(-1)!.index }])
+  }
+
+  #pause(): Promise<void> {
+    if (this.#closed) return Promise.resolve()
+    const { scheduler } = this.#options
+    return new Promise((resolve) => {
+      const cancel = scheduler.at(scheduler.now() + pauseMs, resolve)
+      this.#wake = () => {
+        cancel()
+        resolve()
+      }
+    })
+  }
+}

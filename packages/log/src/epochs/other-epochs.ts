@@ -1,0 +1,220 @@
+/**
+ * Handles messages from other epochs. Usually, such a message means that either this node or the sender has missed a
+ * seal. It can also mean that the log has split into two branches. That happens when an operator ends an epoch by force
+ * while the epoch continues elsewhere: either a quorum still serves it, or a voter has voted in it since the forced
+ * end. The branches never mix, and both sides report the split. An operator has to choose one branch, because only
+ * people can know which events should be kept.
+ *
+ * Anyone can forge a frame that claims to come from a member in a later epoch. So instead of trusting the frame, this
+ * node contacts that member at its known address and asks for the seal of the current epoch. Until the seal arrives,
+ * this node continues to take part in the epoch: if all nodes that know the seal are dead, this node's vote may be
+ * needed to end the epoch.
+ */
+import { bool, bytesEqual, optional, record, u53, unlessMalformed, type Bytes, type NodeId, decode, encode } from '@synod/codec'
+import type { Scheduler } from '@synod/scheduler'
+import { branchBytes, epochRecordShape, type EpochChain, type EpochRecord } from './epoch-chain.ts'
+import type { FrameRouter } from '../peers/frame-router.ts'
+import type { LogExchange } from '../peers/log-exchange.ts'
+import { StoreError } from '../log-store.ts'
+import { fixed } from '../shapes.ts'
+import type { Epoch } from '../slot.ts'
+import type { TakenVotes } from '../forced-end/taken-votes.ts'
+
+interface OtherEpochsOptions {
+  readonly router: FrameRouter
+  readonly exchange: LogExchange
+  readonly scheduler: Scheduler
+  readonly peers: () => readonly NodeId[]
+  readonly chain: () => EpochChain
+  /** Whether this node has a vote in the running epoch, and whether a quorum of the epoch answers. */
+  readonly part: () => { readonly hasVote: boolean; readonly isAvailable: boolean }
+  /** Whether all of this node's votes were taken into account when the epoch was ended by force (taken-votes.ts). */
+  readonly isTakenOver: (taken: TakenVotes) => Promise<boolean>
+  /** Called when a member in a later epoch has proved that this node's current epoch has ended. */
+  readonly onOver: (peer: NodeId, seal: ShownSeal) => void
+  readonly onSplit: () => void
+}
+
+/** The members that continue in another branch of the log. */
+export interface Split {
+  readonly members: readonly NodeId[]
+  /**
+   * True if this node's side of the split ended the epoch by force, but `members` are still in that epoch and can
+   * accept commands. In that case, this node's side stops accepting commands.
+   */
+  readonly isOurs: boolean
+}
+
+/** Proves to another member that an epoch has ended. */
+export interface ShownSeal {
+  /** The current epoch of the member that sends the seal. */
+  readonly current: Epoch
+  readonly next: EpochRecord
+}
+
+/** A member's answer to the question of whether the asking node's current epoch has ended. */
+interface Answer {
+  /** True if the member is in a different branch than the asker. */
+  readonly isApart: boolean
+  readonly isAvailable: boolean
+  /** The member's most recent epoch that began after a forced end, or 0 if there is none. */
+  readonly forced: Epoch
+  /** Absent if the member does not know that the epoch has ended. */
+  readonly seal?: ShownSeal
+}
+
+/** The minimum time between two hints to a peer. A hint tells the peer that its epoch has ended. */
+const hintMs = 200
+/**
+ * How long to wait for a peer's answer to a request for the seal. After that, this node asks again when the peer's next
+ * message arrives.
+ */
+const sealMs = 500
+/**
+ * While the log has two branches, a node asks its peers about the other branch at this interval. A member of that
+ * branch is forgotten if it has been silent for `splitSilentMs`.
+ */
+const splitAskMs = 1000
+const splitSilentMs = 5000
+
+const questionShape = record<{ readonly epoch: Epoch; readonly branch: Bytes }>({ epoch: u53, branch: fixed(branchBytes) })
+const answerShape = record<Answer>({
+  isApart: bool,
+  isAvailable: bool,
+  forced: u53,
+  seal: optional(record<ShownSeal>({ current: u53, next: epochRecordShape })),
+})
+
+export class OtherEpochs {
+  readonly #options: OtherEpochsOptions
+  readonly #hintedAt = new Map<NodeId, number>()
+  /** The peers that were asked for the seal and have not answered yet. */
+  readonly #asked = new Set<NodeId>()
+  readonly #apart = new Map<NodeId, Answer & { readonly heardAt: number }>()
+  /**
+   * The latest epoch that is known to have ended, because another member has sent proof. This node may still be
+   * fetching that epoch's remaining entries.
+   */
+  #over: EpochRecord | undefined
+  #cancel: () => void = () => {}
+  #isClosed = false
+
+  constructor(options: OtherEpochsOptions) {
+    this.#options = options
+    options.router.onOtherEpoch = (from, epoch) => this.#onOtherEpoch(from, epoch)
+    options.exchange.onHint = (from, body) => {
+      const epoch = unlessMalformed(() => decode(u53, body))
+      if (epoch !== undefined) this.#onOtherEpoch(from, epoch)
+    }
+    options.exchange.answer('seal', (from, body) => {
+      const { epoch, branch } = decode(questionShape, body)
+      return encode(answerShape, this.#answer(from, epoch, branch))
+    })
+  }
+
+  /** Describes how the log is split. Undefined if this node knows of only one branch. */
+  get split(): Split | undefined {
+    if (this.#apart.size === 0) return undefined
+    const forced = this.#options.chain().lastForced
+    const isOurs = forced > 0 && [...this.#apart.values()].some((other) => other.isAvailable && other.forced <= forced)
+    return { members: [...this.#apart.keys()].toSorted(), isOurs }
+  }
+
+  close(): void {
+    this.#isClosed = true
+    this.#cancel()
+  }
+
+  #onOtherEpoch(from: NodeId, epoch: Epoch): void {
+    const { scheduler, exchange, chain, peers } = this.#options
+    // The transport may know nodes that are not peers of the log. The log cannot send anything to those nodes.
+    if (!peers().includes(from)) return
+    const current = chain().current.configuration.epoch
+    if (epoch >= current) {
+      if (!this.#apart.has(from)) this.#ask(from)
+    } else if (epoch > 0 && scheduler.now() - (this.#hintedAt.get(from) ?? -Infinity) >= hintMs) {
+      this.#hintedAt.set(from, scheduler.now())
+      exchange.hint(from, encode(u53, current))
+    }
+  }
+
+  async #askForSeal(peer: NodeId): Promise<void> {
+    const { exchange, chain, isTakenOver, onOver } = this.#options
+    const { current } = chain()
+    const { epoch } = current.configuration
+    const question = encode(questionShape, { epoch, branch: current.branch })
+    this.#asked.add(peer)
+    const body = await exchange.ask(peer, 'seal', question, sealMs).catch(() => undefined)
+    const answer = body && unlessMalformed(() => decode(answerShape, body))
+    const next = answer?.seal?.next
+    let isOver: boolean
+    try {
+      isOver = next !== undefined && chain().leadsTo(next.configuration) && (next.taken === undefined || (await isTakenOver(next.taken)))
+    } catch (error) {
+      // Ignore store errors. If the store has failed for good, its next write reports the error. If not, this node asks
+      // again later.
+      if (error instanceof StoreError) return
+      throw error
+    } finally {
+      this.#asked.delete(peer)
+    }
+    // Ignore further answers once the epoch is known to have ended (`#over`). From then on, this node stores the
+    // epoch's remaining entries, so its votes no longer match those that the forced end took into account. That
+    // mismatch must not be mistaken for a split.
+    if (answer === undefined || current !== chain().current || current === this.#over) return
+    if (isOver) this.#over = current
+    if (isOver) onOver(peer, answer.seal!)
+    else if (answer.isApart || next?.taken !== undefined) this.#setApart(peer, answer)
+  }
+
+  /**
+   * Answers a request for a seal. The request may be forged, so this node does not trust anything in it. The most that
+   * the request can trigger is a question back to the sender.
+   */
+  #answer(from: NodeId, epoch: Epoch, branch: Bytes): Answer {
+    const { chain: chainNow, part, scheduler } = this.#options
+    const chain = chainNow()
+    const [asked, next, current] = [chain.of(epoch), chain.of(epoch + 1), chain.current.configuration.epoch]
+    const isOther = asked !== undefined && !bytesEqual(asked.branch, branch)
+    if (epoch > current) this.#onOtherEpoch(from, epoch)
+    // If the asking node is now in the same epoch and branch as this node, remove it from the peers that are known to
+    // be in another branch.
+    if (epoch === current && !isOther && this.#apart.delete(from)) this.#options.onSplit()
+    // Ask the sender for the seal in return, but first give it time to process this answer.
+    if (isOther || next?.taken !== undefined) scheduler.at(scheduler.now() + sealMs, () => this.#ask(from))
+    const place = { isApart: isOther || this.#apart.has(from), isAvailable: part().isAvailable, forced: chain.lastForced }
+    return isOther || next === undefined ? place : { ...place, seal: { current, next } }
+  }
+
+  /**
+   * Asks a peer for the seal, but only if this node has a vote. Nodes without a vote learn from their peers, and have
+   * no branch of their own.
+   */
+  #ask(peer: NodeId): void {
+    if (!this.#asked.has(peer) && !this.#isClosed && this.#options.part().hasVote) void this.#askForSeal(peer)
+  }
+
+  #setApart(peer: NodeId, answer: Answer): void {
+    const before = JSON.stringify(this.split)
+    const isFirst = this.#apart.size === 0
+    this.#apart.set(peer, { ...answer, heardAt: this.#options.scheduler.now() })
+    if (isFirst) this.#askAgain()
+    if (JSON.stringify(this.split) !== before) this.#options.onSplit()
+  }
+
+  #askAgain(): void {
+    const { scheduler, peers } = this.#options
+    this.#cancel = scheduler.at(scheduler.now() + splitAskMs, () => {
+      for (const [peer, { heardAt }] of this.#apart) {
+        if (scheduler.now() - heardAt < splitSilentMs) continue
+        this.#apart.delete(peer)
+        this.#options.onSplit()
+      }
+      if (this.#apart.size === 0) return
+      this.#askAgain()
+      // Ask all peers. This node has no vote in the other branch, so members of that branch may never contact it on
+      // their own.
+      for (const peer of peers()) this.#ask(peer)
+    })
+  }
+}

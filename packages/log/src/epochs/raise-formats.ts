@@ -1,0 +1,36 @@
+import type { NodeId } from '@synod/codec'
+import type { Scheduler } from '@synod/scheduler'
+import type { Change } from '../members/change.ts'
+import type { Configuration } from '../members/configuration.ts'
+import type { Epochs } from './epochs.ts'
+import { firstFormats, isKnown, type Formats } from '../formats.ts'
+import { repeat, within } from '../waiting.ts'
+
+interface RaiseFormatsOptions {
+  readonly self: NodeId
+  /** The formats that this build knows. */
+  readonly known: Formats
+  readonly epochs: Epochs
+  readonly scheduler: Scheduler
+  readonly isServing: () => boolean
+  readonly reconfigure: (change: Change, signal: AbortSignal) => Promise<Configuration>
+}
+
+const pauseMs = 2000
+const raiseMs = 5000
+
+/**
+ * Switches the cluster to newer formats as soon as every voter supports them. Only the first voter attempts this. No
+ * fallback is needed if that voter is down: every voter has to answer, so no other node could succeed either. Returns a
+ * function that stops the attempts.
+ */
+export function raiseFormats({ self, known, epochs, scheduler, isServing, reconfigure }: RaiseFormatsOptions): () => void {
+  return repeat(scheduler, pauseMs, async () => {
+    const { formats = firstFormats, voters } = epochs.running.record.configuration
+    if (isKnown(known, formats)) return undefined
+    if (voters[0]?.node === self && isServing())
+      // The usual reason for a failure is a voter that has not been upgraded yet.
+      await within(scheduler, raiseMs, (signal) => reconfigure({ kind: 'raiseFormats' }, signal)).catch(() => undefined)
+    return pauseMs
+  })
+}

@@ -1,0 +1,20 @@
+import type { LogStore, Recovered, RecoveredEpoch } from '../log-store.ts'
+import type { Epoch, Index } from '../slot.ts'
+
+/**
+ * Returns the state with which a loglet begins, including the header of the last decided slot. Slots that the state
+ * machine has flushed count as decided, even if the store has not recorded that yet, because they have already been
+ * applied.
+ */
+export async function recoverEpoch(store: LogStore, { epochs }: Recovered, epoch: Epoch, flushed: Index = 0): Promise<RecoveredEpoch> {
+  const found = epochs.find((known) => known.epoch === epoch) ?? { epoch, meta: new Map(), decidedThrough: 0, window: [] }
+  const decidedThrough = Math.max(found.decidedThrough, flushed)
+  const window = found.window.filter(({ index }) => index > decidedThrough)
+  const decidedHeader = await headerOf(store, epoch, decidedThrough)
+  return { ...found, decidedThrough, window, ...(decidedHeader !== undefined && { decidedHeader }) }
+}
+
+async function headerOf(store: LogStore, epoch: Epoch, index: Index): Promise<RecoveredEpoch['decidedHeader']> {
+  if (index > 0) for await (const slots of store.read(epoch, index, index)) return slots[0]?.header
+  return undefined
+}

@@ -1,0 +1,161 @@
+/**
+ * Finds the slots that survive when an epoch is ended by force. The survivors are the voters that remain. The result
+ * begins with the slots that at least one survivor knows to be decided. After them come the slots that may have been
+ * chosen, collected from all survivors. So every survivor computes the same result.
+ */
+import { bytesEqual, record, u53, unlessMalformed, type Bytes, type NodeId, decode, encode } from '@synod/codec'
+import { nextHash } from '../history/chain-hash.ts'
+import { isSeal, noopEntry } from '../entries/entry-codec.ts'
+import type { EpochRecord } from '../epochs/epoch-chain.ts'
+import { answerMs, type LogExchange } from '../peers/log-exchange.ts'
+import type { LogStore, StoredSlot } from '../log-store.ts'
+import { LogError } from '../ordered-log.ts'
+import type { Epoch, Index, Slot } from '../slot.ts'
+import { slotsShape } from '../snapshot/log-page.ts'
+import type { HeldEntry, StoredHeader, SurvivorRules } from './survivors.ts'
+import type { TakenVotes } from './taken-votes.ts'
+import { digestVotes, type VoterState } from './voter-state.ts'
+
+interface SurvivingLogOptions {
+  readonly self: NodeId
+  readonly store: LogStore
+  readonly exchange: LogExchange
+  readonly record: EpochRecord
+  readonly rules: SurvivorRules
+  /**
+   * The states of all survivors, including this node. Each state lists the slots in that survivor's store. All lists
+   * begin at the same slot: the last one that this node has applied.
+   */
+  readonly states: ReadonlyMap<NodeId, VoterState>
+}
+
+export interface SurvivingLog {
+  /**
+   * The surviving slots, in ascending order and without gaps. They begin after the last slot that this node has
+   * applied.
+   */
+  readonly slots: readonly (Omit<StoredSlot, 'index'> & { readonly slot: Slot })[]
+  readonly taken: TakenVotes
+}
+
+/**
+ * The maximum total size of the surviving entries. It is limited because they are all written in one go, and read back
+ * in one go at the next start.
+ */
+const bytesMax = 256 * 1024 * 1024
+const pageBytesMax = 2 * 1024 * 1024
+
+/**
+ * Collects the surviving slots from the survivors' stores. Rejects with a LogError: `refused` if two survivors have
+ * applied different entries, `unavailable` if a survivor stops answering.
+ */
+export async function readSurvivingLog(options: SurvivingLogOptions): Promise<SurvivingLog> {
+  const { self, record: epochRecord, rules, states } = options
+  const own = states.get(self)!
+  const voters = epochRecord.configuration.voters.map(({ node }) => node)
+  const [furthest, { applied, stored }] = [...states].reduce((best, next) => (next[1].applied > best[1].applied ? next : best), [self, own])
+  const decided = applied - epochRecord.base
+  const header = stored.find(({ index }) => index === decided)?.header
+  const above = new Map([...states].map(([node, state]) => [node, state.stored.filter(({ index }) => index >= decided)]))
+  const held: HeldEntry[] = []
+  for (let index = own.applied - epochRecord.base + 1; index <= decided; index++) held.push({ node: furthest, index })
+  const chosen = rules.mayBeChosen({ voters, decided: { index: decided, ...(header !== undefined && { header }) }, stored: above })
+  const pages = new HeldPages(options)
+  const slots: SurvivingLog['slots'][number][] = []
+  const hashes = new Map([[own.applied, own.hash]])
+  let size = 0
+  for (const place of [...held, ...chosen]) {
+    const slot = own.applied + slots.length + 1
+    const found = place && (await pages.read(place))
+    // A seal that may have been chosen is replaced with a no-op, unless a survivor has applied it. The forced end of
+    // the epoch supersedes that seal.
+    const entry = found === undefined || (isSeal(found.entry) && slot > applied) ? noopEntry : found.entry
+    slots.push({ slot, header: found?.header ?? new Uint8Array(0), entry })
+    hashes.set(slot, nextHash(hashes.get(slot - 1)!, slot, entry))
+    size += entry.length
+    if (size > bytesMax) throw new LogError('unavailable', `${self} is too far behind ${furthest}: try again when it has applied more`)
+  }
+  for (const [node, state] of states) {
+    const hash = hashes.get(state.applied)
+    if (hash !== undefined && !bytesEqual(hash, state.hash))
+      throw new LogError(
+        'refused',
+        `${node} and ${furthest} have applied different events: decide which of them is right, and abandon the other one (--without ${node}, or --without ${furthest})`,
+      )
+  }
+  const digests = [...above].map(
+    ([node, headers]) =>
+      [
+        node,
+        digestVotes(
+          headers.filter(({ index }) => index > decided),
+          rules,
+          voters,
+        ),
+      ] as const,
+  )
+  return { slots, taken: { from: decided + 1, digests: new Map(digests) } }
+}
+
+/**
+ * Reads entries from the survivors' stores. The entries are needed in ascending order, so it fetches a whole page at a
+ * time.
+ */
+class HeldPages {
+  readonly #options: SurvivingLogOptions
+  /**
+   * The votes that each survivor reported in its `VoterState`. If a survivor has since voted again at an index, its
+   * entry at that index may have changed, and is not used.
+   */
+  readonly #votes: ReadonlyMap<NodeId, ReadonlyMap<Index, string | undefined>>
+  readonly #pages = new Map<NodeId, ReadonlyMap<Index, StoredSlot>>()
+
+  constructor(options: SurvivingLogOptions) {
+    this.#options = options
+    this.#votes = new Map([...options.states].map(([node, { stored }]) => [node, this.#votesIn(stored)]))
+  }
+
+  async read({ node, index }: HeldEntry): Promise<StoredSlot> {
+    const known = this.#pages.get(node)?.get(index)
+    if (known !== undefined) return known
+    const { self, exchange, store, record: epochRecord } = this.#options
+    const question = encode(slotsFromShape, { epoch: epochRecord.configuration.epoch, from: index })
+    const page = node === self ? await answerHeld(store, question) : await exchange.ask(node, 'held', question, answerMs)
+    const slots = unlessMalformed(() => decode(slotsShape, page)) ?? []
+    const votes = this.#votesIn(slots)
+    const asSaid = new Map(
+      slots.filter((slot) => votes.get(slot.index) === this.#votes.get(node)!.get(slot.index)).map((slot) => [slot.index, slot]),
+    )
+    this.#pages.set(node, asSaid)
+    const slot = asSaid.get(index)
+    if (slot === undefined) throw new LogError('unavailable', `${node} has voted again in the meantime: try again`)
+    return slot
+  }
+
+  #votesIn(stored: readonly StoredHeader[]): ReadonlyMap<Index, string | undefined> {
+    const { record: epochRecord, rules } = this.#options
+    const voters = epochRecord.configuration.voters.map(({ node }) => node)
+    return new Map(stored.map(({ index, header }) => [index, rules.vote(header, voters)]))
+  }
+}
+
+/** A request for the slots of an epoch, starting at the index `from`. */
+export const slotsFromShape = record<{ readonly epoch: Epoch; readonly from: Index }>({ epoch: u53, from: u53 })
+
+/**
+ * Answers with the requested slots, decided or not. Only a node that is ending an epoch by force may use entries that
+ * are not decided.
+ */
+export async function answerHeld(store: LogStore, question: Bytes): Promise<Bytes> {
+  const { epoch, from } = decode(slotsFromShape, question)
+  const slots: StoredSlot[] = []
+  let size = 0
+  reading: for await (const batch of store.read(epoch, Math.max(1, from), Number.MAX_SAFE_INTEGER)) {
+    for (const slot of batch) {
+      slots.push(slot)
+      size += slot.entry.length + slot.header.length
+      if (size >= pageBytesMax) break reading
+    }
+  }
+  return encode(slotsShape, slots)
+}

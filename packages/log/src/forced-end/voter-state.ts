@@ -1,0 +1,49 @@
+/**
+ * The state of a voter in an epoch that has lost its quorum. The voter sends it to the node that is ending the epoch by
+ * force.
+ */
+import { hash } from 'node:crypto'
+import { bool, bytes, list, record, u53, type Bytes, type NodeId, hex } from '@synod/codec'
+import { chainStart } from '../history/chain-hash.ts'
+import type { LogStore } from '../log-store.ts'
+import { fixed } from '../shapes.ts'
+import type { Epoch, Index, Slot } from '../slot.ts'
+import type { StoredHeader, SurvivorRules } from './survivors.ts'
+
+export interface VoterState {
+  readonly incarnation: string
+  /** Whether the epoch still has a quorum, as far as this voter knows. */
+  readonly isAvailable: boolean
+  readonly applied: Slot
+  /** The chain hash at the last applied slot. */
+  readonly hash: Bytes
+  /** The slots in the voter's store, starting at the requested index. */
+  readonly stored: readonly StoredHeader[]
+}
+
+export const voterStateShape = record<VoterState>({
+  incarnation: hex(16),
+  isAvailable: bool,
+  applied: u53,
+  hash: fixed(chainStart.length),
+  stored: list(record<StoredHeader>({ index: u53, header: bytes }), 12),
+})
+
+export async function storedHeaders(store: LogStore, epoch: Epoch, from: Index): Promise<readonly StoredHeader[]> {
+  const headers: StoredHeader[] = []
+  for await (const batch of store.read(epoch, Math.max(1, from), Number.MAX_SAFE_INTEGER))
+    for (const { index, header } of batch) headers.push({ index, header })
+  return headers
+}
+
+/**
+ * Returns a digest of the votes in these slots. It changes if the node votes again in any of them. Slots with an empty
+ * header hold no vote, and are skipped. A node writes such slots when it ends the epoch by force.
+ */
+export function digestVotes(stored: readonly StoredHeader[], rules: SurvivorRules, voters: readonly NodeId[]): Bytes {
+  const votes = stored.flatMap(({ index, header }) => {
+    const text = header.length === 0 ? undefined : rules.vote(header, voters)
+    return text === undefined ? [] : [`${index} ${text}`]
+  })
+  return hash('sha256', votes.join('\n'), 'buffer')
+}

@@ -1,0 +1,31 @@
+/**
+ * Records that this node's entries differ from those of the majority of its cluster. Such a node takes no part in the
+ * cluster until its store is emptied, or an operator has confirmed that the node's history is the right one. The node's
+ * entries can still be read, so that the histories can be compared.
+ */
+import type { LogStore, Recovered } from '../log-store.ts'
+import { logValue, writeLogValue } from '../store/log-values.ts'
+
+/**
+ * The key under which the store saves a description of how this node's history differs from the majority's. An empty
+ * value means that an operator has confirmed that this node's history is the right one.
+ */
+const divergedKey = 'diverged'
+
+export function markDiverged(store: LogStore, what: string): Promise<void> {
+  return writeLogValue(store, divergedKey, new TextEncoder().encode(what))
+}
+
+/**
+ * Returns the reason why this node must not take part in the cluster, or undefined if it may. `isSettled` means that an
+ * operator has confirmed the history of this node.
+ */
+export async function divergence(store: LogStore, recovered: Recovered, isSettled: boolean): Promise<string | undefined> {
+  const saved = logValue(recovered, divergedKey)
+  if (saved === undefined) return undefined
+  if (isSettled) {
+    await markDiverged(store, '')
+    return undefined
+  }
+  return `${new TextDecoder().decode(saved)}. Compare them with "synod compare". Then empty the store of the wrong node and replace that node. If this node is the right one, start it once with --keep-history`
+}

@@ -1,0 +1,324 @@
+/**
+ * Compares the history of this node with those of the other members. If two nodes have the same hash at a slot, their
+ * logs are equal up to that slot, so one comparison per minute covers everything that was ever applied. Histories
+ * differ if a disk returned wrong data, an invariant was broken, or a copy of the cluster continued on its own.
+ *
+ * Two members compare their histories before they accept each other's protocol messages. Otherwise, the one that is
+ * behind would adopt whatever the other one claims to be decided. Each member tells the other its last slot and the
+ * hash at that slot. The member that is ahead then compares the reported hash with its own hash at the same slot. If it
+ * no longer has a hash for the slot, it compares the last few entries up to the slot instead. If neither member can
+ * compare yet, they try again later. The right history is the one that a majority of the voters shares.
+ *
+ * The same exchange detects a disk that was set back. Each start of a node is identified by an `Opening`. In its
+ * answer, a member also reports the latest start of this node that it has seen. If that start is later than the current
+ * one, this node's whole disk, including the journal, is an older copy. In that case, the node begins a new incarnation
+ * (incarnation.ts).
+ */
+import { bool, bytesEqual, bytesToHex, optional, record, u53, unlessMalformed, type Bytes, type NodeId, decode, encode } from '@synod/codec'
+import type { Scheduler } from '@synod/scheduler'
+import { chainStart, nextHash, type RecentHashes } from './chain-hash.ts'
+import { markDiverged } from './divergence.ts'
+import { branchBytes } from '../epochs/epoch-chain.ts'
+import type { Epochs } from '../epochs/epochs.ts'
+import type { LogPeers } from '../peers/log-peers.ts'
+import type { LogState } from '../entries/log-state.ts'
+import type { LogStore } from '../log-store.ts'
+import { LogError } from '../ordered-log.ts'
+import type { Opening } from '../peers/peer-network.ts'
+import { fixed } from '../shapes.ts'
+import type { Slot } from '../slot.ts'
+import { beginIncarnation, drawIncarnation } from '../members/incarnation.ts'
+
+interface HistoryComparisonOptions {
+  readonly self: NodeId
+  /** Identifies the current run of this node by its incarnation, boot and nonce. */
+  readonly opening: Opening
+  readonly peers: LogPeers
+  readonly store: LogStore
+  readonly scheduler: Scheduler
+  readonly epochs: Epochs
+  readonly state: Readonly<Pick<LogState, 'slot' | 'hash'>>
+  readonly hashes: RecentHashes
+  /**
+   * Whether this node already knows that its history is wrong. If so, it does not ask the other members for
+   * comparisons.
+   */
+  readonly hasDiverged: boolean
+  /** Called with a warning for the operator if another member has a different history. */
+  readonly warn: ((message: string) => void) | undefined
+  /**
+   * Called with a LogError `restart` if this node has the wrong history, or if its disk is an older copy. The reason is
+   * saved before this call, so that the node knows it after the restart.
+   */
+  readonly onFailure: (error: Error) => void
+}
+
+interface Claim {
+  /** The branch that the reporting node's current epoch belongs to. */
+  readonly branch: Bytes
+  readonly slot: Slot
+  readonly hash: Bytes
+}
+
+interface Question extends Claim {
+  /** A hash of the last few entries up to `slot`. It is `chainStart` if the asking node no longer has those entries. */
+  readonly tail: Bytes
+}
+
+/** This node's knowledge of a member, gathered since that member last opened its storage. */
+interface Member {
+  readonly opening: Opening | undefined
+  /** True if the member has answered, and no difference between its history and this node's has been found. */
+  isMet: boolean
+  /** Whether the operator has been told that the member's history differs. */
+  isReported: boolean
+  askedAt: number
+  /** Whether the histories were equal when they were last compared. Undefined if they have not been compared. */
+  isSame: boolean | undefined
+  /**
+   * The slot and hash that the member has reported. They are kept here for a later comparison if this node has not
+   * applied that slot yet.
+   */
+  claim: Claim | undefined
+}
+
+interface Answer extends Claim {
+  /** The most recent start of the asking node, as far as the answering member knows. */
+  readonly seen: Opening
+  /** Whether the histories are equal. Undefined if the member cannot tell. */
+  readonly isSame?: boolean | undefined
+}
+
+const pauseMs = 60_000
+/** The pause between two rounds of comparisons while a result is still pending. */
+const shortPauseMs = 1000
+/** The pause between two questions to a member that has not answered since its last start. */
+const meetingPauseMs = 100
+const meetingsMax = 20
+/**
+ * How many entries are compared when a slot is so old that its hash is no longer kept. The compared entries end at that
+ * slot.
+ */
+const tailSlots = 8
+const answerMs = 1000
+
+const claimFields = { branch: fixed(branchBytes), slot: u53, hash: fixed(chainStart.length) }
+const questionShape = record<Question>({ ...claimFields, tail: fixed(chainStart.length) })
+const openingShape = record<Opening>({ incarnation: fixed(16), boot: u53, nonce: u53 })
+const answerShape = record<Answer>({ ...claimFields, seen: openingShape, isSame: optional(bool) })
+
+export class HistoryComparison {
+  readonly #options: HistoryComparisonOptions
+  readonly #members = new Map<NodeId, Member>()
+  /** True if a comparison has found a difference, but it is not yet known which history is right. */
+  #isUndecided = false
+  #meetings = 0
+  #closed = false
+  #cancel = (): void => {}
+
+  constructor(options: HistoryComparisonOptions) {
+    this.#options = options
+    options.peers.exchange.answer('history', async (from, body) => {
+      const question = decode(questionShape, body)
+      const member = this.#member(from)
+      if (!member.isMet) this.#askSoon(from)
+      const isSame = await this.#judge(question)
+      if (isSame !== undefined) this.#onCompared(member, isSame)
+      const seen = options.peers.network.latestOpening(from)
+      return seen && encode(answerShape, { ...this.#claim(), seen, isSame })
+    })
+  }
+
+  /** Starts comparing histories with the members of an epoch that has just been opened. */
+  begin(): void {
+    this.#meetings = 0
+    this.#later(0)
+  }
+
+  /**
+   * Whether to accept protocol messages from a member. `opening` identifies the member's process. If the result is
+   * false, this node also asks the member about its history, unless it has just done so.
+   */
+  accepts(peer: NodeId, opening: Opening): boolean {
+    const member = this.#member(peer)
+    if (member.isMet && isSameOpening(member.opening, opening)) return true
+    this.#askSoon(peer)
+    return false
+  }
+
+  close(): void {
+    this.#closed = true
+    this.#cancel()
+  }
+
+  #later(ms: number): void {
+    this.#cancel()
+    if (this.#closed) return
+    const { scheduler } = this.#options
+    this.#cancel = scheduler.at(scheduler.now() + ms, () => void this.#compareAll())
+  }
+
+  async #compareAll(): Promise<void> {
+    const { self, epochs, hasDiverged } = this.#options
+    // Skip the members on another branch. Their history differs because an operator ended an epoch by force, not
+    // because of a fault.
+    const apart = epochs.split?.members ?? []
+    const { voters } = epochs.running.record.configuration
+    const peers = hasDiverged ? [] : voters.map(({ node }) => node).filter((node) => node !== self && !apart.includes(node))
+    await Promise.all(peers.map((peer) => this.#compare(peer)))
+    const members = peers.map((peer) => this.#member(peer))
+    const differing = peers.find((_, at) => members[at]!.isSame === false && !members[at]!.isReported)
+    // A difference can also disappear without a decision, if the member gets another store or is removed.
+    if (differing === undefined) this.#isUndecided = false
+    else if (!this.#closed) await this.#onDifference(differing, members)
+    const isMeeting = members.some(({ isMet }) => !isMet) && ++this.#meetings < meetingsMax
+    const isOpen = this.#isUndecided || members.some(({ claim }) => claim !== undefined)
+    this.#later(isMeeting ? meetingPauseMs : isOpen ? shortPauseMs : pauseMs)
+  }
+
+  /**
+   * Returns what this node has learned about a peer since the peer last opened its storage. Anything older is
+   * discarded.
+   */
+  #member(peer: NodeId): Member {
+    const opening = this.#options.peers.network.latestOpening(peer)
+    const known = this.#members.get(peer)
+    if (known !== undefined && (opening === undefined || isSameOpening(known.opening, opening))) return known
+    const member: Member = { opening, isMet: false, isReported: false, askedAt: -Infinity, isSame: undefined, claim: undefined }
+    this.#members.set(peer, member)
+    return member
+  }
+
+  async #compare(peer: NodeId): Promise<void> {
+    const member = this.#member(peer)
+    if (member.claim === undefined) await this.#ask(peer)
+    else this.#onClaim(member, member.claim)
+  }
+
+  #askSoon(peer: NodeId): void {
+    if (!this.#closed && this.#options.scheduler.now() - this.#member(peer).askedAt >= meetingPauseMs) void this.#ask(peer)
+  }
+
+  async #ask(peer: NodeId): Promise<void> {
+    const { peers, scheduler } = this.#options
+    this.#member(peer).askedAt = scheduler.now()
+    const claim = this.#claim()
+    const question = encode(questionShape, { ...claim, tail: await this.#tail(claim.slot) })
+    const answer = await peers.exchange.ask(peer, 'history', question, answerMs).catch(() => undefined)
+    const answered = answer && unlessMalformed(() => decode(answerShape, answer))
+    if (answered === undefined || this.#closed) return
+    if (this.#isLaterThanOwn(answered.seen)) return this.#onSetBack(peer)
+    const member = this.#member(peer)
+    if (answered.isSame !== undefined) this.#onCompared(member, answered.isSame)
+    this.#onClaim(member, answered)
+    member.isMet = member.isSame !== false
+  }
+
+  /** The last slot of this node, and its hash. */
+  #claim(): Claim {
+    const { epochs, state } = this.#options
+    return { branch: epochs.chain.current.branch, slot: state.slot, hash: state.hash }
+  }
+
+  #onClaim(member: Member, claim: Claim): void {
+    const own = this.#isComparable(claim) ? this.#options.hashes.at(claim.slot) : undefined
+    if (own !== undefined) this.#onCompared(member, bytesEqual(own, claim.hash))
+    // If the member is ahead, save its slot and hash for a later comparison. If the member is so far behind that this
+    // node no longer has the hash of its slot, the member makes the comparison itself. It does so when it reaches the
+    // slot that this node reported.
+    member.claim = claim.slot > this.#options.state.slot ? claim : undefined
+  }
+
+  #onCompared(member: Member, isSame: boolean): void {
+    const before = member.isSame
+    member.isSame = isSame
+    if (isSame || before === false) return
+    member.isMet = false
+    // Ask the other members soon, to find out which history is right.
+    this.#later(shortPauseMs)
+  }
+
+  /** Whether the member reported its slot and hash from the same branch of the log that this node is on. */
+  #isComparable({ branch }: Claim): boolean {
+    return bytesEqual(branch, this.#options.epochs.chain.current.branch)
+  }
+
+  /**
+   * Returns whether a member's history matches this node's, up to the member's last slot. Returns undefined if this
+   * node cannot tell.
+   */
+  async #judge({ tail, ...claim }: Question): Promise<boolean | undefined> {
+    const { slot, hash } = claim
+    if (slot === 0) return true
+    if (!this.#isComparable(claim)) return undefined
+    const own = this.#options.hashes.at(slot)
+    if (own !== undefined) return bytesEqual(own, hash)
+    if (slot > this.#options.state.slot) return undefined
+    const ownTail = await this.#tail(slot)
+    return bytesEqual(tail, chainStart) || bytesEqual(ownTail, chainStart) ? undefined : bytesEqual(tail, ownTail)
+  }
+
+  /** Returns a hash of the last few entries up to a slot, or `chainStart` if the store no longer has them. */
+  async #tail(last: Slot): Promise<Bytes> {
+    let hash = chainStart
+    try {
+      for await (const batch of this.#options.epochs.stored(Math.max(1, last - tailSlots + 1), last))
+        for (const { slot, entry } of batch) hash = nextHash(hash, slot, entry)
+    } catch {
+      return chainStart
+    }
+    return hash
+  }
+
+  /**
+   * Whether a member has seen a later start of this node than the current one, or a different start with the same boot
+   * number. If so, this node's disk is an older copy.
+   */
+  #isLaterThanOwn({ incarnation, boot, nonce }: Opening): boolean {
+    const { opening } = this.#options
+    if (!bytesEqual(incarnation, opening.incarnation)) return false
+    return boot > opening.boot || (boot === opening.boot && nonce !== opening.nonce)
+  }
+
+  async #onSetBack(peer: NodeId): Promise<void> {
+    if (this.#closed) return
+    const { self, store, opening, onFailure } = this.#options
+    const why = `${peer} knows of a later start of ${self}, so the disk of ${self} is an older copy`
+    const { incarnation, boot, nonce } = opening
+    await this.#restart(() => beginIncarnation(store, drawIncarnation(self, bytesToHex(incarnation), boot, nonce), why), why, onFailure)
+  }
+
+  async #onDifference(peer: NodeId, members: readonly Member[]): Promise<void> {
+    const { self, store, state, warn, onFailure } = this.#options
+    const what = `${self} and ${peer} have applied different entries at or before slot ${state.slot}`
+    const same = members.filter(({ isSame }) => isSame === true).length + 1
+    if (same * 2 > members.length + 1) {
+      this.#member(peer).isReported = true
+      this.#isUndecided = false
+      warn?.(`${what}. A majority shares the history of ${self}: stop ${peer}, empty its store, and replace it`)
+      return
+    }
+    // The members that have not answered yet may still give this node's history a majority. Until they answer, this
+    // node ignores the member whose history differs.
+    const unheard = members.filter(({ isSame }) => isSame === undefined).length
+    if ((same + unheard) * 2 > members.length + 1) {
+      if (!this.#isUndecided) warn?.(`${what}. ${self} ignores ${peer} until another member shows which history is right`)
+      this.#isUndecided = true
+      return
+    }
+    await this.#restart(() => markDiverged(store, what), what, onFailure)
+  }
+
+  /** Saves the reason for the restart by calling `remember`, and then requests the restart through `onFailure`. */
+  async #restart(remember: () => Promise<void>, why: string, onFailure: (error: Error) => void): Promise<void> {
+    this.#closed = true
+    await remember().then(
+      () => onFailure(new LogError('restart', why)),
+      (error: unknown) => onFailure(error as Error),
+    )
+  }
+}
+
+function isSameOpening(one: Opening | undefined, other: Opening): boolean {
+  return one?.boot === other.boot && one.nonce === other.nonce && bytesEqual(one.incarnation, other.incarnation)
+}

@@ -1,0 +1,61 @@
+/**
+ * The incarnation of a node's storage. A node has a vote only in the incarnation in which it made its promises. A store
+ * that was set back may have forgotten some of its promises, so it begins a new incarnation, which has promised
+ * nothing. Its decided slots remain valid.
+ */
+import { hash } from 'node:crypto'
+import { record, type NodeId, decode, encode, hex } from '@synod/codec'
+import type { Genesis } from './configuration.ts'
+import type { LogStore, Recovered } from '../log-store.ts'
+import { logValue, writeLogValue } from '../store/log-values.ts'
+import { text } from '../shapes.ts'
+
+interface PresentIncarnation {
+  /** The genesis record, but with the current incarnation. */
+  readonly genesis: Genesis
+  /** Why the store was set back and had to begin a new incarnation. Absent if it is still in its first incarnation. */
+  readonly setBack?: string
+}
+
+/** The key of the current incarnation. It has no value while the store is in its first incarnation. */
+const incarnationKey = 'life'
+const savedShape = record<{ readonly incarnation: string; readonly why: string }>({ incarnation: hex(16), why: text })
+
+/**
+ * Resolves with the current incarnation once it is durable. A store that was set back begins a new incarnation, which
+ * `draw` generates. However, if `isTrusted` is set, an operator has vouched for the store, and the store continues in
+ * its first incarnation.
+ */
+export async function presentIncarnation(
+  self: NodeId,
+  store: LogStore,
+  genesis: Genesis,
+  recovered: Recovered,
+  draw: () => string,
+  isTrusted: boolean,
+): Promise<PresentIncarnation> {
+  const { setBack } = recovered
+  const saved = logValue(recovered, incarnationKey)
+  if (isTrusted && (setBack !== undefined || saved !== undefined)) {
+    await writeLogValue(store, incarnationKey, new Uint8Array(0))
+    return { genesis }
+  }
+  if (setBack !== undefined) {
+    const incarnation = draw()
+    await beginIncarnation(store, incarnation, setBack)
+    return { genesis: { ...genesis, node: self, incarnation }, setBack }
+  }
+  if (saved === undefined) return { genesis }
+  const { incarnation, why } = decode(savedShape, saved)
+  return { genesis: { ...genesis, incarnation }, setBack: why }
+}
+
+/** Saves a new incarnation. It takes effect the next time the store is opened. */
+export function beginIncarnation(store: LogStore, incarnation: string, setBack: string): Promise<void> {
+  return writeLogValue(store, incarnationKey, encode(savedShape, { incarnation, why: setBack }))
+}
+
+/** Returns a new incarnation: 32 hexadecimal digits that are unique to this opening of this store. */
+export function drawIncarnation(self: NodeId, incarnation: string, boot: number, nonce: number): string {
+  return hash('sha256', `${self} ${incarnation} ${boot} ${nonce}`).slice(0, 32)
+}

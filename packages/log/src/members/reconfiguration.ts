@@ -1,0 +1,355 @@
+/**
+ * Changes the members and the protocol while the log is running: a seal ends the current epoch and names the next
+ * configuration. The node that carries out a change may die at any time. For that reason, a change is expressed as the
+ * desired end result, and the request can be repeated at any node. The node that receives it completes the change, or
+ * does nothing if the change is already complete.
+ *
+ * Before a node becomes a voter, it catches up as a learner (`join`), so that it does not hold up the next epoch.
+ */
+import { bytesEqual, record, u53, unlessMalformed, type Bytes, type NodeId, decode, encode, hex } from '@synod/codec'
+import { pause } from '@synod/scheduler'
+import { withProtocol, type Change, type WantedProtocol } from './change.ts'
+import { configurationShape, votersMax, type Configuration, type Genesis, type Voter } from './configuration.ts'
+import { encodeEntriesQuestion } from '../epochs/decided-entries.ts'
+import { encodeEntry } from '../entries/entry-codec.ts'
+import { commonFormats, firstFormats, formatsShape, formatsText, isKnown, type Formats } from '../formats.ts'
+import { ForcedEnd, type ForcedEndOptions } from '../forced-end/forced-end.ts'
+import { answerMs, type LogExchange } from '../peers/log-exchange.ts'
+import type { LogletFactory } from '../loglet.ts'
+import { LogError } from '../ordered-log.ts'
+import type { Slot } from '../slot.ts'
+import { until } from '../waiting.ts'
+
+interface ReconfigurationOptions extends Omit<ForcedEndOptions, 'provide'> {
+  /** The formats that this build knows. */
+  readonly known: Formats
+  readonly isServing: () => boolean
+  /** The addresses in this node's config. */
+  readonly addresses?: ReadonlyMap<NodeId, string>
+  readonly loadLoglet: (protocol: string, protocolOptions: string) => Promise<LogletFactory>
+  /**
+   * Connects to a node that is about to be added. Only the given address is tried. This verifies the address, which the
+   * other members will use too. For this node itself, only the form of the address is checked.
+   */
+  readonly connect: (node: NodeId, address: string) => void
+  /** Connects to every member at its known addresses. */
+  readonly connectMembers: () => void
+  /** Undoes `connect` if the node has never answered, and is neither a member nor in the config. */
+  readonly disconnectStranger: (node: NodeId) => void
+}
+
+const pauseMs = 50
+/**
+ * A learner is promoted to voter once it is at most this many slots behind. It will have caught up before the next
+ * epoch elects a leader.
+ */
+const nearSlots = 64
+
+export class Reconfiguration {
+  readonly #options: ReconfigurationOptions
+  readonly #forcedEnd: ForcedEnd
+  /** The nodes that are being admitted, once for each request. */
+  readonly #admitting: NodeId[] = []
+
+  constructor(options: ReconfigurationOptions) {
+    this.#options = options
+    this.#forcedEnd = new ForcedEnd({ ...options, provide: (next, to) => this.#provide(next, to) })
+    // Answer only while this node is serving, because the answer allows the cluster to raise its formats, which cannot
+    // be undone. Until the node is serving, an operator may still need to roll it back to the previous build.
+    options.exchange.answer('formats', () => (options.isServing() ? encode(formatsShape, options.known) : undefined))
+  }
+
+  /**
+   * Resolves with the current configuration when the change is complete and a quorum is serving. Rejects with a
+   * LogError: `refused` if the change is impossible, `unavailable` if the signal was aborted or the change is not
+   * complete for another reason. After `unavailable`, the change may still happen, and can be requested again.
+   */
+  async apply(change: Change, signal?: AbortSignal): Promise<Configuration> {
+    if (change.kind === 'force') return this.#forcedEnd.apply(change, signal)
+    const { self, epochs } = this.#options
+    let admitted: Voter | undefined
+    for (;;) {
+      refuseAborted(signal)
+      if (this.#options.hasEnded()) throw notDone()
+      const { configuration } = epochs.running.record
+      if ((change.kind === 'add' || change.kind === 'replace') && !configuration.voters.some((voter) => isSame(voter, admitted))) {
+        this.#admitting.push(change.node)
+        try {
+          admitted = await this.#admit(change, signal)
+        } catch (error) {
+          // If the node is already a member, `connect` may have replaced its correct address with a wrong one. Restore
+          // the correct address.
+          this.#options.connectMembers()
+          throw error
+        } finally {
+          this.#admitting.splice(this.#admitting.indexOf(change.node), 1)
+          // A mistyped node would otherwise be dialled until a restart, and a transport may reserve its address for it.
+          if (!this.#admitting.includes(change.node)) this.#options.disconnectStranger(change.node)
+        }
+        // In the meantime, another node may have changed the configuration, and may even have made a later incarnation
+        // of the new member a voter. If so, start over with the current configuration.
+        if (epochs.running.record.configuration !== configuration) continue
+      }
+      const next = change.kind === 'raiseFormats' ? await this.#withCommonFormats(configuration) : wanted(configuration, change, admitted)
+      if (next === undefined) {
+        await this.#options.read(signal)
+        return epochs.running.record.configuration
+      }
+      if (configuration.voters.every(({ node }) => node !== self)) throw removed(self)
+      if (change.kind === 'remove') await this.#requireQuorum(next, change.node)
+      await this.#seal({ ...next, epoch: configuration.epoch + 1 }, change)
+    }
+  }
+
+  /**
+   * Asks every voter which formats it supports, and returns the configuration with the newest formats that they all
+   * support. Returns undefined if the epoch already uses those formats.
+   */
+  async #withCommonFormats(configuration: Configuration): Promise<Configuration | undefined> {
+    const { self, known, exchange } = this.#options
+    const { formats = firstFormats, voters } = configuration
+    const answers = await Promise.all(
+      voters.filter(({ node }) => node !== self).map(({ node }) => exchange.ask(node, 'formats', new Uint8Array(0), answerMs)),
+    )
+    const common = commonFormats([known, ...answers.map((answer) => decode(formatsShape, answer))])
+    return isKnown(common, formats) ? undefined : { ...configuration, formats: common }
+  }
+
+  /**
+   * Resolves as soon as a majority of the remaining voters is known to be serving. Otherwise, the next epoch could
+   * decide nothing, not even a change that adds the removed node again.
+   */
+  async #requireQuorum(next: Configuration, leaving: NodeId): Promise<void> {
+    // With external durability, a minority of the nodes can continue, and must be able to remove the others.
+    if ((await this.#load(next)).capabilities.durability === 'external') return
+    const { self, exchange } = this.#options
+    const { voters } = next
+    const silent = new Set(voters.map(({ node }) => node))
+    const answers = [...silent].map(async (node) => {
+      // Only a node that is serving answers this question, so a node that has lost its vote does not count.
+      if (node !== self) await exchange.ask(node, 'formats', new Uint8Array(0), answerMs)
+      silent.delete(node)
+      if (silent.size * 2 >= voters.length) throw notDone()
+    })
+    await Promise.any(answers).catch(() => {
+      throw new LogError(
+        'unavailable',
+        `without ${leaving}, the cluster would have no quorum: first start, replace or remove the members that are not serving (${[...silent].join(', ')})`,
+      )
+    })
+  }
+
+  async #seal(next: Configuration, change: Change): Promise<void> {
+    const { epochs, scheduler } = this.#options
+    const { loglet } = epochs.running
+    await this.#provide(next, change.kind === 'switch' ? change : undefined)
+    const leader = loglet.status().leader ?? this.#options.self
+    const firstLeader = next.voters.some(({ node }) => node === leader) ? leader : next.voters[0]!.node
+    const fate = await loglet.offer(encodeEntry({ kind: 'seal', next: { ...next, firstLeader } }))
+    // The offer may have been refused because there is no leader. Or it may have been abandoned, in which case the seal
+    // may still be decided. In both cases, the seal can be offered again, because only the first seal of an epoch
+    // counts.
+    await until(
+      scheduler,
+      () => epochs.chain.endOf(next.epoch - 1) !== undefined && epochs.running.record.configuration.epoch >= next.epoch,
+      fate === 'offered' ? answerMs : pauseMs,
+    )
+  }
+
+  /** Ensures that an epoch with this configuration can be opened. `to` is present if the protocol changes. */
+  async #provide(next: Configuration, to: WantedProtocol | undefined): Promise<void> {
+    // Every node halts at a seal that it cannot decode, and halts there again after each restart.
+    if (unlessMalformed(() => decode(configurationShape, encode(configurationShape, next))) === undefined)
+      throw new LogError('refused', 'a name, an address or the options of the new configuration are too long')
+    if (to === undefined) await provide(await this.#load(next), next)
+    else await this.#prepare(next, to)
+  }
+
+  #load({ protocol, protocolOptions }: Configuration): Promise<LogletFactory> {
+    const { self, loadLoglet } = this.#options
+    return loadLoglet(protocol, protocolOptions).catch((cause: unknown) => {
+      throw new LogError('refused', `${self} cannot load ${protocol}: ${(cause as Error).message}`, { cause })
+    })
+  }
+
+  /**
+   * Ensures that a majority of the members can load the new protocol's package, and that no member has reported a
+   * failure to load it. Also ensures that all external resources that the protocol needs exist.
+   */
+  async #prepare(next: Configuration, { acceptDurability }: WantedProtocol): Promise<void> {
+    const { self, exchange } = this.#options
+    const factory = await this.#load(next)
+    if (factory.capabilities.durability === 'external' && acceptDurability !== 'external')
+      throw new LogError(
+        'refused',
+        `${next.protocol} acknowledges an entry before a quorum of the nodes have it on disk: if that is acceptable, add --accept-durability external (over HTTP: "acceptDurability": "external")`,
+      )
+    const question = encode(configurationShape, next)
+    const others = next.voters.filter(({ node }) => node !== self)
+    const answers = await Promise.allSettled(others.map(({ node }) => exchange.ask(node, 'prepare', question, answerMs)))
+    let loaded = next.voters.length - others.length
+    for (const [at, answer] of answers.entries()) {
+      if (answer.status === 'fulfilled') loaded++
+      else if ((answer.reason as LogError).code === 'refused')
+        throw new LogError('refused', `${others[at]!.node} cannot load ${next.protocol}: ${(answer.reason as Error).message}`)
+    }
+    if (loaded * 2 <= next.voters.length)
+      throw new LogError(
+        'unavailable',
+        `a majority of the nodes must confirm that they can load ${next.protocol}, and too few have answered`,
+      )
+    await provide(factory, next)
+  }
+
+  /** Asks the node to catch up as a learner, and resolves when it has applied nearly every slot. */
+  async #admit(change: Extract<Change, { kind: 'add' | 'replace' }>, signal: AbortSignal | undefined): Promise<Voter> {
+    const { self, epochs, exchange, scheduler, connect, addresses, applied, hasEnded } = this.#options
+    const { node } = change
+    const former = epochs.running.record.configuration.voters.find((voter) => voter.node === node)
+    const place = change.kind === 'add' && { address: change.address, url: change.url }
+    if (change.kind === 'add') connect(node, change.address)
+    // The node to admit may be this node itself. Since this node is serving, it is already a voter, unless it has just
+    // been removed.
+    if (node === self) {
+      if (former === undefined) throw removed(self)
+      // This node cannot try its own address, and a wrong one would cut it off from the other members.
+      if (place && place.address !== former.address && place.address !== addresses?.get(self))
+        throw new LogError(
+          'refused',
+          `${place.address} is not the address of ${self} in its own config: correct the address, or send the request to another member, which can try it`,
+        )
+      return { ...former, ...place }
+    }
+    if (change.kind === 'replace' && former === undefined) throw new LogError('refused', `${node} is not a member: add it with its address`)
+    const question = encode(configurationShape, epochs.chain.first.configuration)
+    for (let said = `${node} has not answered yet`; ; await pause(scheduler, pauseMs * 2)) {
+      if (signal?.aborted === true || hasEnded()) throw new LogError('unavailable', said)
+      if (epochs.split?.members.includes(node) === true) {
+        said = `${node} has accepted different events since an epoch was ended by force: stop it, give it an empty database, and start it`
+        continue
+      }
+      try {
+        const [joined] = await Promise.all([
+          exchange.ask(node, 'join', question, answerMs),
+          // A new member that cannot load the protocol would make the quorum larger without ever voting.
+          former === undefined && exchange.ask(node, 'prepare', encode(configurationShape, epochs.running.record.configuration), answerMs),
+        ])
+        const learner = decode(joinedShape, joined)
+        const { formats = firstFormats } = epochs.running.record.configuration
+        if (!isKnown(formats, learner.formats))
+          throw new LogError(
+            'refused',
+            `it runs an older version of Synod, which only knows the formats ${formatsText(learner.formats)}. The cluster uses ${formatsText(formats)}: upgrade ${node} first`,
+          )
+        const behind = applied() - learner.applied
+        if (behind > nearSlots) {
+          said = `${node} is ${behind} slots behind`
+          continue
+        }
+        // If the log is short, a node is near enough even before it has restarted, and it may never come back. Only a
+        // node that has opened its log answers a question for entries.
+        const { branch } = epochs.chain.first
+        if (learner.applied === 0) await exchange.ask(node, 'entries', encodeEntriesQuestion({ epoch: 1, branch }, 1), answerMs)
+        return { ...former, ...place, node, incarnation: learner.incarnation }
+      } catch (error) {
+        if (error instanceof LogError && error.code === 'refused') throw new LogError('refused', `${node} says: ${error.message}`)
+        if (!(error instanceof LogError && error.code === 'unavailable')) throw error
+        said = `${node} does not answer: is it running with an empty store and the id of this cluster, and is its address right?`
+      }
+    }
+  }
+}
+
+/**
+ * Has the loglet factory prepare the next epoch. This must succeed before the seal is offered: if the current epoch
+ * ended and no node could open the next one, the log would be stuck.
+ */
+async function provide(factory: LogletFactory, next: Configuration): Promise<void> {
+  try {
+    await factory.prepare?.(next)
+  } catch (cause) {
+    throw new LogError('refused', `${next.protocol} cannot begin epoch ${next.epoch}: ${(cause as Error).message}`, { cause })
+  }
+}
+
+function isSame(one: Voter, other: Voter | undefined): boolean {
+  return one.node === other?.node && one.incarnation === other.incarnation && one.address === other.address && one.url === other.url
+}
+
+/**
+ * Returns the configuration with the change applied, but with the epoch number unchanged. Returns undefined if there is
+ * nothing to change.
+ */
+function wanted(
+  current: Configuration,
+  change: Exclude<Change, { kind: 'force' | 'raiseFormats' }>,
+  admitted: Voter | undefined,
+): Configuration | undefined {
+  const { voters } = current
+  if (change.kind === 'switch') {
+    const next = withProtocol(current, change)
+    return next.protocol === current.protocol && next.protocolOptions === current.protocolOptions ? undefined : next
+  }
+  if (change.kind === 'remove') {
+    const left = voters.filter(({ node }) => node !== change.node)
+    if (left.length === 0) throw new LogError('refused', `${change.node} is the only member, so it cannot be removed`)
+    return left.length === voters.length ? undefined : { ...current, voters: left }
+  }
+  const voter = admitted!
+  if (voters.some((there) => isSame(there, voter))) return undefined
+  const now = [...voters.filter(({ node }) => node !== voter.node), voter].toSorted((a, b) => (a.node < b.node ? -1 : 1))
+  if (now.length > votersMax) throw new LogError('refused', `a cluster has at most ${votersMax} members: remove one first`)
+  return { ...current, voters: now }
+}
+
+function refuseAborted(signal: AbortSignal | undefined): void {
+  if (signal?.aborted === true) throw notDone()
+}
+
+function removed(self: NodeId): LogError {
+  return new LogError('unavailable', `${self} was removed: send the request to a member`)
+}
+
+function notDone(): LogError {
+  return new LogError('unavailable', 'the change is not complete yet, and may still happen: request it again')
+}
+
+interface Joined {
+  readonly incarnation: string
+  readonly applied: Slot
+  /** The formats that the node knows. */
+  readonly formats: Formats
+}
+
+const joinedShape = record<Joined>({ incarnation: hex(16), applied: u53, formats: formatsShape })
+
+/** Encodes the answer to a `join` request. */
+export function encodeJoined(joined: Joined): Bytes {
+  return encode(joinedShape, joined)
+}
+
+/**
+ * Answers requests for this node to join a cluster. If the request is for a cluster other than the one that this node
+ * belongs to, it is refused.
+ */
+export function answerJoin(exchange: LogExchange, { incarnation, configuration }: Genesis, formats: Formats, applied: () => Slot): void {
+  const founding = encode(configurationShape, configuration)
+  exchange.answer('join', (_, question) => {
+    if (!bytesEqual(question, founding)) throw new LogError('refused', 'its store is not empty, and belongs to another cluster')
+    return encodeJoined({ incarnation, applied: applied(), formats })
+  })
+}
+
+/**
+ * Answers requests to confirm that this node can load the protocol of a configuration. If the node cannot load it, the
+ * request is refused. A node without a store passes its id as `empty`, and then confirms only if it is not a member
+ * yet. As a member it would have no vote, so it must not count towards the majority that confirms a switch.
+ */
+export function answerPrepare(exchange: LogExchange, loadLoglet: ReconfigurationOptions['loadLoglet'], empty?: NodeId): void {
+  exchange.answer('prepare', async (_, body) => {
+    const { protocol, protocolOptions, voters } = decode(configurationShape, body)
+    if (voters.some(({ node }) => node === empty)) return undefined
+    await loadLoglet(protocol, protocolOptions)
+    return new Uint8Array(0)
+  })
+}

@@ -1,0 +1,62 @@
+import type { NodeId } from '@synod/codec'
+import type { Scheduler } from '@synod/scheduler'
+import type { Change } from './change.ts'
+import type { Configuration } from './configuration.ts'
+import type { Epochs } from '../epochs/epochs.ts'
+import type { LogExchange } from '../peers/log-exchange.ts'
+import { repeat, within } from '../waiting.ts'
+
+interface VoteReturnOptions {
+  readonly self: NodeId
+  readonly incarnation: string
+  /** Whether the store of this node was set back. If so, the node asks the other members to give its vote back. */
+  readonly wasSetBack: boolean
+  readonly epochs: Epochs
+  readonly exchange: LogExchange
+  readonly scheduler: Scheduler
+  readonly isServing: () => boolean
+  readonly reconfigure: (change: Change, signal: AbortSignal) => Promise<Configuration>
+}
+
+const askPauseMs = 1000
+/**
+ * The time limit for a member to restore another node's vote. After this time, the member abandons the attempt, and the
+ * node may ask again.
+ */
+const replaceMs = 5000
+
+/**
+ * Gives nodes their vote back after their store was set back. Such a node has begun a new incarnation, which has
+ * promised nothing and has no vote. The node learns what was decided, and then asks a serving member to replace its old
+ * incarnation with the new one. The replacement happens through a seal, which a quorum of the other nodes decides. In
+ * the next epoch, no node relies on the old incarnation's lost promises.
+ *
+ * Returns a function that stops this node from asking to get its own vote back.
+ */
+export function returnVotes(options: VoteReturnOptions): () => void {
+  const { self, incarnation, epochs, exchange, scheduler } = options
+  /** The nodes whose votes this node is currently restoring. */
+  const returning = new Set<NodeId>()
+  exchange.answer('vote', async (from) => {
+    if (!options.isServing() || returning.has(from)) return undefined
+    returning.add(from)
+    try {
+      await within(scheduler, replaceMs, (signal) => options.reconfigure({ kind: 'replace', node: from }, signal))
+      return new Uint8Array(0)
+    } finally {
+      returning.delete(from)
+    }
+  })
+  if (!options.wasSetBack) return () => {}
+  let turn = 0
+  // Asks one member after another until this node has its vote back, because any one member may be down or not serving.
+  return repeat(scheduler, askPauseMs, async () => {
+    const { voters } = epochs.running.record.configuration
+    const own = voters.find(({ node }) => node === self)
+    if (own?.incarnation === incarnation) return undefined
+    const others = voters.filter(({ node }) => node !== self)
+    const peer = others[turn++ % others.length]
+    if (own !== undefined && peer !== undefined) await exchange.ask(peer.node, 'vote', new Uint8Array(0), replaceMs).catch(() => undefined)
+    return askPauseMs
+  })
+}

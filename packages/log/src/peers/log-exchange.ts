@@ -1,0 +1,147 @@
+/**
+ * Questions and answers between nodes about the log as a whole. Answers contain no promises or votes, so a node may ask
+ * questions regardless of its incarnation, even after its store was wiped. Frames can be lost, so every question has a
+ * timeout, after which the asker may ask again. An answer that this build cannot read counts as lost.
+ *
+ *   question = id u53 · topic u8 · body
+ *   answer   = id u53 · 1 u8 · body, or id u53 · 0 u8 · reason of the refusal string
+ */
+import { ByteReader, type Bytes, ByteWriter, type NodeId } from '@synod/codec'
+import type { Scheduler } from '@synod/scheduler'
+import { LogError } from '../ordered-log.ts'
+import type { PeerNetwork } from './peer-network.ts'
+
+/** The topics that a question can have, each with the number that identifies it on the wire. */
+const topics = {
+  entries: 1,
+  snapshot: 2,
+  join: 3,
+  prepare: 4,
+  voterState: 5,
+  seal: 6,
+  vote: 7,
+  history: 8,
+  held: 9,
+  kept: 10,
+  formats: 11,
+  found: 12,
+  machine: 13,
+} as const
+export type Topic = keyof typeof topics
+
+/** Answers a peer's question. If it returns undefined, no answer is sent, and the peer asks again. */
+type Answerer = (from: NodeId, body: Bytes) => Promise<Bytes | undefined> | Bytes | undefined
+
+interface Question {
+  readonly resolve: (body: Bytes) => void
+  readonly reject: (error: Error) => void
+}
+
+/** How long to wait for the answer to a question that takes the peer little work, in milliseconds. */
+export const answerMs = 1000
+
+const questionChannel = 1
+const answerChannel = 2
+const hintChannel = 3
+/**
+ * The maximum number of questions that are answered at the same time. Further questions are dropped, and the askers
+ * have to ask again.
+ */
+const answeringMax = 16
+const whyBytesMax = 4096
+
+export class LogExchange {
+  readonly #network: PeerNetwork
+  readonly #scheduler: Scheduler
+  readonly #answerers = new Map<number, Answerer>()
+  readonly #questions = new Map<number, Question>()
+  /** The id of the last question. */
+  #asked: number
+  #answering = 0
+  #closed = false
+  /** Called for each one-way message that a peer has sent by calling `hint`. */
+  onHint: (from: NodeId, body: Bytes) => void = () => {}
+
+  /**
+   * Question ids start at a number derived from this process's nonce. That way, a late answer that was meant for an
+   * earlier process of this node does not match any question.
+   */
+  constructor(network: PeerNetwork, scheduler: Scheduler, nonce: number) {
+    this.#network = network
+    this.#scheduler = scheduler
+    this.#asked = (nonce % 2 ** 31) * 2 ** 22
+    network.on(questionChannel, (from, body) => this.#onQuestion(from, body))
+    network.on(answerChannel, (_, body) => this.#onAnswer(body))
+    network.on(hintChannel, (from, body) => this.onHint(from, body))
+  }
+
+  answer(topic: Topic, answerer: Answerer): void {
+    this.#answerers.set(topics[topic], answerer)
+  }
+
+  /**
+   * Sends a question to a peer, and resolves with the answer. Rejects with a LogError: `unavailable` if no answer comes
+   * within `forMs`, or `refused` with the reason that the other node gives.
+   */
+  ask(peer: NodeId, topic: Topic, body: Bytes, forMs: number): Promise<Bytes> {
+    if (this.#closed) return Promise.reject(LogError.closed())
+    const id = ++this.#asked
+    return new Promise<Bytes>((resolve, reject) => {
+      const late = (): void => {
+        this.#questions.delete(id)
+        reject(new LogError('unavailable', `${peer} did not answer within ${forMs} ms`))
+      }
+      const cancel = this.#scheduler.at(this.#scheduler.now() + forMs, late)
+      const ended = <T>(settle: (value: T) => void) => {
+        return (value: T): void => {
+          cancel()
+          this.#questions.delete(id)
+          settle(value)
+        }
+      }
+      this.#questions.set(id, { resolve: ended(resolve), reject: ended(reject) })
+      this.#network.send(peer, questionChannel, new ByteWriter(body.length + 16).u53(id).u8(topics[topic]).raw(body).finish())
+    })
+  }
+
+  /** Sends a message that expects no answer. */
+  hint(peer: NodeId, body: Bytes): void {
+    this.#network.send(peer, hintChannel, body)
+  }
+
+  close(): void {
+    this.#closed = true
+    for (const { reject } of this.#questions.values()) reject(LogError.closed())
+  }
+
+  #onQuestion(from: NodeId, bytes: Bytes): void {
+    const reader = new ByteReader(bytes)
+    const [id, topic] = [reader.u53(), reader.u8()]
+    const answerer = this.#answerers.get(topic)
+    if (answerer === undefined || this.#answering >= answeringMax || this.#closed) return
+    this.#answering++
+    const body = reader.raw(reader.remaining)
+    void this.#answer(from, id, async () => answerer(from, body)).finally(() => this.#answering--)
+  }
+
+  async #answer(to: NodeId, id: number, make: () => Promise<Bytes | undefined>): Promise<void> {
+    const answer = new ByteWriter().u53(id)
+    try {
+      const body = await make()
+      if (body === undefined) return
+      answer.u8(1).raw(body)
+    } catch (error) {
+      const why = error instanceof Error ? error.message : String(error)
+      answer.u8(0).string(why.slice(0, whyBytesMax / 4).toWellFormed())
+    }
+    if (!this.#closed) this.#network.send(to, answerChannel, answer.finish())
+  }
+
+  #onAnswer(bytes: Bytes): void {
+    const reader = new ByteReader(bytes)
+    const question = this.#questions.get(reader.u53())
+    if (question === undefined) return
+    if (reader.u8() === 1) question.resolve(reader.raw(reader.remaining))
+    else question.reject(new LogError('refused', reader.string(whyBytesMax)))
+  }
+}

@@ -1,0 +1,62 @@
+import { bytesToHex } from '@synod/codec'
+import { clusterIdentity, type Genesis } from '../members/configuration.ts'
+import { answerMs } from '../peers/log-exchange.ts'
+import type { LogPeers } from '../peers/log-peers.ts'
+import type { LogStore, Recovered } from '../log-store.ts'
+import { installingKey } from '../store/log-values.ts'
+import { installSnapshot, isInstalling } from './install-snapshot.ts'
+import { SnapshotError } from './snapshot-error.ts'
+import type { CompleteOptions } from '../virtual-log-options.ts'
+
+/** How long to wait for a page, which may be several megabytes long. Other answers are small. */
+const pageMs = 5_000
+/**
+ * A node stops asking for a snapshot after this many failed requests, because its peers may be unable to create one.
+ * The limit applies only if the node can catch up from the log instead.
+ */
+const optionalFailuresMax = 5
+
+/**
+ * Installs a snapshot in two cases: the store is empty and the node has no vote, or an earlier installation was
+ * interrupted. Runs before the machine and the log are opened. Resolves with the new content of the store.
+ */
+export async function fetchSnapshot<O>(
+  { store, machine, scheduler, signal, onInstall }: CompleteOptions<O>,
+  { configuration, incarnation }: Genesis,
+  recovered: Recovered,
+  { network, exchange }: LogPeers,
+): Promise<Recovered> {
+  const isBegun = isInstalling(recovered)
+  const isNew = recovered.epochs.length === 0 && !configuration.voters.some((voter) => voter.incarnation === incarnation)
+  if (machine.snapshots === undefined || !(isBegun || isNew)) return recovered
+  let turn = 0
+  try {
+    return await installSnapshot({
+      cluster: bytesToHex(clusterIdentity(configuration)),
+      store,
+      recovered,
+      machine: machine.snapshots,
+      scheduler,
+      // The node keeps asking the same peer as long as that peer answers, because another peer would have a different
+      // snapshot with different pages.
+      ask: (request, kind) => {
+        const peer = network.peers[turn % network.peers.length]
+        if (peer === undefined) return Promise.reject(new SnapshotError('unavailable', 'this node knows of no peers'))
+        return exchange.ask(peer, 'snapshot', request, kind === 'latest' ? answerMs : pageMs)
+      },
+      onRefused: () => turn++,
+      ...(!isBegun && { failuresMax: optionalFailuresMax }),
+      ...(signal !== undefined && { signal }),
+      ...(onInstall !== undefined && { onProgress: onInstall }),
+    })
+  } catch (error) {
+    // If nothing has been installed yet, the node can still catch up from the log instead.
+    if (error instanceof SnapshotError && error.code === 'unavailable' && !isBegun && !(await hasBegun(store))) return recovered
+    throw error
+  }
+}
+
+async function hasBegun(store: LogStore): Promise<boolean> {
+  const meta = await store.meta(0)
+  return (meta.get(installingKey)?.length ?? 0) > 0
+}

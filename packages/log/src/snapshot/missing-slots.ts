@@ -1,0 +1,46 @@
+import { type NodeId, unlessMalformed } from '@synod/codec'
+import type { Scheduler } from '@synod/scheduler'
+import { decodeEntriesAnswer, encodeEntriesQuestion } from '../epochs/decided-entries.ts'
+import type { EpochChain } from '../epochs/epoch-chain.ts'
+import type { LogExchange } from '../peers/log-exchange.ts'
+import type { Slot } from '../slot.ts'
+import { repeat } from '../waiting.ts'
+
+interface MissingSlotsOptions {
+  readonly scheduler: Scheduler
+  readonly exchange: Pick<LogExchange, 'ask'>
+  readonly peers: () => readonly NodeId[]
+  readonly chain: () => EpochChain
+  /** The last slot that is applied here, and the last one that is known to be decided. */
+  readonly progress: () => { readonly applied: Slot; readonly decided: Slot }
+  readonly onMissing: () => void
+}
+
+const checkMs = 3_000
+const answerMs = 1_000
+
+/**
+ * Checks whether the peers have reclaimed slots that this node still needs. Calls `onMissing` if no peer can send the
+ * entries of those slots any more. The consensus protocol does not notice this situation, and would keep asking for the
+ * slots forever. Returns a function that stops the checks.
+ */
+export function watchMissingSlots({ scheduler, exchange, peers, chain, progress, onMissing }: MissingSlotsOptions): () => void {
+  let last: Slot = -1
+  return repeat(scheduler, checkMs, async () => {
+    const { applied, decided } = progress()
+    const isStuck = applied === last && decided > applied
+    last = applied
+    if (!isStuck) return checkMs
+    const { epoch, index } = chain().place(applied + 1)
+    const { branch } = chain().of(epoch)!
+    const answers = await Promise.all(
+      peers().map(async (peer) => {
+        const answer = await exchange.ask(peer, 'entries', encodeEntriesQuestion({ epoch, branch }, index), answerMs).catch(() => undefined)
+        return answer && unlessMalformed(() => decodeEntriesAnswer(answer, index))
+      }),
+    )
+    const isAvailable = answers.some((answer) => answer !== undefined && typeof answer !== 'string' && answer.length > 0)
+    if (answers.includes('reclaimed') && !isAvailable && progress().applied === applied) onMissing()
+    return checkMs
+  })
+}

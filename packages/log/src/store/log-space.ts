@@ -1,0 +1,39 @@
+import type { EpochChain } from '../epochs/epoch-chain.ts'
+import type { KeptSlot, LogStore, Piece } from '../log-store.ts'
+import type { LogSpace } from '../ordered-log.ts'
+import type { Slot } from '../slot.ts'
+
+/**
+ * Presents the pieces of all epochs as ranges of slots. The slot at which the log last saved its state is never
+ * reclaimed, because it may be the last applied slot, whose header the protocol needs at the next start. Nothing is
+ * reclaimed while `isHeld` returns true, which means that a peer is fetching a snapshot.
+ */
+export function logSpace(store: LogStore, chain: () => EpochChain, saved: () => Slot, isHeld: () => boolean): LogSpace {
+  const reclaimableThrough = (): Slot => Math.max(0, saved() - 1)
+  return {
+    reclaimableThrough,
+    pieces: (through) => {
+      if (isHeld()) return []
+      const found: Piece[] = []
+      for (const { epoch, base, to } of chain().ranges(1, through))
+        // A store never reclaims the last decided slot of an epoch. In an epoch that has ended, this is the seal.
+        for (const piece of store.pieces(epoch, base + to === chain().endOf(epoch) ? to - 1 : to))
+          found.push({ ...piece, from: base + piece.from, to: base + piece.to })
+      return found
+    },
+    reclaim: (piece, keep) => {
+      const through = reclaimableThrough()
+      if (piece.to > through)
+        return Promise.reject(
+          new RangeError(`slots up to ${piece.to} cannot be reclaimed: the next start needs the slots after ${through}`),
+        )
+      const { epoch, index } = chain().place(piece.from)
+      const base = piece.from - index
+      return store.reclaim(epoch, { ...piece, from: index, to: piece.to - base }, toIndexes(keep, base))
+    },
+  }
+}
+
+async function* toIndexes(keep: AsyncIterable<readonly KeptSlot[]>, base: Slot): AsyncIterable<readonly KeptSlot[]> {
+  for await (const batch of keep) yield base === 0 ? batch : batch.map(({ index, parts }) => ({ index: index - base, parts }))
+}

@@ -1,0 +1,29 @@
+/**
+ * The small values that the log keeps about itself in its store. They are stored like the values of an epoch, under
+ * epoch 0.
+ */
+import type { Bytes } from '@synod/codec'
+import type { LogStore, Recovered } from '../log-store.ts'
+
+/** The chain of epochs (epoch-chain.ts). */
+export const chainKey = 'chain'
+/** The saved state of the log (log-state.ts). */
+export const stateKey = 'log'
+/** This key has a value while a snapshot is being installed. */
+export const installingKey = 'installing'
+
+/** Returns the value that a key had when the store was opened, or undefined if it had none or an empty one. */
+export function logValue({ epochs }: Recovered, key: string): Bytes | undefined {
+  const value = epochs.find(({ epoch }) => epoch === 0)?.meta.get(key)
+  return value === undefined || value.length === 0 ? undefined : value
+}
+
+/** Saves a value, and resolves when it is durable. A store cannot delete values, so an empty value means "not set". */
+export function writeLogValue(store: Pick<LogStore, 'write'>, key: string, value: Bytes): Promise<void> {
+  return store.write([{ op: 'meta', epoch: 0, key, value }])
+}
+
+/** Makes the node install a snapshot, or continue an installation, the next time it starts. */
+export function installAtNextStart(store: Pick<LogStore, 'write'>): Promise<void> {
+  return writeLogValue(store, installingKey, Uint8Array.of(1))
+}
