@@ -2,30 +2,30 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { Argument, Command, CommanderError, Option } from 'commander'
 import { exitCodes } from '../exit-codes.ts'
-import type { InitOptions } from './init.ts'
-import { addBackups } from './backup-commands.ts'
+import type { InitOptions } from './cluster/init.ts'
+import { addBackups } from './backup/backup-commands.ts'
 import type { RunNodeOptions } from '../node/run-node.ts'
 import type { StartCommandOptions } from '../supervisor/start.ts'
-import type { AppendEventOptions } from './append-event.ts'
-import type { AppendLinesOptions } from './append-lines.ts'
-import { addAccess } from './access-commands.ts'
-import type { AuditOptions } from './audit.ts'
-import { addCertificates } from './certificate-commands.ts'
-import { addChanges, addLimits } from './change-commands.ts'
+import type { AppendEventOptions } from './append/append-event.ts'
+import type { AppendLinesOptions } from './append/append-lines.ts'
+import { addAccess } from './access/access-commands.ts'
+import type { AuditOptions } from './cluster/audit.ts'
+import { addCertificates } from './access/certificate-commands.ts'
+import { addChanges, addLimits } from './cluster/change-commands.ts'
 import { UsageError } from './command-errors.ts'
 import { clusterOptions, configOption, countMax, examples, exit, isOrAre, timeoutOption, tokenFile, usageGuarded } from './command-parts.ts'
-import type { CompareOptions } from './compare.ts'
-import { completionScript, shells, type Shell } from './completion-script.ts'
-import { filterOptions } from './filter-options.ts'
-import { addGroups } from './group-commands.ts'
+import type { CompareOptions } from './cluster/compare.ts'
+import { completionScript, shells, type Shell } from './terminal/completion-script.ts'
+import { filterOptions } from './read/filter-options.ts'
+import { addGroups } from './groups/group-commands.ts'
 import { collected, expected, integer, nodeUrl, place, seconds, wordOption } from './option-values.ts'
-import type { ReadCommandOptions } from './read.ts'
+import type { ReadCommandOptions } from './read/read.ts'
 import type { ClusterOptions } from './run-command.ts'
-import type { StatusCommandOptions } from './status.ts'
-import { addStreams } from './stream-commands.ts'
-import { addSubjects } from './subject-commands.ts'
+import type { StatusCommandOptions } from './cluster/status.ts'
+import { addStreams } from './streams/stream-commands.ts'
+import { addSubjects } from './streams/subject-commands.ts'
 import { version } from '../version.ts'
-import type { SubscribeCommandOptions } from './subscribe.ts'
+import type { SubscribeCommandOptions } from './read/subscribe.ts'
 
 /** Runs the command line and sets the exit code. */
 export async function runProgram(): Promise<void> {
@@ -134,7 +134,7 @@ function addAppendWrites(program: Command): void {
     .action(
       usageGuarded(async (file: string, options: ClusterOptions) => {
         if (file === '-' && process.stdin.isTTY) throw new UsageError('nothing to append: name a file, or pipe in a document')
-        const { appendWrites } = await import('./append-writes.ts')
+        const { appendWrites } = await import('./append/append-writes.ts')
         return appendWrites(file, options)
       }),
     )
@@ -156,7 +156,7 @@ async function append(
   if (stream !== undefined) {
     if (type === undefined) throw new UsageError('an event needs a type: synod append <stream> <type> [data]')
     if (ofLines.length > 0) throw new UsageError(`${ofLines.join(', ')} ${isOrAre(ofLines)} only for JSON lines: leave out the stream`)
-    const { appendEvent } = await import('./append-event.ts')
+    const { appendEvent } = await import('./append/append-event.ts')
     return appendEvent(stream, type, data, options)
   }
   if (ofEvent.length > 0)
@@ -164,7 +164,7 @@ async function append(
   if (options.fromFile === undefined && process.stdin.isTTY) {
     throw new UsageError('nothing to append: name a stream and a type, use --from-file, or pipe in JSON lines (see synod append --help)')
   }
-  const { appendLines } = await import('./append-lines.ts')
+  const { appendLines } = await import('./append/append-lines.ts')
   return appendLines({ ...options, skip: options.skip ?? 0, inFlight: options.inFlight ?? 256 })
 }
 
@@ -188,7 +188,7 @@ function addRead(program: Command): void {
     )
     .action(
       usageGuarded(async (stream: string | undefined, options: ReadCommandOptions) => {
-        const { read } = await import('./read.ts')
+        const { read } = await import('./read/read.ts')
         return read(stream, options)
       }),
     )
@@ -216,7 +216,7 @@ function addSubscribe(program: Command): void {
     )
     .action(
       usageGuarded(async (stream: string | undefined, options: SubscribeCommandOptions) => {
-        const { subscribe } = await import('./subscribe.ts')
+        const { subscribe } = await import('./read/subscribe.ts')
         return subscribe(stream, options)
       }),
     )
@@ -229,7 +229,7 @@ function addStatus(program: Command): void {
     .option('--interval <seconds>', 'seconds between updates (default: 1 at a terminal)', seconds)
     .addHelpText('after', examples('synod status', 'synod status --once --json', 'synod status --nodes http://10.0.0.1:2113'))
     .action(async (options: StatusCommandOptions) => {
-      const { status } = await import('./status.ts')
+      const { status } = await import('./cluster/status.ts')
       return exit(await status(options))
     })
 }
@@ -239,7 +239,7 @@ function addDoctor(program: Command): void {
     .description('Says what is wrong with a cluster, what that means, and which commands fix it')
     .addHelpText('after', examples('synod doctor', 'synod doctor --nodes http://10.0.0.1:2113', 'synod doctor --json'))
     .action(async (options: ClusterOptions) => {
-      const { doctor } = await import('./doctor.ts')
+      const { doctor } = await import('./cluster/doctor.ts')
       return exit(await doctor(options))
     })
 }
@@ -250,7 +250,11 @@ function addAudit(program: Command): void {
     .argument('[stream]', 'name of a stream (default: everything except for appends)')
     .option('--limit <count>', 'maximum number of changes to print', integer(1, countMax), 20)
     .addHelpText('after', examples('synod audit', 'synod audit order-7', 'synod audit --limit 1000 --json'))
-    .action(usageGuarded(async (stream: string | undefined, options: AuditOptions) => (await import('./audit.ts')).audit(stream, options)))
+    .action(
+      usageGuarded(async (stream: string | undefined, options: AuditOptions) =>
+        (await import('./cluster/audit.ts')).audit(stream, options),
+      ),
+    )
 }
 
 function addStart(program: Command): void {
@@ -300,7 +304,7 @@ function addCompare(program: Command): void {
     .addHelpText('after', examples('synod compare http://10.0.0.1:2113 http://10.0.0.2:2113'))
     .action(
       usageGuarded(async (one: string, other: string, options: CompareOptions) =>
-        (await import('./compare.ts')).compare(one, other, options),
+        (await import('./cluster/compare.ts')).compare(one, other, options),
       ),
     )
 }
@@ -334,7 +338,7 @@ function addInit(program: Command): void {
     .option('--new', 'create the ids of a new cluster and write them into the file; use it on one node only')
     .addHelpText('after', examples('synod init --config n1.json', 'synod init --new --config n1.json'))
     .action(async (options: InitOptions) => {
-      const { init } = await import('./init.ts')
+      const { init } = await import('./cluster/init.ts')
       process.exitCode = await init(options)
     })
 }

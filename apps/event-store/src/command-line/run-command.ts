@@ -10,9 +10,9 @@ import { stopSignals } from '../stop-signals.ts'
 import { CommandError, InputError, InterruptedError, OutputClosedError } from './command-errors.ts'
 import { Credentials, type Ask, type CredentialOptions } from './credentials.ts'
 import { describeError, exitCodeOf } from './describe-error.ts'
-import type { TextEventType } from './event-lines.ts'
-import { toJsonText } from './json-text.ts'
-import { Output } from './output.ts'
+import type { TextEventType } from './terminal/event-lines.ts'
+import { toJsonText } from './terminal/json-text.ts'
+import { Output } from './terminal/output.ts'
 
 export interface ClusterOptions extends CredentialOptions {
   readonly nodes: readonly string[]

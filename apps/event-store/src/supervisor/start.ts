@@ -3,7 +3,7 @@
  * `ready …` on standard output.
  */
 import { dataFolder } from '@synod/local-servers'
-import { packageName } from '../command-line/package-name.ts'
+import { packageName } from '../command-line/cluster/package-name.ts'
 import { word } from '../doctor/site.ts'
 import { exitCodes } from '../exit-codes.ts'
 import { stopSignals } from '../stop-signals.ts'

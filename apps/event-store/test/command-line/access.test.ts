@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
-import { grant, revoke } from '../../src/command-line/access.ts'
+import { grant, revoke } from '../../src/command-line/access/access.ts'
 import { openSoloNode, type SoloNode } from '../connection/solo-node.ts'
 import { jsonLines, main, SynodProcess, type SynodResult } from './run-synod.ts'
 

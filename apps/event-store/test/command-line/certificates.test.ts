@@ -2,7 +2,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { createAuthority, issueToNodes } from '../../src/command-line/certificates.ts'
+import { createAuthority, issueToNodes } from '../../src/command-line/access/certificates.ts'
 
 let folder: string
 let printed: string

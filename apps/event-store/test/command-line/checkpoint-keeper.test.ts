@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest'
-import { CheckpointKeeper } from '../../src/command-line/checkpoint-file.ts'
+import { CheckpointKeeper } from '../../src/command-line/read/checkpoint-file.ts'
 
 afterEach(() => vi.useRealTimers())
 

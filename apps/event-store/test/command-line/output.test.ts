@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, test } from 'vitest'
-import { Output } from '../../src/command-line/output.ts'
+import { Output } from '../../src/command-line/terminal/output.ts'
 
 test('lines that come one at a time wait for a reader that has stopped reading', async () => {
   const stream = new PassThrough()

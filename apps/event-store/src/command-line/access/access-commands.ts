@@ -1,0 +1,61 @@
+import type { Command } from 'commander'
+import type { AccessOptions, GrantOptions, RevokeOptions } from './access.ts'
+import { examples } from '../command-parts.ts'
+import { collected } from '../option-values.ts'
+
+/** Loads the code of these commands only when one of them is used, so that all other commands start faster. */
+const load = () => import('./access.ts')
+
+export function addAccess(program: Command): void {
+  const access = program
+    .command('access')
+    .description('Manages the access file, which says who may do what, and issues tokens (docs/security.md)')
+    .addHelpText('after', examples('synod access grant admin --all --config n1.json', 'synod access list --config n1.json'))
+  const config = ['--config <file>', 'node config whose "access" key names the access file (default: access.json next to it)'] as const
+  const ofStreams = (action: string) => `${action} streams whose names begin with this; '' means all. May be given several times`
+  access
+    .command('grant')
+    .description('Adds rights to a name, which keeps those it already has. Prints a token if the name is new')
+    .argument('<name>', 'name of a service or a person, which is stored with all events that it appends')
+    .requiredOption(...config)
+    .option('--read <prefix>', ofStreams('read'), collected)
+    .option('--append <prefix>', ofStreams('append to'), collected)
+    .option('--manage <prefix>', ofStreams('delete, and set the metadata of,'), collected)
+    .option('--groups <prefix>', 'use and create consumer groups whose names begin with this. May be given several times', collected)
+    .option('--monitor', 'read metrics and checkups')
+    .option('--operate', 'change and back up the cluster')
+    .option('--all', 'all of these rights, on everything')
+    .addHelpText(
+      'after',
+      examples(
+        'synod access grant admin --all --config n1.json',
+        'synod access grant orders --read order- --append order- --groups order- --config n1.json > orders.token',
+      ),
+    )
+    .action(async (name: string, options: GrantOptions) => void (process.exitCode = await (await load()).grant(name, options)))
+  access
+    .command('token')
+    .description('Prints another token for a name. Its other tokens stay valid, so that you can replace them without an interruption')
+    .argument('<name>')
+    .requiredOption(...config)
+    .addHelpText('after', examples('synod access token orders --config n1.json > orders.token'))
+    .action(async (name: string, options: AccessOptions) => void (process.exitCode = await (await load()).issueToken(name, options)))
+  access
+    .command('revoke')
+    .description('Removes a name with all of its rights and tokens, or only its old tokens')
+    .argument('<name>')
+    .requiredOption(...config)
+    .option('--old-tokens', 'remove all tokens except for the newest, and keep the rights')
+    .addHelpText(
+      'after',
+      examples('synod access revoke orders --old-tokens --config n1.json', 'synod access revoke orders --config n1.json'),
+    )
+    .action(async (name: string, options: RevokeOptions) => void (process.exitCode = await (await load()).revoke(name, options)))
+  access
+    .command('list')
+    .description('Lists the names with their rights and the number of their tokens')
+    .requiredOption(...config)
+    .option('--json', 'print JSON lines for programs')
+    .addHelpText('after', examples('synod access list --config n1.json'))
+    .action(async (options: AccessOptions) => void (process.exitCode = await (await load()).list(options)))
+}

@@ -1,0 +1,96 @@
+import { readFileSync } from 'node:fs'
+import { dirname, resolve } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { lockFolder, ServerError } from '@synod/local-servers'
+import { writeWhole } from '@synod/durable-files'
+import type { z } from 'zod'
+import { ConfigError } from '../../config/config-error.ts'
+import { readClusterConfig } from '../../config/read-node-config.ts'
+import { checkAccessFile, inFileOrder } from '../../node/access/access-file.ts'
+import type { rightsShape } from '../../node/access/rights.ts'
+import { InputError } from '../command-errors.ts'
+
+/** The access file's entry for one name. Keys that the commands do not know are preserved. */
+export type Entry = { tokens?: readonly string[] } & {
+  -readonly [right in keyof z.input<typeof rightsShape>]: z.input<typeof rightsShape>[right]
+}
+
+export const usualName = 'access.json'
+const lockWaitMillisecondsMax = 10_000
+
+/** The location and the users of the access file, according to a node's config. */
+interface AccessFilePlace {
+  readonly path: string
+  /** Whether the config refers to this access file. If it does not, `path` has the default file name. */
+  readonly isUsed: boolean
+  /** The other members of the cluster, which need the same file. */
+  readonly others: readonly string[]
+}
+
+/** @throws ConfigError */
+export function findAccessFile(configFile: string): AccessFilePlace {
+  const { access, id, peers } = readClusterConfig(configFile, { environment: process.env })
+  const others = Object.keys(peers).filter((peer) => peer !== id)
+  return { path: resolve(dirname(configFile), access ?? usualName), isUsed: access !== undefined, others }
+}
+
+/** The access file, which says who may do what, in the form in which the commands edit it. */
+export class AccessDocument {
+  readonly path: string
+  /** Whether the file did not exist before. */
+  readonly isNew: boolean
+  readonly names: Map<string, Entry>
+  readonly #content: Readonly<Record<string, unknown>>
+
+  /** Reads the file, or begins a new one if there is none. @throws ConfigError */
+  constructor(path: string) {
+    this.path = path
+    const found = read(path)
+    this.isNew = found === undefined
+    const text = found ?? '{ "names": {} }'
+    const content = JSON.parse(text) as { readonly names: Record<string, Entry> }
+    this.#content = content
+    this.names = inFileOrder(content.names, text)
+  }
+
+  /**
+   * Replaces the file durably. The nodes can still read it afterwards, even if they run as another user.
+   * @throws ConfigError if a node could not use the new content. The file is then left unchanged.
+   */
+  save(): Promise<void> {
+    // The proxy keeps the order of the names. A plain object would list those that look like integers first.
+    const names = new Proxy(Object.fromEntries(this.names), { ownKeys: () => [...this.names.keys()] })
+    const text = JSON.stringify({ ...this.#content, names }, undefined, 2)
+    return writeWhole(this.path, `${text}\n`, { mode: 0o600, keepsReaders: true, beforeRename: checkAccessFile })
+  }
+}
+
+/**
+ * Waits until no other command is changing the access file at `path`, and locks the file. Without the lock, one command
+ * could overwrite the change of another one, and bring back a revoked token.
+ */
+export async function lockAccessFile(path: string): Promise<Disposable> {
+  for (const deadline = performance.now() + lockWaitMillisecondsMax; performance.now() < deadline; await sleep(20)) {
+    try {
+      const lock = lockFolder(`${path}.lock`)
+      return { [Symbol.dispose]: () => lock.release() }
+    } catch (error) {
+      if (!(error instanceof ServerError)) throw error
+    }
+  }
+  throw new InputError(`another command is changing ${path}: try again when it has ended. Its process id is in ${path}.lock`)
+}
+
+function read(path: string): string | undefined {
+  let text: string
+  try {
+    text = readFileSync(path, 'utf8')
+  } catch (cause) {
+    const { code } = cause as NodeJS.ErrnoException
+    if (code === 'ENOENT') return undefined
+    throw new ConfigError('config_unreadable', `${path} cannot be read (${code}): run this command as the owner of the file`, { cause })
+  }
+  // Report an invalid file with the same error that a node would give.
+  checkAccessFile(path)
+  return text
+}

@@ -1,0 +1,105 @@
+/** The commands that create and change the access file, which says who may do what. They need no running node. */
+import { resolve } from 'node:path'
+import { counted } from '../../counted.ts'
+import { everything } from '../../node/access/rights.ts'
+import { createToken, hashOfToken } from '../../node/access/token.ts'
+import { AccessDocument, findAccessFile, lockAccessFile, usualName, type Entry } from './access-document.ts'
+import { InputError } from '../command-errors.ts'
+import { printable } from '../terminal/printable.ts'
+import { runLocalCommand } from '../run-command.ts'
+
+export interface AccessOptions {
+  readonly config: string
+  readonly json?: boolean
+}
+
+const prefixRights = ['read', 'append', 'manage', 'groups'] as const
+const otherRights = ['monitor', 'operate'] as const
+
+export interface GrantOptions extends AccessOptions {
+  readonly read?: readonly string[]
+  readonly append?: readonly string[]
+  readonly manage?: readonly string[]
+  readonly groups?: readonly string[]
+  readonly monitor?: boolean
+  readonly operate?: boolean
+  readonly all?: boolean
+}
+
+export interface RevokeOptions extends AccessOptions {
+  readonly oldTokens?: boolean
+}
+
+export function grant(name: string, options: GrantOptions): Promise<number> {
+  return changing(options, (document) => {
+    const former = document.names.get(name)
+    const entry: Entry = { ...former, ...(options.all === true && everything) }
+    for (const right of prefixRights) {
+      const prefixes = [...(entry[right] ?? []), ...(options[right] ?? [])]
+      if (prefixes.length > 0) entry[right] = prefixes.includes('') ? [''] : [...new Set(prefixes)]
+    }
+    for (const right of otherRights) if (options[right] === true) entry[right] = true
+    document.names.set(name, entry)
+    return former === undefined ? addToken(entry) : undefined
+  })
+}
+
+export function issueToken(name: string, options: AccessOptions): Promise<number> {
+  return changing(options, (document) => addToken(entryOf(document, name)))
+}
+
+export function revoke(name: string, options: RevokeOptions): Promise<number> {
+  return changing(options, (document) => {
+    const entry = entryOf(document, name)
+    if (options.oldTokens === true) entry.tokens = entry.tokens?.slice(-1) ?? []
+    else document.names.delete(name)
+    return undefined
+  })
+}
+
+export function list(options: AccessOptions): Promise<number> {
+  return runLocalCommand(() => {
+    const { names } = new AccessDocument(findAccessFile(options.config).path)
+    for (const [name, { tokens = [], ...rights }] of names) {
+      const given = Object.entries(rights).map(([right, value]) => `${right} ${JSON.stringify(value)}`)
+      const text = `${name}  ${counted(tokens.length, 'token')}  ${given.join('  ')}`
+      process.stdout.write(`${options.json === true ? JSON.stringify({ name, ...rights, tokens: tokens.length }) : printable(text)}\n`)
+    }
+  }, options.json)
+}
+
+/** Changes the access file. If `change` returns a token, prints the token, and nothing else, on standard output. */
+function changing({ config }: AccessOptions, change: (document: AccessDocument) => string | undefined): Promise<number> {
+  return runLocalCommand(async () => {
+    const { path, isUsed, others } = findAccessFile(config)
+    using _lock = await lockAccessFile(path)
+    const document = new AccessDocument(path)
+    const token = change(document)
+    await document.save()
+    if (token !== undefined) {
+      process.stdout.write(`${token}\n`)
+      process.stderr.write('this is the only time that the token is shown: the file stores only its hash\n')
+    }
+    if (document.isNew)
+      process.stderr.write(`only you can read ${path}: change its owner to the user that runs the node, for example with chown\n`)
+    const copy = others.length === 0 ? '' : `copy it to the machines of the other nodes (${others.join(', ')}); `
+    process.stderr.write(
+      isUsed
+        ? `changed ${path}: ${copy}a running node notices it within a second\n`
+        : `changed ${path}: ${copy}to use it, add "access": ${JSON.stringify(usualName)} to ${resolve(config)}, and restart the nodes one by one\n`,
+    )
+  })
+}
+
+function addToken(entry: Entry): string {
+  const token = createToken()
+  entry.tokens = [...(entry.tokens ?? []), hashOfToken(token)]
+  return token
+}
+
+function entryOf({ names, path }: AccessDocument, name: string): Entry {
+  const entry = names.get(name)
+  if (entry !== undefined) return entry
+  const known = [...names.keys()].join(', ')
+  throw new InputError(`${path} has no name ${JSON.stringify(name)}${known && `, only ${known}`}: create it with "synod access grant"`)
+}

@@ -1,0 +1,57 @@
+/**
+ * The commands that create and renew the certificates with which nodes prove who they are. The commands need no running
+ * node.
+ */
+import { readClusterConfig } from '../../config/read-node-config.ts'
+import { certificateFolder } from '../../config/open-certificates.ts'
+import { runLocalCommand } from '../run-command.ts'
+
+export interface CertificateOptions {
+  readonly config: string
+  readonly days: number
+}
+
+export function createAuthority({ config: configFile, days }: CertificateOptions): Promise<number> {
+  return printing(async function* () {
+    const config = readClusterConfig(configFile, { environment: process.env })
+    const certificates = certificateFolder(config, configFile)
+    await certificates.createAuthority(days)
+    yield `created ${certificates.authority}, the authority of cluster ${config.cluster}`
+    yield `${certificates.authorityKey} is its key: whoever has it can pretend to be any node, so do not copy it to any other machine`
+  })
+}
+
+/** Issues a certificate to each of the given nodes. If `nodes` is empty, every member in the config gets one. */
+export function issueToNodes(nodes: readonly string[], { config: configFile, days }: CertificateOptions): Promise<number> {
+  return printing(async function* () {
+    const config = readClusterConfig(configFile, { environment: process.env })
+    const certificates = certificateFolder(config, configFile)
+    for (const node of nodes.length > 0 ? nodes : Object.keys(config.peers)) {
+      await certificates.issue(node, days, hostsOf(config.peers[node]?.url))
+      yield `created ${certificates.pathOf(node)}, which ${node} needs together with ${certificates.authority}`
+    }
+  })
+}
+
+/** Issues a certificate to each client. Each client gets its own file, which contains its certificate and its key. */
+export function issueToClients(clients: readonly string[], { config: configFile, days }: CertificateOptions): Promise<number> {
+  return printing(async function* () {
+    const config = readClusterConfig(configFile, { environment: process.env })
+    const certificates = certificateFolder(config, configFile)
+    for (const client of clients) {
+      yield `created ${await certificates.issueToClient(client, days)}, which ${client} uses to authenticate. Its rights are in the access file`
+    }
+  })
+}
+
+/** Returns the hosts at which clients reach a node over HTTPS, including clients on the node's own machine. */
+function hostsOf(url: string | undefined): readonly string[] {
+  const host = URL.parse(url ?? '')?.hostname.replace(/^\[(.*)\]$/, '$1')
+  return [...new Set([...(host === undefined ? [] : [host]), 'localhost', '127.0.0.1'])]
+}
+
+function printing(work: () => AsyncIterable<string>): Promise<number> {
+  return runLocalCommand(async () => {
+    for await (const line of work()) process.stdout.write(`${line}\n`)
+  })
+}

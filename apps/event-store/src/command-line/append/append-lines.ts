@@ -1,0 +1,191 @@
+/**
+ * The command `append` when no stream is given: appends JSON lines from a file or from standard input. It stops at the
+ * first bad line, unless --keep-going is given. At the end, it reports which lines were appended. The id of each event
+ * is derived from the source, the line number and the text, so running the command again with the same input appends
+ * nothing twice.
+ */
+import { randomUUID } from 'node:crypto'
+import { ForbiddenError, type Appended } from '@synod/client'
+import { exitCodes } from '../../exit-codes.ts'
+import { AppendProgress } from './append-progress.ts'
+import { AppendReport } from './append-report.ts'
+import { InputError } from '../command-errors.ts'
+import { exitCodeOf } from '../describe-error.ts'
+import { LineError, parseEventLine, type EventLine } from './event-line.ts'
+import { inputLines, openInput, type Input, type InputLine } from '../terminal/input.ts'
+import { toJsonText } from '../terminal/json-text.ts'
+import { LineAppender } from './line-appender.ts'
+import { runCommand, type ClusterOptions, type CommandRun } from '../run-command.ts'
+
+export interface AppendLinesOptions extends ClusterOptions {
+  /** The path of the input file. If it is `-` or absent, the command reads standard input. */
+  readonly fromFile?: string
+  readonly source?: string
+  readonly skip: number
+  readonly inFlight: number
+  readonly keepGoing?: boolean
+}
+
+/** How long appends in progress may take to finish after Ctrl-C. */
+const endMilliseconds = 3000
+
+export function appendLines(options: AppendLinesOptions): Promise<number> {
+  return runCommand(options, async (run) => {
+    const input = openInput(options.fromFile ?? '-')
+    return new LinesRun(options, run, input, await lastPosition(run)).run()
+  })
+}
+
+/**
+ * Returns the last position in the store, even if the event at that position is hidden. A query reports how far it has
+ * searched. This query asks for a reserved type that no event has, so it reaches the end at once.
+ */
+async function lastPosition({ client, signal }: CommandRun): Promise<bigint> {
+  try {
+    return (await client.query({ items: [{ types: ['$'] }] }, { signal })).position
+  } catch (error) {
+    // The position is only needed to count the lines that were already there, so the run can continue without it.
+    if (error instanceof ForbiddenError) return 0n
+    throw error
+  }
+}
+
+class LinesRun {
+  readonly #options: AppendLinesOptions
+  readonly #run: CommandRun
+  readonly #input: Input
+  readonly #source: string
+  readonly #cut = new AbortController()
+  readonly #startedAt = performance.now()
+  readonly #appender: LineAppender
+  readonly #report: AppendReport
+  readonly #progress: AppendProgress | undefined
+  #bytesRead = 0
+  /** Resolves when the results so far have been written out. */
+  #reported: Promise<void> = Promise.resolve()
+  /** Ends the wait for the next line, because a pipe may never send one. */
+  #stopWaiting = (): void => {}
+
+  constructor(options: AppendLinesOptions, run: CommandRun, input: Input, head: bigint) {
+    this.#options = options
+    this.#run = run
+    this.#input = input
+    const given = options.source ?? input.path
+    this.#source = given ?? randomUUID()
+    this.#report = new AppendReport({ source: this.#source, isSourceGiven: given !== undefined, skip: options.skip })
+    this.#progress = options.json ? undefined : new AppendProgress(input.bytes)
+    this.#appender = new LineAppender({
+      client: run.client,
+      appendsMax: options.inFlight,
+      head,
+      signal: this.#cut.signal,
+      onAppended: (lines, answer, alreadyThere) => this.#onAppended(lines, answer, alreadyThere),
+      onFailed: (lines, error, isInDoubt) => this.#onFailed(lines, error, isInDoubt),
+    })
+  }
+
+  async run(): Promise<number> {
+    const { signal } = this.#run
+    const report = this.#report
+    const onEnd = (): void => {
+      this.#stop()
+      setTimeout(() => this.#cut.abort(signal.reason), endMilliseconds).unref()
+    }
+    // Stop appending when the signal aborts. The exception is when the process that reads the --json output has gone
+    // away: in that case, keep appending.
+    signal.addEventListener('abort', () => (exitCodeOf(signal.reason) === 0 ? undefined : onEnd()))
+    const pulse = setInterval(() => this.#showProgress(), 100)
+    try {
+      await this.#takeAll()
+      await this.#appender.drain()
+    } finally {
+      clearInterval(pulse)
+      this.#showProgress()
+      this.#progress?.stop()
+    }
+    await this.#reported
+    const interrupted: unknown = signal.aborted && exitCodeOf(signal.reason) !== 0 ? signal.reason : undefined
+    const seconds = (performance.now() - this.#startedAt) / 1000
+    if (this.#options.json) await this.#run.output.line(report.json(interrupted))
+    else {
+      await this.#run.output.line(report.summary(seconds))
+      const problems = report.problems(interrupted)
+      if (problems !== '') process.stderr.write(`${problems}\n`)
+    }
+    return report.exitCode(interrupted)
+  }
+
+  /** Reads and sends nothing more. */
+  #stop(): void {
+    this.#appender.stop()
+    this.#stopWaiting()
+  }
+
+  /** Appends lines until the input ends, a line is bad, or the command is interrupted. */
+  async #takeAll(): Promise<void> {
+    const lines = inputLines(this.#input.chunks)
+    while (!this.#appender.isStopped) {
+      // Each line gets its own promise. A race with one long-lived promise would leak memory for every line.
+      const next = await new Promise<IteratorResult<InputLine, void> | 'stopped'>((resolve) => {
+        this.#stopWaiting = () => resolve('stopped')
+        lines.next().then(resolve, (error: Error) => resolve(this.#onInputBroken(error)))
+      })
+      if (next === 'stopped' || next.done || this.#appender.isStopped) return
+      this.#bytesRead = next.value.bytesUpTo
+      if (!(await this.#take(next.value))) return
+    }
+  }
+
+  /** Handles one line of input. Returns false if the command should stop reading lines. */
+  async #take(line: InputLine): Promise<boolean> {
+    if (line.number <= this.#options.skip) return true
+    try {
+      if (line.problem !== undefined) throw new LineError(line.problem)
+      if (line.text === '') this.#report.onBlank(line.number)
+      else await this.#appender.add(parseEventLine(line.text, line.number, this.#source))
+      await this.#reported
+      return true
+    } catch (error) {
+      if (!(error instanceof LineError)) throw error
+      this.#reportFailure([line.number], error, false)
+      return this.#options.keepGoing === true && !this.#report.isFull
+    }
+  }
+
+  /**
+   * Reports that the input cannot be read any further. Lines that were read before the failure are still appended and
+   * reported.
+   */
+  #onInputBroken(error: Error): 'stopped' {
+    this.#reportFailure([], new InputError(`the input cannot be read any further: ${error.message}`), false)
+    return 'stopped'
+  }
+
+  #onAppended(lines: readonly EventLine[], { revision, position }: Appended, alreadyThere: boolean): void {
+    const numbers = lines.map(({ number }) => number)
+    this.#report.onAppended(numbers, position, alreadyThere)
+    if (!this.#options.json) return
+    const stream = lines[0]?.stream
+    this.#print({ kind: 'appended', lines: numbers, stream, revision, position, alreadyThere })
+  }
+
+  #onFailed(lines: readonly EventLine[], error: unknown, isInDoubt: boolean): void {
+    const numbers = lines.map(({ number }) => number)
+    this.#reportFailure(numbers, error, isInDoubt)
+    const isLineError = exitCodeOf(error) !== exitCodes.unavailable && !isInDoubt
+    if (!(this.#options.keepGoing === true && isLineError) || this.#report.isFull) this.#stop()
+  }
+
+  #reportFailure(numbers: readonly number[], error: unknown, isInDoubt: boolean): void {
+    const described = this.#report.onFailed(numbers, error, isInDoubt)
+    if (this.#options.json) this.#print({ kind: 'failed', lines: numbers, ...described })
+  }
+
+  #print(line: unknown): void {
+    this.#reported = this.#run.output.line(toJsonText(line))
+  }
+
+  #showProgress(): void {
+    this.#progress?.update(this.#report.answered, this.#bytesRead, (performance.now() - this.#startedAt) / 1000)
+  }
+}

@@ -1,0 +1,86 @@
+import { existsSync, readFileSync, rmSync } from 'node:fs'
+import { writeWhole } from '@synod/durable-files'
+import type { RestoreUntil } from '@synod/events'
+import type { Backup, BackupFolder, InstallProgress } from '@synod/log'
+import { ConfigError } from '../../config/config-error.ts'
+import { drawId } from '../../config/drawn-id.ts'
+import { exitCodes } from '../../exit-codes.ts'
+import { askNode } from '../../node/ask-node.ts'
+import { restoreStore } from '../../node/compose-node.ts'
+import { withBackups } from './backup-archive.ts'
+import { InputError } from '../command-errors.ts'
+import { found, type Found, type InitOptions } from '../cluster/init.ts'
+import { ProgressBar } from '../terminal/progress-bar.ts'
+import { runLocalCommand } from '../run-command.ts'
+
+export interface RestoreOptions extends InitOptions {
+  /** The file name of a backup. Default: the newest. */
+  readonly backup?: string
+  /** The position of the last event to restore. */
+  readonly toPosition?: bigint
+  readonly toTime?: Date
+}
+
+/**
+ * The command `restore`. Like `init`, it founds the store of one node, but it also fills the store with the events of a
+ * backup. If the command is interrupted, run it again to continue.
+ */
+export function restore(path: string, options: RestoreOptions): Promise<number> {
+  return runLocalCommand(() => withBackups(path, (folder) => restoreFrom(folder, path, options)))
+}
+
+async function restoreFrom(
+  folder: BackupFolder,
+  path: string,
+  { backup: named, toPosition, toTime, ...options }: RestoreOptions,
+): Promise<number> {
+  const backups = await folder.backups()
+  const backup = named === undefined ? backups.at(-1) : backups.find(({ file }) => file === named)
+  if (backup === undefined) throw new InputError(`there is no backup ${named ?? ''} in ${path}${list(backups)}`)
+  // Either the backup's date or this machine's clock is wrong, so the order of the dates cannot be trusted.
+  if (named === undefined && backups.length > 1 && backup.takenAt.getTime() > Date.now())
+    throw new InputError(
+      `the last backup is dated in the future, so it may not be the newest. Name one with --backup ("synod verify ${path}" shows where each one ends)${list(backups)}`,
+    )
+  process.stderr.write(`restoring ${backup.file}\n`)
+  const until = untilOf(toPosition, toTime)
+  let last = 0
+  const bar = new ProgressBar('{bar} {percentage} %')
+  const onProgress = ({ pagesInstalled, pages }: InstallProgress): void => bar.update(pagesInstalled, pages)
+  const idFile = `${options.config}.restoring`
+  const write: Found = async (config, configFile) => {
+    const { id, cluster, peers } = config
+    const url = peers[id]?.url ?? ''
+    if ((await askNode({ id, url }, cluster)) !== undefined)
+      throw new ConfigError('config_invalid', `${id} is running at ${url}: restore the backup into the empty store of a new node`)
+    const beforeFounding = options.new === true ? () => writeWhole(idFile, cluster) : undefined
+    last = await restoreStore(config, configFile, { folder, backup, until, onProgress, beforeFounding })
+    process.stderr.write(`restored the events up to position ${last}\n`)
+  }
+  // The command to run on the other nodes names this backup explicitly. They must restore the same events, even if a
+  // newer backup exists by then.
+  const command = (): string => `restore ${path} --backup ${backup.file}${until === undefined ? '' : ` --to-position ${last}`}`
+  const code = await found(options, command, write, () => newClusterId(idFile, options.config)).finally(() => bar.stop())
+  if (code === exitCodes.ok) rmSync(idFile, { force: true })
+  return code
+}
+
+/**
+ * Returns the id of the new cluster. The store gets this id at once, but the config file gets it only when the restore
+ * is complete. In the meantime, the id is kept in `idFile`, because a restore can only continue with the same id.
+ */
+function newClusterId(idFile: string, configFile: string): string {
+  const config = readFileSync(configFile, 'utf8')
+  const kept = existsSync(idFile) ? readFileSync(idFile, 'utf8') : undefined
+  // If the config file has the id, that restore was completed, and the id must never be used for another cluster.
+  return kept === undefined || config.includes(kept) ? drawId() : kept
+}
+
+function untilOf(position: bigint | undefined, time: Date | undefined): RestoreUntil | undefined {
+  if (position !== undefined) return { position: Number(position) }
+  return time && { time: time.getTime() }
+}
+
+function list(backups: readonly Backup[]): string {
+  return backups.length === 0 ? '' : `. Available backups:\n${backups.map(({ file }) => `  ${file}`).join('\n')}`
+}

@@ -1,0 +1,63 @@
+import type { z } from 'zod'
+import { auditShape } from '../../node/http/audit-route.ts'
+import { InputError } from '../command-errors.ts'
+import { findNode } from '../describe-cluster.ts'
+import { keepTrying } from '../keep-trying.ts'
+import { printable } from '../terminal/printable.ts'
+import { runCommand, type ClusterOptions, type CommandRun } from '../run-command.ts'
+
+export interface AuditOptions extends ClusterOptions {
+  /** The maximum number of changes to print. */
+  readonly limit: number
+}
+
+type Page = z.infer<typeof auditShape>
+type Change = Page['changes'][number]
+
+const actions: Readonly<Record<string, string>> = {
+  append: 'append to',
+  setMetadata: 'set the metadata of',
+  delete: 'delete',
+  tombstone: 'permanently delete',
+  putGroup: 'create or change group',
+  deleteGroup: 'delete group',
+  replayGroup: 'replay group',
+  setLimits: 'set the limits',
+}
+
+/** The command `audit`. It reads the log backward until it has found enough changes. */
+export function audit(stream: string | undefined, options: AuditOptions): Promise<number> {
+  return runCommand(options, async (run) => {
+    const { url } = await keepTrying(options.timeout, run, () => findNode(options.nodes, run.signal, run.ask))
+    let printed = 0
+    for (let before: number | undefined; printed < options.limit;) {
+      const page = await ask(url, { stream, before }, run)
+      for (const change of page.changes.slice(0, options.limit - printed)) {
+        await run.output.line(options.json === true ? JSON.stringify(change) : textOf(change))
+        printed++
+      }
+      if (page.isReclaimed) return run.note(`the log before slot ${page.from} was reclaimed, so earlier changes cannot be shown`)
+      if (page.from === 1) return
+      before = page.from
+      if (page.changes.length === 0) run.note(`no further changes found back to slot ${before}: still searching`)
+    }
+  })
+}
+
+async function ask(
+  url: string,
+  { stream, before }: { readonly stream: string | undefined; readonly before: number | undefined },
+  { ask: send, signal }: CommandRun,
+): Promise<Page> {
+  const query = new URLSearchParams({ ...(stream !== undefined && { stream }), ...(before !== undefined && { before: String(before) }) })
+  const response = await send(`${url}/audit?${query.toString()}`, { signal })
+  if (!response.ok) throw new InputError(`${url} answered ${response.status}: ${(await response.text()).slice(0, 500)}`)
+  return auditShape.parse(await response.json())
+}
+
+function textOf({ slot, time = 'some time ago', principal, action, names }: Change): string {
+  const when = `${time}  slot ${slot}`
+  if (action === 'changeCluster')
+    return `${when}  the members or the protocol were changed: to see by whom, search the nodes' logs for "operated"`
+  return printable(`${when}  ${principal || 'somebody'} asked to ${actions[action] ?? action} ${names.join(', ')}`.trimEnd())
+}

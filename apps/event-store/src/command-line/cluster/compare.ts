@@ -1,0 +1,80 @@
+import { exitCodes } from '../../exit-codes.ts'
+import type { EventJson } from '../../node/http/event-shapes.ts'
+import { CommandError, InputError, NoNodeError } from '../command-errors.ts'
+import { keepTrying } from '../keep-trying.ts'
+import { printable } from '../terminal/printable.ts'
+import { runCommand, type ClusterOptions, type CommandRun } from '../run-command.ts'
+
+interface Page {
+  readonly events: readonly EventJson[]
+  readonly texts: readonly string[]
+}
+
+const pageEvents = 1000
+const progressMilliseconds = 2000
+
+export interface CompareOptions extends Omit<ClusterOptions, 'nodes'> {
+  /** The position to begin with. */
+  readonly from: number
+}
+
+/**
+ * The command `compare`. It reads all events from the local stores of two nodes, up to the first position at which they
+ * differ. It also works with nodes that no longer take part in the cluster. The exit code is 1 if there is a
+ * difference.
+ */
+export function compare(one: string, other: string, options: CompareOptions): Promise<number> {
+  return runCommand({ ...options, nodes: [one, other] }, async (run) => {
+    const { output, note } = run
+    const print = async (difference: object, text: string): Promise<void> =>
+      output.line(options.json === true ? JSON.stringify(difference) : text)
+    const readBoth = (range: string): Promise<Page[]> =>
+      Promise.all([one, other].map((url) => keepTrying(options.timeout, run, () => readPage(url, range, run))))
+    // A short page is not the end, because a page is also limited in bytes. An empty page may never come while clients
+    // append. So the comparison ends at the last event that both nodes have now.
+    const ends = (await readBoth('direction=backward&limit=1')).map(({ events }) => events[0]?.position ?? 0)
+    let reportedAt = performance.now()
+    for (let last = options.from - 1; ;) {
+      const [left, right] = await readBoth(`from=${last + 1}&limit=${pageEvents}`)
+      const common = Math.min(left!.events.length, right!.events.length)
+      const at = left!.texts.findIndex((text, index) => index < common && text !== right!.texts[index])
+      if (at >= 0) {
+        const [mine, theirs] = [left!.events[at]!, right!.events[at]!]
+        await print(
+          { same: false, position: Math.min(mine.position, theirs.position), events: { [one]: mine, [other]: theirs } },
+          `the first difference is at position ${Math.min(mine.position, theirs.position)}\n  ${one}: ${described(mine)}\n  ${other}: ${described(theirs)}`,
+        )
+        return exitCodes.failure
+      }
+      last = left!.events[common - 1]?.position ?? last
+      if (common === 0 || last >= Math.min(...ends)) {
+        const further = [one, other].find((_, index) => ends[index]! > last)
+        await print(
+          { same: true, position: last },
+          `both have the same events up to position ${last}${further === undefined ? '' : `; ${further} has more`}`,
+        )
+        return exitCodes.ok
+      }
+      if (performance.now() - reportedAt < progressMilliseconds) continue
+      reportedAt = performance.now()
+      note(`no differences up to position ${last}`)
+    }
+  })
+}
+
+async function readPage(url: string, range: string, { ask, signal }: CommandRun): Promise<Page> {
+  const address = `${url}/events?${range}&consistency=local`
+  const response = await ask(address, { signal }).catch((error: unknown) => {
+    signal.throwIfAborted()
+    if (error instanceof CommandError) throw error
+    throw new NoNodeError(`${url} does not answer: ${(error as Error).message}`)
+  })
+  const body = await response.text()
+  if (!response.ok) throw new InputError(`${address} answered ${response.status}: ${body.slice(0, 500)}`)
+  const { events } = JSON.parse(body) as { readonly events: readonly EventJson[] }
+  return { events, texts: events.map((event) => JSON.stringify(event)) }
+}
+
+function described({ position, stream, type, id }: EventJson): string {
+  return printable(`${position} ${stream} ${type} ${id}`)
+}

@@ -1,0 +1,61 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { styleText } from 'node:util'
+import { exitCodes } from '../../exit-codes.ts'
+import { diagnose } from '../../doctor/diagnose.ts'
+import { findingSeverities, type Finding } from '../../doctor/finding.ts'
+import { observeCluster, type ObservedCluster } from '../../doctor/observe-cluster.ts'
+import { describeCluster } from '../describe-cluster.ts'
+import { keepTrying } from '../keep-trying.ts'
+import { printable } from '../terminal/printable.ts'
+import { runCommand, type ClusterOptions, type CommandRun } from '../run-command.ts'
+
+interface Looked {
+  readonly cluster: ObservedCluster
+  readonly findings: readonly Finding[]
+}
+
+const looksMax = 5
+/** The pause between two checks. It is longer than the delay after which a node tries to reconnect to a peer. */
+const pauseMilliseconds = 1500
+
+/** The command `doctor`. Says what is wrong with a cluster, what that means, and which commands fix it. */
+export function doctor(options: ClusterOptions): Promise<number> {
+  return runCommand(options, async (run) => {
+    const { cluster, findings } = await lookUntilSettled(options, run)
+    const { output } = run
+    const described = findings.map((finding) => ({ severity: findingSeverities[finding.name], ...finding }))
+    if (options.json) await output.line(JSON.stringify({ at: new Date().toISOString(), cluster: cluster.cluster, findings: described }))
+    else await output.line(findings.length === 0 ? healthy(cluster) : findings.map(paragraph).join('\n\n'))
+    return findings.length === 0 ? exitCodes.ok : exitCodes.failure
+  })
+}
+
+/**
+ * Checks the cluster until it finds the same problems twice in a row, because some problems, such as an election, go
+ * away on their own.
+ */
+async function lookUntilSettled({ nodes, timeout }: ClusterOptions, run: CommandRun): Promise<Looked> {
+  const { ask, signal } = run
+  for (let looks = 1, before: string | undefined; ; looks++) {
+    const first = await keepTrying(timeout, run, () => describeCluster(nodes, signal, ask))
+    const cluster = await observeCluster(first, signal, ask)
+    const findings = diagnose(cluster)
+    const found = findings.map(({ name, about }) => `${name} ${about}`).join('\n')
+    if (found === '' || found === before || looks === looksMax) return { cluster, findings }
+    before = found
+    await sleep(pauseMilliseconds, undefined, { signal }).catch(() => signal.throwIfAborted())
+  }
+}
+
+function healthy({ cluster, nodes, leader }: ObservedCluster): string {
+  const led = leader === null ? '' : `, and ${leader} is the leader`
+  return printable(`cluster ${cluster} is healthy: ${nodes.length} node${nodes.length === 1 ? ' is' : 's are'} serving${led}`)
+}
+
+function paragraph({ name, what, meaning, steps }: Finding): string {
+  const severity = findingSeverities[name]
+  const colour = severity === 'error' ? 'red' : 'yellow'
+  const head = `${styleText(colour, `${severity} ${name}`, { stream: process.stdout })}  ${printable(what)}`
+  const done = steps.flatMap((step) => [`  ${printable(step.what)}`, ...step.commands.map((command) => `    ${printable(command)}`)])
+  return [head, `  ${printable(meaning)}`, ...done].join('\n')
+}

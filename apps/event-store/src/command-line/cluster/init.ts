@@ -1,0 +1,84 @@
+import { hash } from 'node:crypto'
+import { readFileSync, statSync } from 'node:fs'
+import { writeWhole } from '@synod/durable-files'
+import { initStore } from '../../node/found-store.ts'
+import type { NodeConfig } from '../../config/node-config.ts'
+import { drawId } from '../../config/drawn-id.ts'
+import { readNodeConfig } from '../../config/read-node-config.ts'
+import { runLocalCommand } from '../run-command.ts'
+
+export interface InitOptions {
+  readonly config: string
+  /** Whether to generate the ids of a new cluster and write them into the file. */
+  readonly new?: boolean
+}
+
+/** Founds the store of one node. `configFile` is the file name to show in messages. */
+export type Found = (config: NodeConfig, configFile: string) => Promise<void>
+
+/**
+ * The command `init`. It writes the genesis record into the store of one node. Running it again with the same record
+ * changes nothing.
+ */
+export function init(options: InitOptions): Promise<number> {
+  return found(options, () => 'init', initStore)
+}
+
+/**
+ * Founds the store of one node with `write`, and prints what to do next. The `command` callback is called after the
+ * store has been founded, and returns the command to run on the other nodes. `drawCluster` returns the id of a new
+ * cluster.
+ */
+export function found(
+  { config: configFile, new: isNew = false }: InitOptions,
+  command: () => string,
+  write: Found,
+  drawCluster: () => string = drawId,
+): Promise<number> {
+  return runLocalCommand(async () => {
+    const { id, cluster, peers } = await (isNew
+      ? foundNewCluster(configFile, drawCluster(), write)
+      : foundFrom(configFile, configFile, write))
+    const others = Object.keys(peers).filter((peer) => peer !== id)
+    process.stdout.write(`founded the store of ${id} as a member of cluster ${cluster} with ${Object.keys(peers).join(', ')}\n`)
+    if (isNew && others.length > 0)
+      process.stdout.write(
+        `${configFile} has the new ids: copy "cluster" and "peers" to the config of ${others.join(', ')}, and run "synod ${command()}" there\n`,
+      )
+  })
+}
+
+async function foundFrom(file: string, configFile: string, write: Found): Promise<NodeConfig> {
+  const config = readNodeConfig(file, { environment: process.env })
+  await write(config, configFile)
+  return config
+}
+
+/**
+ * Generates new ids, founds the store with them, and then writes them into the config file. If the node is already a
+ * member, neither the store nor the file changes.
+ */
+async function foundNewCluster(configFile: string, cluster: string, write: Found): Promise<NodeConfig> {
+  let config: NodeConfig | undefined
+  await writeWhole(configFile, withNewIds(readFileSync(configFile, 'utf8'), cluster), {
+    mode: statSync(configFile).mode,
+    beforeRename: async (temporary) => (config = await foundFrom(temporary, configFile, write)),
+  })
+  return config!
+}
+
+/** The incarnations are derived from the cluster's id, so a resumed restore gets the same ones. */
+function withNewIds(text: string, cluster: string): string {
+  let file: { readonly id?: unknown; readonly peers?: Readonly<Record<string, object>> }
+  try {
+    file = JSON.parse(text) as typeof file
+  } catch {
+    return text // reading the config reports the error
+  }
+  const { id, peers = {}, ...rest } = file
+  const founders = Object.entries(peers).map(([peer, place]) => [
+    peer,
+    { ...place, incarnation: hash('sha256', `${cluster} ${peer}`).slice(0, 32) },
+  ])
+  return `${JSON.stringify({ id, ...rest, cluster, peers: Object.fromEntries(founders) }, undefined, 2)}\n`
+}
