@@ -1,4 +1,4 @@
-import { clusterShape, type ClusterAnswer } from '../node/http/cluster-json.ts'
+import { clusterShape, type ClusterAnswer } from '../node/http/json/cluster-json.ts'
 import { CommandError, NoNodeError } from './command-errors.ts'
 import type { Ask } from './credentials.ts'
 

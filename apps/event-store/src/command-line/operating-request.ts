@@ -5,7 +5,7 @@
  */
 import { z } from 'zod'
 import { exitCodes } from '../exit-codes.ts'
-import type { ClusterNode } from '../node/http/cluster-json.ts'
+import type { ClusterNode } from '../node/http/json/cluster-json.ts'
 import { askNode } from '../node/ask-node.ts'
 import { pause } from '../pause.ts'
 import { CommandError, NoNodeError } from './command-errors.ts'

@@ -4,8 +4,8 @@
  */
 import { NoNodeError } from '../command-line/command-errors.ts'
 import { describeCluster } from '../command-line/describe-cluster.ts'
-import type { ClusterAnswer } from '../node/http/cluster-json.ts'
-import { pageShape, type EventJson } from '../node/http/event-shapes.ts'
+import type { ClusterAnswer } from '../node/http/json/cluster-json.ts'
+import { pageShape, type EventJson } from '../node/http/json/event-shapes.ts'
 import { describeNode } from '../node/ask-node.ts'
 import { DemoError } from './demo-error.ts'
 

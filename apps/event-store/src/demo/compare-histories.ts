@@ -4,7 +4,7 @@
  * text, or an empty list if there are none.
  */
 import { isDeepStrictEqual } from 'node:util'
-import type { EventJson } from '../node/http/event-shapes.ts'
+import type { EventJson } from '../node/http/json/event-shapes.ts'
 import type { FlightEvent } from './flights.ts'
 
 /** All events that one observer saw, in the order in which it saw them. */

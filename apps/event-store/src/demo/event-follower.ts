@@ -1,5 +1,5 @@
 import { connect } from '@synod/client'
-import type { EventJson } from '../node/http/event-shapes.ts'
+import type { EventJson } from '../node/http/json/event-shapes.ts'
 
 /**
  * A subscriber to all events. It keeps them in the order of arrival, so that the demo can check that each position

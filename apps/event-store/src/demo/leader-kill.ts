@@ -1,4 +1,4 @@
-import type { ClusterNode } from '../node/http/cluster-json.ts'
+import type { ClusterNode } from '../node/http/json/cluster-json.ts'
 import type { ClusterView } from './cluster-view.ts'
 import type { TemporaryCluster } from '../supervisor/temporary-cluster.ts'
 import { DemoError, until } from './demo-error.ts'

@@ -1,4 +1,4 @@
-import type { EventJson } from '../node/http/event-shapes.ts'
+import type { EventJson } from '../node/http/json/event-shapes.ts'
 import type { ClusterView } from './cluster-view.ts'
 import { compareHistories, compareWithInput, type History, type Input } from './compare-histories.ts'
 import { DemoError, until } from './demo-error.ts'

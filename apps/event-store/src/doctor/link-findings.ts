@@ -1,5 +1,5 @@
 /** Finds members that are running but not connected, and other processes that answer at a member's address. */
-import type { Checkup } from '../node/http/checkup-json.ts'
+import type { Checkup } from '../node/http/json/checkup-json.ts'
 import type { Finding } from './finding.ts'
 import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'
 import { listed, word, type Site } from './site.ts'

@@ -2,9 +2,9 @@
 import type { z } from 'zod'
 import { CommandError } from '../command-line/command-errors.ts'
 import type { Ask } from '../command-line/credentials.ts'
-import { checkupShape, type Checkup } from '../node/http/checkup-json.ts'
-import { clusterShape, nodeShape, type ClusterAnswer, type ClusterNode } from '../node/http/cluster-json.ts'
-import { groupsShape } from '../node/http/group-json.ts'
+import { checkupShape, type Checkup } from '../node/http/json/checkup-json.ts'
+import { clusterShape, nodeShape, type ClusterAnswer, type ClusterNode } from '../node/http/json/cluster-json.ts'
+import { groupsShape } from '../node/http/json/group-json.ts'
 
 /** A node as the other nodes see it, plus what the node reports about itself. */
 export interface ObservedNode extends ClusterNode {

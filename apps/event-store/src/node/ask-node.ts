@@ -2,7 +2,7 @@
  * Asks nodes for their own state with `GET /node`. A node with access control answers only authenticated requests, so
  * `token` is either a caller's token or a node's pass, the token that nodes present to each other (see node-passes.ts).
  */
-import { nodeShape, type NodeAnswer } from './http/cluster-json.ts'
+import { nodeShape, type NodeAnswer } from './http/json/cluster-json.ts'
 import type { Member } from './node-view.ts'
 
 /** How long to wait for a node's answer. On a busy machine, opening a TLS connection takes most of a second. */

@@ -1,6 +1,6 @@
 import type { NodeConfig } from '../config/node-config.ts'
 import type { ComposedNode } from './compose-node.ts'
-import type { Checkup } from './http/checkup-json.ts'
+import type { Checkup } from './http/json/checkup-json.ts'
 
 export interface CheckedNode {
   readonly config: NodeConfig

@@ -2,8 +2,8 @@ import type { Bytes } from '@synod/codec'
 import type { EventStore } from '@synod/events'
 import type { Change, Formats } from '@synod/log'
 import type { Caller } from './access/caller.ts'
-import type { Checkup } from './http/checkup-json.ts'
-import type { ClusterConfiguration, NodeAnswer } from './http/cluster-json.ts'
+import type { Checkup } from './http/json/checkup-json.ts'
+import type { ClusterConfiguration, NodeAnswer } from './http/json/cluster-json.ts'
 import type { AuditPage, AuditQuery } from './read-audit.ts'
 
 export interface Member {

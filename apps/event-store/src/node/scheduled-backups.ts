@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { BackupFolder } from '@synod/log'
 import type { NodeConfig } from '../config/node-config.ts'
 import { backUp } from './back-up.ts'
-import type { Checkup } from './http/checkup-json.ts'
+import type { Checkup } from './http/json/checkup-json.ts'
 import type { NodeLog } from './node-log.ts'
 import type { NodeView } from './node-view.ts'
 

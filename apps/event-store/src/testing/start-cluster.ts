@@ -2,7 +2,7 @@ import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { extname, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { ClusterAnswer } from '../node/http/cluster-json.ts'
+import type { ClusterAnswer } from '../node/http/json/cluster-json.ts'
 
 export interface StartClusterOptions {
   /** The number of nodes, up to 15. Defaults to three. */

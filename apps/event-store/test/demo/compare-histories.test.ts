@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { compareHistories, compareWithInput, type Input } from '../../src/demo/compare-histories.ts'
 import { flightStreams, loadFlights } from '../../src/demo/flights.ts'
-import type { EventJson } from '../../src/node/http/event-shapes.ts'
+import type { EventJson } from '../../src/node/http/json/event-shapes.ts'
 
 // These tests check the demo's own comparison: each one damages a history in one way, and the comparison must find
 // exactly that.

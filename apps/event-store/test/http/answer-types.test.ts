@@ -5,8 +5,8 @@
 import { expectTypeOf, test } from 'vitest'
 import type { EventJson as ClientEventJson } from '@synod/client/event-codec'
 import type * as inConsole from '@synod/console/cluster-answer'
-import type { ClusterAnswer, ClusterNode } from '../../src/node/http/cluster-json.ts'
-import type { EventJson } from '../../src/node/http/event-shapes.ts'
+import type { ClusterAnswer, ClusterNode } from '../../src/node/http/json/cluster-json.ts'
+import type { EventJson } from '../../src/node/http/json/event-shapes.ts'
 
 test('the client knows the fields of an event as the node sends them', () => {
   expectTypeOf<EventJson>().toExtend<ClientEventJson>()

@@ -5,7 +5,7 @@
 import type { AppendCondition, AppendRequest, EventPlace } from '@synod/client'
 import { parseJsonExactly } from '@synod/codec'
 import type { AppendCondition as ConditionJson, EventPlace as PlaceJson } from '@synod/event-record'
-import { appendShape } from '../../node/http/parse-append.ts'
+import { appendShape } from '../../node/http/json/parse-append.ts'
 import { InputError } from '../command-errors.ts'
 import { toExpected, toNewEvent } from './event-line.ts'
 import { readInputText } from '../terminal/input.ts'

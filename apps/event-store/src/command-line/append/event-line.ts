@@ -5,9 +5,9 @@ import { parseJsonExactly } from '@synod/codec'
 import type { Expected as ExpectedJson } from '@synod/event-record'
 import { z } from 'zod'
 import { hintOf } from '../../config/nearest-name.ts'
-import { proposedEventShape, type ProposedEvent } from '../../node/http/event-shapes.ts'
-import { bytesOf } from '../../node/http/payload-fields.ts'
-import { expectedShape } from '../../node/http/json-shapes.ts'
+import { proposedEventShape, type ProposedEvent } from '../../node/http/json/event-shapes.ts'
+import { bytesOf } from '../../node/http/json/payload-fields.ts'
+import { expectedShape } from '../../node/http/json/json-shapes.ts'
 
 export interface EventLine {
   /** The line's number in the input, from 1. */

@@ -1,5 +1,5 @@
 import type { z } from 'zod'
-import { auditShape } from '../../node/http/audit-route.ts'
+import { auditShape } from '../../node/http/routes/audit-route.ts'
 import { InputError } from '../command-errors.ts'
 import { findNode } from '../describe-cluster.ts'
 import { keepTrying } from '../keep-trying.ts'

@@ -1,5 +1,5 @@
 /** The commands `switch` and `members`. */
-import { configurationShape, type ClusterConfiguration } from '../../node/http/cluster-json.ts'
+import { configurationShape, type ClusterConfiguration } from '../../node/http/json/cluster-json.ts'
 import { UsageError } from '../command-errors.ts'
 import { describeCluster } from '../describe-cluster.ts'
 import { keepTrying } from '../keep-trying.ts'

@@ -1,5 +1,5 @@
 import { exitCodes } from '../../exit-codes.ts'
-import type { EventJson } from '../../node/http/event-shapes.ts'
+import type { EventJson } from '../../node/http/json/event-shapes.ts'
 import { CommandError, InputError, NoNodeError } from '../command-errors.ts'
 import { keepTrying } from '../keep-trying.ts'
 import { printable } from '../terminal/printable.ts'

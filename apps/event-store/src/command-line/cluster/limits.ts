@@ -1,7 +1,7 @@
 /** The subcommands of `limits`, which show and set the limits on events, requests and names (docs/limits.md). */
 import { eventLimits, type ClusterLimits } from '@synod/events'
 import { hintOf } from '../../config/nearest-name.ts'
-import { limitsShape, limitsToSetShape } from '../../node/http/limits-json.ts'
+import { limitsShape, limitsToSetShape } from '../../node/http/json/limits-json.ts'
 import { UsageError } from '../command-errors.ts'
 import { requestOperation, type OperatingRequest } from '../operating-request.ts'
 import { runCommand, type ClusterOptions, type CommandRun } from '../run-command.ts'

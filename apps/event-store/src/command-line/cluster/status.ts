@@ -1,7 +1,7 @@
 import { stripVTControlCharacters, styleText } from 'node:util'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { exitCodes } from '../../exit-codes.ts'
-import type { ClusterAnswer, ClusterNode } from '../../node/http/cluster-json.ts'
+import type { ClusterAnswer, ClusterNode } from '../../node/http/json/cluster-json.ts'
 import { NoNodeError } from '../command-errors.ts'
 import { describeCluster } from '../describe-cluster.ts'
 import { keepTrying } from '../keep-trying.ts'

@@ -4,7 +4,7 @@
  */
 import { styleText } from 'node:util'
 import type { EventType, RecordedEvent } from '@synod/client'
-import { bytesMembers } from '../../node/http/payload-fields.ts'
+import { bytesMembers } from '../../node/http/json/payload-fields.ts'
 import { printable } from './printable.ts'
 
 /**

@@ -5,13 +5,13 @@
  */
 import { streamOrders } from '@synod/event-record'
 import { z } from 'zod'
-import { encodeList } from '../http/event-json.ts'
-import { encodeParked, groupShape, parkedMax, withoutPartitions } from '../http/group-json.ts'
+import { encodeList } from '../http/json/event-json.ts'
+import { encodeParked, groupShape, parkedMax, withoutPartitions } from '../http/json/group-json.ts'
 import { invalidArgument, tooLarge } from '../http/http-error.ts'
-import { parseRequest, shapedAs } from '../http/json-body.ts'
-import { expectedShape as expected, integerFrom } from '../http/json-shapes.ts'
-import { servingStore, storeFor, type NodeAccess } from '../http/serving.ts'
-import { encodeStreamInfo, metadataShape, toStreamPageJson } from '../http/stream-json.ts'
+import { parseRequest, shapedAs } from '../http/json/json-body.ts'
+import { expectedShape as expected, integerFrom } from '../http/json/json-shapes.ts'
+import { servingStore, storeFor, type NodeAccess } from '../http/routes/serving.ts'
+import { encodeStreamInfo, metadataShape, toStreamPageJson } from '../http/json/stream-json.ts'
 
 const name = z.string('must be a string')
 const count = integerFrom(0)

@@ -7,8 +7,8 @@ import { unlessMalformed, type Bytes } from '@synod/codec'
 import { decodeRecordBody } from '@synod/event-record'
 import { clusterLimitsMax, type StreamWrite } from '@synod/events'
 import { invalidArgument } from '../http/http-error.ts'
-import { parseJson } from '../http/json-body.ts'
-import { JsonParts } from '../http/json-members.ts'
+import { parseJson } from '../http/json/json-body.ts'
+import { JsonParts } from '../http/json/json-members.ts'
 
 /**
  * Checks the JSON in the events of an append. Stops early if a record is malformed, or if the append has too many

@@ -5,7 +5,7 @@
 import type { ClientMessage, NodeMessage, RequestNumber, Start } from '@synod/client-protocol'
 import type { EventStore, GroupConsumer, GroupMessage, SubscribeOptions, SubscriptionMessage } from '@synod/events'
 import { busy, unavailable } from '../http/http-error.ts'
-import { requireLog, servingStore } from '../http/serving.ts'
+import { requireLog, servingStore } from '../http/routes/serving.ts'
 import type { ConnectionParts } from './connection-parts.ts'
 import { CreditRoom } from './credit-room.ts'
 import { checkFilterSize } from './filter-size.ts'

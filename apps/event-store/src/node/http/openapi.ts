@@ -7,7 +7,7 @@ import { refusalCodes } from '@synod/event-record'
 import type { FastifySchema, RouteOptions } from 'fastify'
 import { z } from 'zod'
 import type { App } from './http-listener.ts'
-import { expectedShape, positionShape, revisionShape } from './json-shapes.ts'
+import { expectedShape, positionShape, revisionShape } from './json/json-shapes.ts'
 import { version } from '../../version.ts'
 
 declare module 'fastify' {

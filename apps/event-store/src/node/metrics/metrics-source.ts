@@ -1,4 +1,4 @@
-import type { Checkup } from '../http/checkup-json.ts'
+import type { Checkup } from '../http/json/checkup-json.ts'
 import type { NodeCounters } from '../open-node.ts'
 import type { NodeStatus } from '../node-view.ts'
 import type { GroupSize } from './group-sizes.ts'

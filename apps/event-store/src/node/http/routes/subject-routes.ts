@@ -1,9 +1,9 @@
 /** The route that forgets a subject (docs/personal-data.md). */
 import { z } from 'zod'
-import type { HttpLimits } from '../../config/node-config.ts'
-import type { NodeView } from '../node-view.ts'
-import type { App } from './http-listener.ts'
-import { positionShape } from './json-shapes.ts'
+import type { HttpLimits } from '../../../config/node-config.ts'
+import type { NodeView } from '../../node-view.ts'
+import type { App } from '../http-listener.ts'
+import { positionShape } from '../json/json-shapes.ts'
 import { servingStore } from './serving.ts'
 import { withDeadline } from './with-deadline.ts'
 

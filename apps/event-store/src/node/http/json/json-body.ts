@@ -1,7 +1,7 @@
 /** Parses bodies as JSON: they must be UTF-8, not nested too deeply, and have the shape that the route expects. */
 import { decodeText, type Bytes } from '@synod/codec'
 import type { z } from 'zod'
-import { invalidArgument, tooLarge, type HttpError } from './http-error.ts'
+import { invalidArgument, tooLarge, type HttpError } from '../http-error.ts'
 import { jsonExcess, membersOfObject, type JsonMember, type JsonParts } from './json-members.ts'
 
 /**

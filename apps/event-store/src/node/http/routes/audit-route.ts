@@ -1,9 +1,9 @@
 import { requestedActions } from '@synod/events'
 import { z } from 'zod'
-import type { NodeView } from '../node-view.ts'
-import type { App } from './http-listener.ts'
-import { integerFrom } from './json-shapes.ts'
-import { decoded, integerParameter } from './query.ts'
+import type { NodeView } from '../../node-view.ts'
+import type { App } from '../http-listener.ts'
+import { integerFrom } from '../json/json-shapes.ts'
+import { decoded, integerParameter } from '../query.ts'
 
 /** The answer to `GET /audit`. */
 export const auditShape = z

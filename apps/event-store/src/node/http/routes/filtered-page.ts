@@ -1,5 +1,5 @@
 import type { EventStore, QueryOptions, QueryPage } from '@synod/events'
-import { HttpError } from './http-error.ts'
+import { HttpError } from '../http-error.ts'
 
 /**
  * Reads a page of filtered events. Its reader takes an empty page to be the end. The store searches for rare

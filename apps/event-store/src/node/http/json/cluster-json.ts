@@ -1,9 +1,9 @@
 /** The JSON form of the cluster: its status, its configuration, and the changes that can be requested. */
 import type { Change, WantedProtocol } from '@synod/log'
 import { z } from 'zod'
-import { nodeId, packageName } from '../../config/node-config.ts'
-import { rightsShape } from '../access/rights.ts'
-import { nodeStates } from '../node-view.ts'
+import { nodeId, packageName } from '../../../config/node-config.ts'
+import { rightsShape } from '../../access/rights.ts'
+import { nodeStates } from '../../node-view.ts'
 import { integerFrom, positionShape } from './json-shapes.ts'
 
 const slot = integerFrom(0)

@@ -1,14 +1,14 @@
 /** Routes that describe this node and the cluster. They also work without a quorum. */
 import { z } from 'zod'
-import { anyone } from '../access/caller.ts'
-import type { NodeMetrics } from '../metrics/node-metrics.ts'
-import type { Member, NodeView } from '../node-view.ts'
+import { anyone } from '../../access/caller.ts'
+import type { NodeMetrics } from '../../metrics/node-metrics.ts'
+import type { Member, NodeView } from '../../node-view.ts'
 import { auditRoute } from './audit-route.ts'
-import { checkupShape } from './checkup-json.ts'
-import { clusterShape, nodeShape, type ClusterNode, type NodeAnswer } from './cluster-json.ts'
-import type { App } from './http-listener.ts'
+import { checkupShape } from '../json/checkup-json.ts'
+import { clusterShape, nodeShape, type ClusterNode, type NodeAnswer } from '../json/cluster-json.ts'
+import type { App } from '../http-listener.ts'
 import { servingStore } from './serving.ts'
-import { version } from '../../version.ts'
+import { version } from '../../../version.ts'
 
 export function clusterRoutes(app: App, node: NodeView, metrics: NodeMetrics): void {
   app.get(

@@ -4,9 +4,9 @@
  */
 import type { FastifyReply } from 'fastify'
 import { z } from 'zod'
-import type { HttpLimits } from '../../config/node-config.ts'
-import type { NodeView } from '../node-view.ts'
-import { encodeList } from './event-json.ts'
+import type { HttpLimits } from '../../../config/node-config.ts'
+import type { NodeView } from '../../node-view.ts'
+import { encodeList } from '../json/event-json.ts'
 import {
   encodeParked,
   groupShape,
@@ -17,12 +17,12 @@ import {
   replayedShape,
   replayShape,
   withoutPartitions,
-} from './group-json.ts'
-import type { App } from './http-listener.ts'
-import { objectBody } from './json-body.ts'
+} from '../json/group-json.ts'
+import type { App } from '../http-listener.ts'
+import { objectBody } from '../json/json-body.ts'
 import { groupPath } from './parameters.ts'
-import { integerParameter } from './query.ts'
-import type { BodyReader } from './read-body.ts'
+import { integerParameter } from '../query.ts'
+import type { BodyReader } from '../read-body.ts'
 import { servingStore } from './serving.ts'
 import { withDeadline } from './with-deadline.ts'
 

@@ -7,9 +7,9 @@ import { hexToBytes } from '@synod/codec'
 import { LogError, type Change } from '@synod/log'
 import { TransportError } from '@synod/transport'
 import type { FastifyReply } from 'fastify'
-import type { HttpLimits } from '../../config/node-config.ts'
-import type { NodeMetrics } from '../metrics/node-metrics.ts'
-import type { NodeView } from '../node-view.ts'
+import type { HttpLimits } from '../../../config/node-config.ts'
+import type { NodeMetrics } from '../../metrics/node-metrics.ts'
+import type { NodeView } from '../../node-view.ts'
 import {
   configurationShape,
   memberShape,
@@ -17,13 +17,13 @@ import {
   toMemberChange,
   toWantedProtocol,
   type ClusterConfiguration,
-} from './cluster-json.ts'
+} from '../json/cluster-json.ts'
 import { snapshotPath } from './parameters.ts'
-import { limitsShape, limitsToSetShape } from './limits-json.ts'
-import { HttpError, invalidArgument, unavailable } from './http-error.ts'
-import type { App } from './http-listener.ts'
-import { objectBody } from './json-body.ts'
-import type { BodyReader } from './read-body.ts'
+import { limitsShape, limitsToSetShape } from '../json/limits-json.ts'
+import { HttpError, invalidArgument, unavailable } from '../http-error.ts'
+import type { App } from '../http-listener.ts'
+import { objectBody } from '../json/json-body.ts'
+import type { BodyReader } from '../read-body.ts'
 import { servingStore } from './serving.ts'
 import { withDeadline } from './with-deadline.ts'
 

@@ -1,8 +1,8 @@
 /** The path and query parameters of the routes. */
 import { expectedWords, type EventFilter } from '@synod/event-record'
 import { z } from 'zod'
-import { expectedWith } from './json-shapes.ts'
-import { decoded, integerParameter, listParameter, toNumber, wordParameter } from './query.ts'
+import { expectedWith } from '../json/json-shapes.ts'
+import { decoded, integerParameter, listParameter, toNumber, wordParameter } from '../query.ts'
 
 export const streamPath = z.object({ stream: z.string().min(1).describe('The name of the stream, percent-encoded.') })
 export const snapshotPath = z.object({

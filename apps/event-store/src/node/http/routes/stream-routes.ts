@@ -2,15 +2,22 @@
 import { streamOrders } from '@synod/event-record'
 import type { StreamInfo } from '@synod/events'
 import { z } from 'zod'
-import type { HttpLimits } from '../../config/node-config.ts'
-import type { NodeView } from '../node-view.ts'
-import type { App } from './http-listener.ts'
-import { objectBody } from './json-body.ts'
+import type { HttpLimits } from '../../../config/node-config.ts'
+import type { NodeView } from '../../node-view.ts'
+import type { App } from '../http-listener.ts'
+import { objectBody } from '../json/json-body.ts'
 import { atLeastParameter, consistencyParameter, expectedParameter, streamPageQuery, streamPath } from './parameters.ts'
-import { decoded, integerParameter, wordParameter } from './query.ts'
-import type { BodyReader } from './read-body.ts'
+import { decoded, integerParameter, wordParameter } from '../query.ts'
+import type { BodyReader } from '../read-body.ts'
 import { servingStore, storeFor } from './serving.ts'
-import { encodeStreamInfo, metadataShape, metadataStateShape, streamInfoShape, streamPageShape, toStreamPageJson } from './stream-json.ts'
+import {
+  encodeStreamInfo,
+  metadataShape,
+  metadataStateShape,
+  streamInfoShape,
+  streamPageShape,
+  toStreamPageJson,
+} from '../json/stream-json.ts'
 import { withDeadline } from './with-deadline.ts'
 
 const answers = { 200: { description: 'The metadata and the state of the stream.', json: metadataStateShape } }

@@ -6,9 +6,9 @@
 import { createRequire } from 'node:module'
 import { dirname } from 'node:path'
 import { z } from 'zod'
-import type { NodeView } from '../node-view.ts'
-import { HttpError } from './http-error.ts'
-import type { App } from './http-listener.ts'
+import type { NodeView } from '../../node-view.ts'
+import { HttpError } from '../http-error.ts'
+import type { App } from '../http-listener.ts'
 import { WebFiles } from './web-files.ts'
 
 /** These files can be cached indefinitely, because their names change whenever their content does. */
