@@ -10,6 +10,10 @@
  * A node sends a large entry to its peers before offering it, so that the transfer does not hold up small entries.
  * Correctness does not depend on this.
  *
+ * A medium entry normally stays in its message, which saves a hash and a round trip. But on a slow link, the protocol
+ * sends it again while the first copy is still on its way, and each copy makes the link slower. So once the protocol
+ * has sent a medium entry again, this node treats medium entries in its messages like large ones for a while.
+ *
  *   take = hash 32 · length u32               taken = hash 32
  *   want = hash 32 · from u32 · to u32        part = hash 32 · from u32 · bytes
  */
@@ -63,6 +67,15 @@ const takenChannel = 7
 export const hashBytes = 32
 /** Entries above this size are sent separately. Smaller ones delay heartbeats only briefly. */
 const inlineBytesMax = 1024 * 1024
+/** Entries above this size are medium, unless they are large. */
+const smallBytesMax = 64 * 1024
+/**
+ * If an entry goes to the same peer again after at least this time, the link may be slow. An earlier repetition says
+ * nothing about the link, because nodes that compete for a slot repeat their entries at once.
+ */
+const repeatMsMin = 200
+/** After such a repetition, medium entries are sent separately for this long. */
+const slowMs = 10_000
 const partBytesMax = 128 * 1024
 /**
  * The maximum number of bytes to request from one peer at once. Even a slow link transfers this much in a tenth of a
@@ -91,6 +104,9 @@ export class EntryExchange {
   #keptBytes = 0
   /** Caches the hash and length of each entry, because hashing a large entry takes milliseconds. */
   readonly #names = new WeakMap<Bytes, EntryName>()
+  /** When each medium entry was first sent to each peer. */
+  readonly #sentAt = new WeakMap<Bytes, Map<NodeId, number>>()
+  #slowUntil = Number.NEGATIVE_INFINITY
   readonly #wanted = new Map<string, Wanted>()
   #wantedBytes = 0
   #waiting: Waiting[] = []
@@ -108,6 +124,26 @@ export class EntryExchange {
 
   isLarge(entry: Bytes): boolean {
     return entry.length > Math.min(inlineBytesMax, this.#network.bodyBytesMax / 2)
+  }
+
+  /** Whether the bytes are so few that they are never sent separately. */
+  isSmall(bytes: Bytes): boolean {
+    return bytes.length <= smallBytesMax && !this.isLarge(bytes)
+  }
+
+  /** Records that the entry is about to be sent to these peers. Returns whether to send it separately. */
+  goesApart(entry: Bytes, to: readonly NodeId[]): boolean {
+    if (this.isSmall(entry)) return false
+    if (this.isLarge(entry)) return true
+    const now = this.#scheduler.now()
+    const sentAt = this.#sentAt.get(entry) ?? new Map<NodeId, number>()
+    this.#sentAt.set(entry, sentAt)
+    for (const peer of to) {
+      const first = sentAt.get(peer)
+      if (first === undefined) sentAt.set(peer, now)
+      else if (now - first >= repeatMsMin) this.#slowUntil = now + slowMs
+    }
+    return now < this.#slowUntil
   }
 
   /** Returns the name to send in place of the entry, and keeps the entry for peers that ask for it. */

@@ -226,7 +226,7 @@ export class HostedLoglet<M> implements Loglet {
       case 'send':
         this.#outbox.add({
           to: effect.to,
-          letter: this.#letters.encode(effect.message),
+          letter: this.#letters.encode(effect.message, effect.to),
           after: effect.reveals === 'nothing' ? 0 : this.#lastToken,
           mayWait: effect.mayWait === true,
         })

@@ -18,12 +18,13 @@ export class LetterCodec<M> {
     this.#entries = entries
   }
 
-  encode(message: M): Letter {
+  /** `to` names the receivers if a repetition of this message's entries would be a sign of a slow link. */
+  encode(message: M, to: readonly NodeId[] = []): Letter {
     const whole = this.#codec.encode(message)
     const names: EntryName[] = []
-    if (!this.#entries.isLarge(whole)) return { message: whole, names }
+    if (this.#entries.isSmall(whole)) return { message: whole, names }
     const short = copyOf(message, (bytes) => {
-      if (!this.#entries.isLarge(bytes) || names.length === namesMax) return bytes
+      if (!this.#entries.goesApart(bytes, to) || names.length === namesMax) return bytes
       const name = this.#entries.name(bytes)
       names.push(name)
       return name.hash

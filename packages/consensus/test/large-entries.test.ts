@@ -137,6 +137,25 @@ describe('a large entry', () => {
   })
 })
 
+describe('a medium entry', () => {
+  it('stays in its message, except for a while after an entry had to be sent again', async () => {
+    const rig = new Rig()
+    const [n1] = [rig.open('n1', 2), rig.open('n2')]
+    const [first, second, third] = [0, 1, 2].map((at) => large.subarray(at, at + 100_000))
+    const partsAfter = async (entry: Bytes, ms: number): Promise<number | undefined> => {
+      void n1.offer(entry)
+      await rig.scheduler.run(ms)
+      return n1.counters()['entryPartsSent']
+    }
+    // The core sends each entry twice at once, which says nothing about the link.
+    expect(await partsAfter(first!, 400)).toBe(0)
+    expect(await partsAfter(first!, 400)).toBe(1)
+    expect(await partsAfter(second!, 10_000)).toBe(2)
+    expect(await partsAfter(third!, 400)).toBe(2)
+    expect(rig.entries.map((entry) => entry[0])).toEqual([0, 0, 0, 0, 1, 1, 2, 2])
+  })
+})
+
 const recovered = { epoch: 1, meta: new Map<string, Bytes>(), decidedThrough: 0, window: [] }
 const options = { self: 'n1', epoch: 1, boot: 1, members, quorums: majority(members), recovered, seed: 1, noop: new Uint8Array(1) }
 

@@ -1,0 +1,19 @@
+import { expect, onTestFinished, test } from 'vitest'
+import { command, LogCluster } from './log-cluster.ts'
+
+test('entries that are just small enough to stay in their messages are decided on links of 1.2 MB/s', async () => {
+  const cluster = await LogCluster.open()
+  onTestFinished(() => cluster.close())
+  await cluster.propose('n1', 'first')
+  const { log } = cluster.node(cluster.node('n1').log.status().leader!)
+  cluster.faults.set({}, { bytesPerSecond: 1_200_000 })
+  const fates: string[] = []
+  for (const letter of 'abcd') {
+    void log.propose(command(letter.repeat(1000 * 1024))).then(({ fate }) => fates.push(fate))
+    // Commands of the same turn would become one large entry.
+    await cluster.scheduler.run(1)
+  }
+  // The link needs 3.4 s for one copy of each entry.
+  await cluster.scheduler.runUntil(() => fates.length === 4, 10_000)
+  expect(fates).toEqual(['answered', 'answered', 'answered', 'answered'])
+})
