@@ -1,7 +1,8 @@
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { LogError, type MachinePeers } from '@synod/log'
-import { systemScheduler } from '@synod/scheduler'
+import { systemScheduler, type Scheduler } from '@synod/scheduler'
+import { VirtualScheduler } from '@synod/scheduler/virtual'
 import type { Bytes } from '@synod/codec'
 import { memoryKeyStore, type KeyStore } from '@synod/events'
 import { expect, test, vi } from 'vitest'
@@ -17,13 +18,14 @@ interface Member {
 class Members {
   readonly #members = new Map<string, Member>()
   readonly #answerers = new Map<string, Parameters<MachinePeers['answer']>[0]>()
+  scheduler: Scheduler = systemScheduler
 
   async open(name: string, store: KeyStore | undefined = memoryKeyStore(), used?: string): Promise<Member> {
     const forgotten = new Map<string, { count: number }>()
     const onFailure = (error: Error): never => {
       throw error
     }
-    const member = { keys: new NodeKeys({ store, forgotten, scheduler: systemScheduler, onFailure }), forgotten, isDown: false }
+    const member = { keys: new NodeKeys({ store, forgotten, scheduler: this.scheduler, onFailure }), forgotten, isDown: false }
     this.#members.set(name, member)
     member.keys.connect({
       nodes: () => [...this.#members.keys()].filter((other) => other !== name),
@@ -213,6 +215,18 @@ test('if every node has lost the keys, the other data can still be backed up, an
   keys.use('ab'.repeat(16))
   await expect.poll(() => keys.pages()).toEqual([])
   expect(() => keys.key('customer-7', 0)).toThrow('no node has the keys')
+  await keys.close()
+})
+
+test('if every node has lost the keys, a peer that is silent while it waits for a snapshot can still get one', async () => {
+  const [members, time] = [new Members(), new VirtualScheduler()]
+  members.scheduler = time
+  const [{ keys }, peer] = [await members.open('a'), await members.open('b')]
+  keys.use('ab'.repeat(16))
+  await time.run(5000)
+  peer.isDown = true
+  await time.run(5000)
+  expect(keys.pages()).toEqual([])
   await keys.close()
 })
 

@@ -93,7 +93,10 @@ export class NodeKeys {
   #restored: TreePage[] = []
   #peers: MachinePeers | undefined
   #isLoaded = false
-  /** True if all peers said that they lack the tree too, when they were last asked. */
+  /**
+   * True once all peers have said that they lack the tree too. It stays true if a peer falls silent, because a node
+   * answers no questions while it waits for a snapshot, and would otherwise never get one.
+   */
   #isLost = false
   readonly #closed = Promise.withResolvers<void>()
   #isClosed = false
@@ -324,7 +327,7 @@ export class NodeKeys {
           isLost &&= code === 'refused'
         }
       }
-      this.#isLost = isLost
+      this.#isLost ||= isLost
       await pause(this.#options.scheduler, retryMs)
     }
   }
