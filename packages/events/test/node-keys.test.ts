@@ -200,13 +200,15 @@ test('closing waits for a tree that is being saved, because the node may open it
 })
 
 test('a node that lacks the keys gives no pages for a snapshot, so that no backup silently lacks them', async () => {
-  const members = new Members()
+  const [members, time] = [new Members(), new VirtualScheduler()]
+  members.scheduler = time
   const [{ keys }, peer] = [await members.open('a'), await members.open('b')]
   expect(keys.pages()).toEqual([])
   peer.isDown = true
   keys.use('ab'.repeat(16))
-  await keys.close()
+  await time.run(5000)
   expect(() => keys.pages()).toThrow('still fetching the keys')
+  await keys.close()
 })
 
 test('if every node has lost the keys, the other data can still be backed up, and readers learn that the keys are lost', async () => {
