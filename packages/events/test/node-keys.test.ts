@@ -199,6 +199,17 @@ test('closing waits for a tree that is being saved, because the node may open it
   await Promise.all([offered, closing])
 })
 
+test('closing waits until a tree that the log did not choose has been removed', async () => {
+  const removal = Promise.withResolvers<void>()
+  const { keys } = await new Members().open('a', { ...memoryKeyStore(), remove: () => removal.promise })
+  await keys.offer(['a'])
+  keys.use('ab'.repeat(16))
+  const closing = keys.close().then(() => 'closed')
+  expect(await Promise.race([closing, new Promise((resolve) => setImmediate(resolve, 'waiting'))])).toBe('waiting')
+  removal.resolve()
+  await closing
+})
+
 test('a node that lacks the keys gives no pages for a snapshot, so that no backup silently lacks them', async () => {
   const [members, time] = [new Members(), new VirtualScheduler()]
   members.scheduler = time

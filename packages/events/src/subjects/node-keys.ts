@@ -87,6 +87,8 @@ export class NodeKeys {
   #saving: Promise<void> | undefined
   /** Resolves when all calls of `#keep` so far have ended. */
   #keeping: Promise<void> = Promise.resolve()
+  /** The removals of the trees that the log did not choose. */
+  readonly #removals: (Promise<void> | undefined)[] = []
   /** The id of the tree that the log has decided on. */
   #used: string | undefined
   #offered: { readonly id: string; readonly root: Bytes } | undefined
@@ -262,6 +264,7 @@ export class NodeKeys {
     this.#closed.resolve()
     await this.#keeping
     await this.#saving
+    for (const removal of this.#removals) await removal
   }
 
   async #answer(question: Question): Promise<Bytes | undefined> {
@@ -308,7 +311,7 @@ export class NodeKeys {
 
   #drop(id: string): void {
     for (const part of this.#trees.get(id)?.parts.keys() ?? [])
-      void this.#options.store?.remove(`${id}-${part}`).catch(this.#options.onFailure)
+      this.#removals.push(this.#options.store?.remove(`${id}-${part}`).catch(this.#options.onFailure))
     this.#trees.delete(id)
   }
 
