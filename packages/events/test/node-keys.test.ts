@@ -243,6 +243,21 @@ test('if every node has lost the keys, a peer that is silent while it waits for 
   await keys.close()
 })
 
+test('an old copy of the keys helps all nodes once its node has restarted, and brings no forgotten key back', async () => {
+  const [members, time, copy] = [new Members(), new VirtualScheduler(), new Map<string, Bytes>()]
+  members.scheduler = time
+  const tree = await (await new Members().open('a', keyStoreOf(copy))).keys.offer(['a'])
+  const [a] = [await members.open('a'), await members.open('b')]
+  a.forgotten.set('customer-7', { count: 1 })
+  a.keys.use(tree)
+  await time.run(5000)
+  expect(() => a.keys.key('customer-8', 0)).toThrow('restart that node')
+  await members.open('b', keyStoreOf(copy), tree)
+  await time.run(5000)
+  expect([a.keys.key('customer-7', 0), a.keys.key('customer-8', 0)?.length]).toEqual([undefined, 32])
+  expect(a.keys.pages()).toHaveLength(1)
+})
+
 test('forgotten subjects take no memory for their keys', async () => {
   setFlagsFromString('--expose-gc')
   const usedBytes = (): number => {

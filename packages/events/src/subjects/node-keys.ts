@@ -162,7 +162,7 @@ export class NodeKeys {
     const tree = this.#trees.get(this.#used ?? '')
     if (tree !== undefined) return tree
     const why = this.#isLost
-      ? 'no node has the keys for personal data: put back the folder "keys" of a node, or restore a backup (docs/personal-data.md)'
+      ? 'no node has the keys for personal data: put back the folder "keys" of a node and restart that node, or restore a backup from before the loss (docs/personal-data.md)'
       : 'this node is still fetching the keys for personal data from its peers: ask another node'
     throw new EventStoreError('unavailable', why)
   }
