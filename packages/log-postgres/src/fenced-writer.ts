@@ -97,12 +97,7 @@ export class FencedWriter {
   }
 
   counters(): Readonly<Record<string, number>> {
-    return {
-      ...this.commits.counters(),
-      ...this.#counters,
-      outstanding_bytes_max: this.#options.settings.outstandingBytesMax,
-      write_sequence: this.#sequence,
-    }
+    return { ...this.commits.counters(), ...this.#counters, write_sequence: this.#sequence }
   }
 
   /** Waits for all writes, and then closes the connection. */

@@ -35,6 +35,10 @@ logStoreConformance({
   },
 })
 
+it('reports the limit of its outstanding bytes', () => {
+  expect(sqliteLogStore({ file: newFile() }).counters()).toMatchObject({ outstanding_bytes: 0, outstanding_bytes_max: 512 * 1024 * 1024 })
+})
+
 it('refuses the file of a newer build', async () => {
   const file = newFile()
   const database = new DatabaseSync(file)

@@ -30,7 +30,7 @@ interface WaitingWrite<O> {
 }
 
 export class GroupCommit<O> {
-  readonly #options: GroupCommitOptions<O>
+  readonly #options: GroupCommitOptions<O> & { readonly outstandingBytesMax: number }
   #waiting: WaitingWrite<O>[] = []
   /** Jobs that must run between two transactions. */
   #jobs: (() => Promise<void>)[] = []
@@ -42,7 +42,7 @@ export class GroupCommit<O> {
   readonly #counters = { writes: 0, transactions: 0, bytes_written: 0 }
 
   constructor(options: GroupCommitOptions<O>) {
-    this.#options = options
+    this.#options = { outstandingBytesMax: 512 * 1024 * 1024, ...options }
   }
 
   /** The error with which the store failed permanently. Undefined while the store is working. */
@@ -56,7 +56,7 @@ export class GroupCommit<O> {
   }
 
   write(operations: readonly O[], bytes: number): Promise<void> {
-    const { outstandingBytesMax = 512 * 1024 * 1024 } = this.#options
+    const { outstandingBytesMax } = this.#options
     if (this.#outstandingBytes > 0 && this.#outstandingBytes + bytes > outstandingBytesMax)
       this.fail(
         new StoreError(
@@ -98,6 +98,7 @@ export class GroupCommit<O> {
       ...this.#counters,
       commit_under_way_ms: this.#begun === undefined ? 0 : performance.now() - this.#begun,
       outstanding_bytes: this.#outstandingBytes,
+      outstanding_bytes_max: this.#options.outstandingBytesMax,
     }
   }
 
