@@ -1,5 +1,5 @@
 /** Takes occasional backups of a cluster, and uses them to restore the state that the cluster had after each append. */
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { decodeRecord, encodeRecord, parseUuid, recordTimeOf } from '@synod/event-record'
@@ -146,6 +146,19 @@ test('a cluster is restored up to a time even if the next backup came from a nod
   const events = await all(node.events)
   await backUp(node)
   expect(await restore({ time: recordTimeOf(events.at(-1)!.record) })).toMatchObject({ position: events.length, events })
+})
+
+test('if the file of an older backup is damaged, the refusal says how to restore without it', async () => {
+  await using node = await openSoloNode(memory())
+  await append(node, 1)
+  const { file } = await backUp(node)
+  await append(node, 2)
+  await backUp(node)
+  const position = node.events.position()
+  writeFileSync(join(path, file), 'damaged')
+  await expect(restore({ position })).rejects.toThrow(`${file} has changed since the backup was taken: move it out of the folder`)
+  rmSync(join(path, file))
+  expect(await restore({ position })).toMatchObject({ position })
 })
 
 test('where the log was reclaimed between two backups, the refusal names the nearest positions that can be restored', async () => {

@@ -51,7 +51,8 @@ export class BackupFolder {
   /** Rejects with a SnapshotError: `damaged` if the file has changed, or `unknown_version`. */
   async manifest({ file, name }: Backup): Promise<Manifest> {
     const bytes = await readFile(join(this.path, file))
-    if (nameOf(bytes) !== name) throw damaged(file)
+    // Restoring to an earlier moment and deleting old backups both read the manifests of other backups too.
+    if (nameOf(bytes) !== name) throw damaged(file, 'move it out of the folder, and use the other backups')
     return decodeManifest(bytes)
   }
 
@@ -155,6 +156,6 @@ function parseFile(file: string): Backup {
   return { file, takenAt, node: decodeURIComponent(node), name }
 }
 
-function damaged(file: string): SnapshotError {
-  return new SnapshotError('damaged', `${file} has changed since the backup was taken: use another backup`)
+function damaged(file: string, advice = 'use another backup'): SnapshotError {
+  return new SnapshotError('damaged', `${file} has changed since the backup was taken: ${advice}`)
 }
