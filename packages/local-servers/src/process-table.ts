@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process'
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs'
+import { basename } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 
 export function isAlive(pid: number): boolean {
@@ -40,9 +41,11 @@ export function postgresProcessesIn(folder: string): number[] {
     .filter((pid) => {
       try {
         const command = readFileSync(`/proc/${pid}/cmdline`, 'utf8')
-        return command.includes(`\0cluster_name=${name}\0`) || command.startsWith(`postgres: ${name}: `)
+        if (command.includes(`\0cluster_name=${name}\0`) || command.startsWith(`postgres: ${name}: `)) return true
+        // A server that was started by hand has no such name, but its working directory is the folder.
+        return basename(readlinkSync(`/proc/${pid}/exe`)).startsWith('postgres') && clusterNameOf(`/proc/${pid}/cwd`) === name
       } catch {
-        return false // the process has ended
+        return false // the process has ended, or belongs to another user
       }
     })
 }

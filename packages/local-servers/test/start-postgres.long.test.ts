@@ -1,4 +1,4 @@
-import { spawnSync } from 'node:child_process'
+import { spawn, spawnSync } from 'node:child_process'
 import {
   chmodSync,
   existsSync,
@@ -17,6 +17,10 @@ import { join } from 'node:path'
 import { ServerError, startPostgres } from '@synod/local-servers'
 import { Client } from 'pg'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { findPostgres } from '../src/find-postgres.ts'
+import { openForServer, serverEnvironment } from '../src/postgres-cluster.ts'
+import { readPostmasterFile } from '../src/postmaster-file.ts'
+import { unprivilegedUser } from '../src/unprivileged-user.ts'
 import { isRunning, killHard, runAsChild } from './processes.ts'
 
 async function query(server: { readonly connectionString: string }, text: string): Promise<Record<string, unknown>[]> {
@@ -121,6 +125,27 @@ describe('startPostgres', () => {
     const { status, stderr } = spawnSync('setpriv', command, { cwd: import.meta.dirname, encoding: 'utf8' })
     await left.stop('immediate')
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' })
+  })
+
+  it('replaces a server that was started by hand, and so has no cluster name', async ({ onTestFinished, skip }) => {
+    const first = await startPostgres({ dataDir, settings: { fsync: 'off' } })
+    const canInspect = existsSync(`/proc/${first.pid}/cwd`)
+    await first.stop()
+    skip(!canInspect)
+    const [programs, seen] = [await findPostgres(dataDir), openForServer(dataDir)]
+    const settings = ['-h', '127.0.0.1', '-p', String(first.port), '-k', '', '-c', 'timezone=GMT', '-c', 'log_timezone=GMT']
+    const byHand = spawn(programs.postgres, ['-D', seen.name, ...settings], {
+      ...unprivilegedUser(dataDir),
+      cwd: '/',
+      env: serverEnvironment(programs),
+      stdio: ['ignore', 'ignore', 'ignore', ...seen.stdio],
+    })
+    onTestFinished(() => void byHand.kill('SIGQUIT'))
+    seen.close()
+    await expect.poll(() => readPostmasterFile(dataDir)?.ready).toBe(true)
+    const server = await startPostgres({ dataDir })
+    await server.stop()
+    expect(isRunning(byHand.pid!)).toBe(false)
   })
 
   it('does not stop an unrelated process that has the id in a stale postmaster.pid', async () => {
