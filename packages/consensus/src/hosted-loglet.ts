@@ -21,6 +21,7 @@ import {
 import type { Bytes, NodeId } from '@synod/codec'
 import { CatchUp } from './catch-up.ts'
 import { tickMs } from './core-parts/core-settings.ts'
+import { copyOf } from './core-parts/plain-data.ts'
 import { Delivery } from './delivery.ts'
 import { EntryExchange } from './entry-exchange.ts'
 import { LetterCodec } from './letter-codec.ts'
@@ -30,6 +31,11 @@ import type { Effect, Input, Protocol, ProtocolDefinition, Token } from './proto
 
 const stepDownMs = 1000
 const messageChannel = 1
+/**
+ * While this many bytes wait for the disk, messages with entries are treated as lost. A quorum does not wait for the
+ * slowest disk, so its backlog would grow until the store fails. The node fetches the missed entries at its own pace.
+ */
+const unwrittenBytesMax = 256 * 1024 * 1024
 
 export class HostedLoglet<M> implements Loglet {
   readonly #options: LogletOptions
@@ -48,6 +54,7 @@ export class HostedLoglet<M> implements Loglet {
   #operations: StoreOperation[] = []
   #lastToken: Token = 0
   #durableToken: Token = 0
+  #unwrittenBytes = 0
   #turnScheduled = false
   #nextId = 0
   #status: LogletStatus = { role: 'follower', available: false, decidedHigh: 0 }
@@ -190,6 +197,7 @@ export class HostedLoglet<M> implements Loglet {
     for (const letter of batch) {
       try {
         this.#letters.decode(from, letter, (message) => {
+          if (this.#unwrittenBytes >= unwrittenBytesMax && hasEntries(message)) return
           this.#counters.messagesIn++
           this.#step({ kind: 'message', from, message })
         })
@@ -292,9 +300,12 @@ export class HostedLoglet<M> implements Loglet {
     const token = this.#lastToken
     this.#operations = []
     this.#counters.writes++
+    const bytes = operations.reduce((sum, one) => sum + (one.op === 'slot' ? one.header.length + one.entry.length : 0), 0)
+    this.#unwrittenBytes += bytes
     const write = this.#options.store.write(operations).then(
       () => {
         if (this.#closed) return
+        this.#unwrittenBytes -= bytes
         this.#durableToken = Math.max(this.#durableToken, token)
         this.#step({ kind: 'durable', token })
       },
@@ -309,4 +320,13 @@ export class HostedLoglet<M> implements Loglet {
     this.#stop()
     this.#options.onFailure(error instanceof Error ? error : new Error(String(error)))
   }
+}
+
+function hasEntries(message: unknown): boolean {
+  let length = 0
+  copyOf(message, (bytes) => {
+    length += bytes.length
+    return bytes
+  })
+  return length > 0
 }

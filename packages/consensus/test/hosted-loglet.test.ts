@@ -18,8 +18,8 @@ function scripted(script: Script): ProtocolDefinition<Bytes> {
     codec: {
       encode: (message) => message,
       decode: (bytes) => {
-        new ByteReader(bytes).u8()
-        return bytes
+        // A zero stands for a message without an entry.
+        return new ByteReader(bytes).u8() === 0 ? new Uint8Array(0) : bytes
       },
     },
   }
@@ -46,6 +46,7 @@ class Rig {
   readonly failures: Error[] = []
   readonly inputs: Input<Bytes>[] = []
   loglet: Loglet | undefined
+  n2: PeerNetwork | undefined
 
   async open(script: Script, voters = ['n1', 'n2']): Promise<Loglet> {
     const network = memoryNetwork({ scheduler: this.scheduler })
@@ -67,7 +68,8 @@ class Rig {
         configuration,
         assemblyBytesMax: 1000,
       })
-    peer('n2').on(1, (_, body) => this.heard.push(new TextDecoder().decode(new ByteReader(body).bytes())))
+    this.n2 = peer('n2')
+    this.n2.on(1, (_, body) => this.heard.push(new TextDecoder().decode(new ByteReader(body).bytes())))
     const memory = memoryLogStore()
     await memory.open('n1')
     const store: LogStore = {
@@ -201,6 +203,28 @@ describe('the runtime', () => {
     void loglet.stepDown().then(() => (isDone = true))
     expect(await rig.scheduler.runUntil(() => isDone, 100)).toBe(true)
     expect(rig.inputs.filter(({ kind }) => kind === 'stepDown')).toEqual([])
+  })
+
+  it('takes no more entries from peers while its disk is far behind, so that a slow disk does not make the store fail', async () => {
+    const rig = new Rig()
+    const entry = new Uint8Array(8 * 1024 * 1024)
+    let token = 0
+    await rig.open((input) =>
+      input.kind === 'message' && input.message.length > 0
+        ? [{ kind: 'persist', token: ++token, operations: [{ op: 'slot', epoch: 1, index: token, header: text('h'), entry }] }]
+        : [],
+    )
+    const tell = async (byte: number): Promise<void> => {
+      rig.n2!.send('n1', 1, Uint8Array.of(0, 0, 0, 1, byte, 0))
+      await rig.scheduler.run(10)
+    }
+    for (let turn = 0; turn < 70; turn++) await tell(1)
+    expect(rig.writes).toHaveLength(32)
+    await tell(0)
+    expect(rig.inputs.filter(({ kind }) => kind === 'message')).toHaveLength(33)
+    rig.writes[0]!.finish()
+    await tell(1)
+    expect(rig.writes).toHaveLength(33)
   })
 
   it('bug 6: stops after a failed write, and sends nothing more', async () => {
