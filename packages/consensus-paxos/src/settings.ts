@@ -28,6 +28,12 @@ const defaults: Omit<Settings, 'mode'> = {
  */
 const basicDefaults: typeof defaults = { ...defaults, offerTimeoutMs: 3_000 }
 
+/**
+ * A promise to a new leader reports up to `heldBytesMax`, plus an entry of up to 12 MiB in the next slot. The runtime
+ * cannot deliver a message whose large entries exceed 64 MiB (`keptBytesMax`).
+ */
+const heldMebibytesMax = 48
+
 /** Throws a RangeError that names the option if an option is invalid. */
 export function parseSettings(options: unknown): Settings {
   const isObject = typeof options === 'object' && options !== null && !Array.isArray(options)
@@ -37,5 +43,9 @@ export function parseSettings(options: unknown): Settings {
   const settings = numericOptions(`paxos of mode '${mode}'`, mode === 'multi' ? defaults : basicDefaults, isObject ? others : options)
   if (settings.heldMax < settings.windowMax || settings.heldBytesMax < settings.windowBytesMax)
     throw new RangeError('paxos options heldMax and heldBytesMax must be at least windowMax and windowBytesMax')
+  if (mode === 'multi' && settings.heldBytesMax > heldMebibytesMax * 2 ** 20)
+    throw new RangeError(
+      `paxos option heldBytesMax (${settings.heldBytesMax}) must be at most ${heldMebibytesMax} MiB, because more could block every election`,
+    )
   return { ...settings, mode }
 }

@@ -279,6 +279,7 @@ test.each([
   [{ windowMax: '3' }, /windowMax/],
   [{ electionTimeoutMs: 100 }, /heartbeatMs/],
   [{ heldMax: 10 }, /heldMax/],
+  [{ heldBytesMax: 48 * 2 ** 20 + 1 }, /heldBytesMax .* at most 48 MiB/],
   ['multi', /object/],
   [[], /object/],
 ])('options %j are refused', (options, why) => {
