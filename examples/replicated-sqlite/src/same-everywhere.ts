@@ -9,8 +9,27 @@ import type { Command } from './command.ts'
 /** The maximum size of a string or blob, in bytes. */
 export const valueBytesMax = 2 ** 24
 
-/** Replaces the functions that use the clock or randomness. `command` returns the command that is being applied. */
+/** Functions whose results depend on the clock, the connection or the build of SQLite, and that have no replacement. */
+const refusedFunctions = [
+  'changes',
+  'total_changes',
+  'last_insert_rowid',
+  'load_extension',
+  'timediff',
+  'sqlite_version',
+  'sqlite_source_id',
+  'sqlite_compileoption_get',
+  'sqlite_compileoption_used',
+]
+
+/** Replaces the functions whose results could differ. `command` returns the command that is being applied. */
 export function replaceFunctions(database: DatabaseSync, command: () => Command): void {
+  // `authorize` cannot refuse these, because SQLite does not ask it about the functions in a column's DEFAULT.
+  for (const name of refusedFunctions)
+    database.function(name, { varargs: true }, () => {
+      throw new Error(`${name}() is not supported, because its result may differ between nodes`)
+    })
+
   const original = new DatabaseSync(':memory:', { readBigInts: true })
   const now = (): string => new Date(command().time).toISOString()
   for (const name of ['date', 'time', 'datetime', 'julianday', 'unixepoch', 'strftime'])
@@ -46,8 +65,6 @@ export function replaceFunctions(database: DatabaseSync, command: () => Command)
  */
 const refused = /ATTACH|DETACH|PRAGMA|RECURSIVE|SAVEPOINT|TEMP|TRANSACTION/
 const refusedActions = Object.entries(constants).flatMap(([name, action]) => (refused.test(name) ? [action] : []))
-/** Functions whose results depend on the connection, the build of SQLite, or the layout of the file. */
-const refusedFunctions = /^(changes|total_changes|last_insert_rowid|load_extension|timediff|sqlite_(version|source_id|compileoption.*))$/i
 
 /**
  * SQLite's authorizer callback. It is called for each action of a statement, with the names of the objects that the
@@ -56,7 +73,7 @@ const refusedFunctions = /^(changes|total_changes|last_insert_rowid|load_extensi
 export function authorize(action: number, one: string | null, two: string | null, schema: string | null): number {
   // A name such as `temp.mine` also makes something temporary. Creating it inserts a row into that schema.
   if (action === constants.SQLITE_INSERT && schema === 'temp') return constants.SQLITE_DENY
-  const names = action === constants.SQLITE_FUNCTION ? refusedFunctions : /^(synod_applied|dbstat)$/i
+  const names = /^(synod_applied|dbstat)$/i
   const isRefused = refusedActions.includes(action) || names.test(one ?? '') || names.test(two ?? '')
   return isRefused ? constants.SQLITE_DENY : constants.SQLITE_OK
 }

@@ -104,6 +104,13 @@ it.each([
   expect(failures).toEqual([])
 })
 
+it.each(['total_changes()', 'last_insert_rowid()', `timediff('now', '2000-01-01')`])('%s is refused as a default, too', async (call) => {
+  const [n1] = nodes as [ReplicatedDatabase]
+  await n1.execute('DROP TABLE IF EXISTS defaults')
+  await n1.execute(`CREATE TABLE defaults (value DEFAULT (${call}))`)
+  await expect(n1.execute('INSERT INTO defaults DEFAULT VALUES')).rejects.toThrow(/may differ between nodes/)
+})
+
 it('takes parameters, changes the schema, and returns rows', async () => {
   const [n1, , n3] = nodes as [ReplicatedDatabase, ReplicatedDatabase, ReplicatedDatabase]
   await n1.execute('CREATE TABLE cities (name TEXT PRIMARY KEY, people)')
