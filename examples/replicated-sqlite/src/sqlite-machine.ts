@@ -69,7 +69,8 @@ export class SqliteMachine implements StateMachine<Answer> {
   }
 
   slotApplied(slot: Slot): void {
-    this.#writer.prepare('UPDATE synod_applied SET slot = ?').run(slot)
+    // `run` would throw if the last inserted rowid is too large for a JavaScript number.
+    this.#writer.exec(`UPDATE synod_applied SET slot = ${slot}`)
     if (this.#writer.isTransaction) this.#writer.exec('COMMIT')
     this.#slot = slot
   }

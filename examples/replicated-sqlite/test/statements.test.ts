@@ -134,3 +134,11 @@ it.each(['BEGIN', 'SAVEPOINT mine', 'CREATE TEMP TABLE fresh (x)', 'CREATE TABLE
     expect(await everywhere('SELECT * FROM fresh')).toHaveLength(before.length + 1)
   },
 )
+
+it('stores a row whose key is too large for a JavaScript number', async () => {
+  const [n1] = nodes as [ReplicatedDatabase]
+  await n1.execute('CREATE TABLE posts (id INTEGER PRIMARY KEY)')
+  await n1.execute('INSERT INTO posts VALUES (?)', '1541815603606036480')
+  expect(await everywhere('SELECT CAST(id AS TEXT) AS id FROM posts')).toEqual([{ id: '1541815603606036480' }])
+  expect(failures).toEqual([])
+})
