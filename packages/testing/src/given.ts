@@ -67,22 +67,32 @@ const codec = new EventCodec(undefined, 'refuse')
 export function given<E extends EventType = EventType>(...events: readonly GivenEvent<E>[]): Given<E> {
   return {
     when<S>({ initialState, evolve, decide }: TestedDecider<S, E>) {
-      const make = (): readonly Decision<E>[] => {
-        let state = initialState()
-        for (const event of recorded(events) as readonly RecordedEvent<E>[]) state = evolve(state, event)
-        const decided = decide(state)
-        if (decided instanceof Promise) throw new TypeError('decide is asynchronous: test it with memoryClient')
-        return decided === undefined ? [] : ([decided].flat() as readonly Decision<E>[])
-      }
+      const fold = (): S => (recorded(events) as readonly RecordedEvent<E>[]).reduce((state, event) => evolve(state, event), initialState())
+      const make = (): readonly Decision<E>[] => toList(decide(fold()))
       return {
         thenAppends: (...expected) => deepStrictEqual(make().map(comparable), expected.map(comparable)),
         thenNothing: () => deepStrictEqual(make(), []),
-        thenThrows: (expected) => throws(make, expected as RegExp),
+        thenThrows(expected) {
+          // Only an error of `decide` counts. Any other error makes the test fail.
+          const state = fold()
+          let decided: ReturnType<typeof decide>
+          try {
+            throws(() => (decided = decide(state)), expected as RegExp)
+          } finally {
+            toList(decided)
+          }
+        },
       }
     },
     project: (projection, db) => projectEvents(recorded(events) as readonly RecordedEvent<E>[], projection, db),
     react: (reactor) => reactToEvents(recorded(events) as readonly RecordedEvent<E>[], reactor),
   }
+}
+
+/** Returns the result of `decide` as a list. Throws if it is a promise. */
+function toList<E extends EventType>(decided: ReturnType<TestedDecider<unknown, E>['decide']>): readonly Decision<E>[] {
+  if (decided instanceof Promise) throw new TypeError('decide is asynchronous: test it with memoryClient')
+  return decided === undefined ? [] : ([decided].flat() as readonly Decision<E>[])
 }
 
 /** Returns the events as the client reads them. */

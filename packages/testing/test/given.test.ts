@@ -56,6 +56,24 @@ describe('given events,', () => {
     expect(() => given<CourseEvent>().when(enrolling('ada')).thenAppends(enrolled('ada'))).toThrow(CourseFull)
   })
 
+  test('only an error of decide is what thenThrows expects', () => {
+    const decider = { initialState: () => 0, evolve: () => 0, decide: () => undefined }
+    const evolve = (): never => {
+      throw new CourseFull('in evolve')
+    }
+    expect(() =>
+      given(opened)
+        .when({ ...decider, evolve })
+        .thenThrows(CourseFull),
+    ).toThrow('in evolve')
+    expect(() => given({ type: 'T', data: new Map() }).when(decider).thenThrows(Error)).toThrow(/Map is not a JSON value/)
+    expect(() =>
+      given()
+        .when({ ...decider, decide: async () => undefined })
+        .thenThrows(Error),
+    ).toThrow(/memoryClient/)
+  })
+
   test('the subject of an event is compared, because data without it cannot be forgotten', () => {
     const registered = { type: 'Registered', data: { name: 'Ada' }, tags: ['customer-7'] }
     const outcome = given().when({ initialState: () => 0, evolve: () => 0, decide: () => registered })
