@@ -1,5 +1,6 @@
 /** Runs the handlers of projections and reactors with given events, without a store. */
-import type { EventFilter, EventType, NewEvent, RecordedEvent } from '@synod/client'
+import { InvalidArgumentError, type EventFilter, type EventType, type NewEvent, type RecordedEvent } from '@synod/client'
+import { EventCodec } from '@synod/client/event-codec'
 import { contentMatches, streamMatches } from '@synod/event-record'
 
 /** Where a projection writes: the database, and the name of the projection's table. */
@@ -52,10 +53,21 @@ export async function reactToEvents<E extends EventType>(
 ): Promise<readonly FollowUp<E>[]> {
   const followUps: FollowUp<E>[] = []
   for (const event of passing(events, reactor.filter)) {
-    const followUp: TestedReaction<E>['followUp'] = async (stream, next, time) => void followUps.push({ stream, event: next, ...time })
+    const followUp: TestedReaction<E>['followUp'] = async (stream, next, time) => {
+      check(next, 'at' in time ? time.at : new Date(time.after))
+      followUps.push({ stream, event: next, ...time })
+    }
     await reactor.handle(event, { key: event.id, attempt: 1, followUp })
   }
   return followUps
+}
+
+/** Throws if a running reactor could not schedule the follow-up. It stores the event and its time as JSON. */
+function check(event: NewEvent, due: Date): void {
+  if (event.data instanceof Uint8Array || event.metadata instanceof Uint8Array)
+    throw new InvalidArgumentError('the data and metadata of a follow-up must be JSON, not bytes')
+  due.toISOString() // throws if the time is invalid
+  void new EventCodec(undefined, 'refuse').encode([event])
 }
 
 function passing<E extends EventType>(events: readonly RecordedEvent<E>[], filter: EventFilter = {}): readonly RecordedEvent<E>[] {

@@ -12,7 +12,7 @@ import {
   type ProjectionDefinition,
   type ReactorDefinition,
 } from '@synod/projections'
-import { given } from '@synod/testing'
+import { given, type GivenEvent } from '@synod/testing'
 
 type CourseEvent =
   | { readonly type: 'CourseOpened'; readonly data: { readonly seats: number } }
@@ -91,4 +91,14 @@ test('an error of a handler is thrown', async () => {
   const failing = { handle: () => Promise.reject(new Error('the mail server is down')) }
   await expect(given<CourseEvent>(enrolled).react(failing)).rejects.toThrow('the mail server is down')
   expect(await given<CourseEvent>(enrolled).react({ ...failing, filter: { categories: ['room'] } })).toEqual([])
+})
+
+test.each([
+  [new Map(), { after: 1 }, /Map is not a JSON value/],
+  [Uint8Array.of(1), { after: 1 }, /not bytes/],
+  [{}, { after: Number.NaN }, /Invalid time/],
+  [{}, { at: new Date('tomorrow') }, /Invalid time/],
+])('a follow-up that a running reactor would refuse is refused: %o, %o', async (data, time, message) => {
+  const reacting = given(enrolled as GivenEvent).react({ handle: (_, { followUp }) => followUp('a', { type: 'T', data }, time) })
+  await expect(reacting).rejects.toThrow(message)
 })
