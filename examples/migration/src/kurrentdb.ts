@@ -25,8 +25,8 @@ export function kurrentStore(client: KurrentClient): OldStore {
   return async function* (after) {
     const [commit = 0n, prepare = 0n] = after?.split('/').map(BigInt) ?? []
     for await (const { event } of client.readAll({ fromPosition: after === undefined ? 'start' : { commit, prepare } })) {
-      // Skip system events, whose types begin with $: links, statistics and stream settings.
-      if (event?.position === undefined || event.type.startsWith('$')) continue
+      // Skip system events, whose types or streams begin with $: links, statistics and settings.
+      if (event?.position === undefined || event.type.startsWith('$') || event.streamId.startsWith('$')) continue
       const place = `${event.position.commit}/${event.position.prepare}`
       if (place === after) continue // a read begins with the event at the position
       const { id, streamId, type, data, metadata, created } = event

@@ -10,6 +10,7 @@ const log: ReadEvent[] = [
   {
     event: { id: 'b', streamId: 'order-1', type: 'Placed', data: { total: 3 }, metadata: { by: 'ada' }, created, position: position(20n) },
   },
+  { event: { id: 'd', streamId: '$persistentSubscriptionConfig', type: 'PersistentConfig1', data: {}, created, position: position(25n) } },
   {}, // a link to an event that is gone
   { event: { id: 'c', streamId: 'photo-1', type: 'Taken', data: Uint8Array.of(1, 2), created, position: position(30n) } },
 ]
