@@ -48,6 +48,7 @@ export async function copyEvents(client: Client, store: OldStore): Promise<numbe
     characters = 0
   }
   for await (const { place: next, stream, event } of store(after)) {
+    if (stream === progressStream) throw new Error(`the old store has a stream named ${stream}: rename it in the code that reads the store`)
     const length = JSON.stringify(event).length
     if (writes.length === writesMax || (writes.length > 0 && characters + length > charactersMax)) await append()
     writes.push({ stream, events: event })
