@@ -54,12 +54,11 @@ export function tableStore(database: Client, { name, query }: EventTable): OldSt
 
 /**
  * Returns the highest position. An open transaction may have inserted a lower position than one that is already
- * committed, so this function first waits for all open transactions. New inserts have to wait as well, for about a
- * millisecond.
+ * committed, so this function then waits for all transactions that have written to the table. New inserts have to wait
+ * for them as well.
  */
 async function endOf(database: Client, name: string, query: string): Promise<string> {
-  await database.query(`BEGIN; LOCK TABLE ${name} IN SHARE MODE`)
   const { rows } = await database.query<{ end: string }>(`SELECT coalesce(max(position), 0) AS end FROM (${query}) AS event`)
-  await database.query('COMMIT')
+  await database.query(`BEGIN; LOCK TABLE ${name} IN SHARE MODE; COMMIT`)
   return rows[0]?.end ?? '0'
 }
