@@ -14,7 +14,10 @@ export const openSynodShop: OpenShop = async ({ store, database, thank }) => {
     create: ({ db, table }) => db.query(`create table ${table} (product text primary key, pieces integer)`),
     handle: ({ type, data }, { db, table }) =>
       type === 'ProductAdded'
-        ? db.query(`insert into ${table} values ($1, $2)`, [data.product, data.pieces])
+        ? db.query(`insert into ${table} as t values ($1, $2) on conflict (product) do update set pieces = t.pieces + $2`, [
+            data.product,
+            data.pieces,
+          ])
         : db.query(`update ${table} set pieces = pieces - 1 where product = $1`, [data.product]),
   })
   const thanks = react({

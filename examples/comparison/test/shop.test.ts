@@ -25,7 +25,7 @@ it.each<[string, OpenShop]>([
   }
   const options = { store: node.urls[0]!, database: database.connectionString, thank }
   const shops = [await open(options), await open(options)]
-  await shops[0]!.decide('tea', add('tea', 3))
+  for (const pieces of [1, 2]) await shops[0]!.decide('tea', add('tea', pieces))
   const customers = ['ada', 'grace', 'barbara', 'mary']
   const answers = await Promise.allSettled(customers.map((customer, index) => shops[index % 2]!.decide('tea', sell('tea', customer))))
   expect(answers.filter(({ status }) => status === 'rejected')).toEqual([{ status: 'rejected', reason: expect.any(SoldOut) as unknown }])
