@@ -82,6 +82,6 @@ async function readSeats(request: IncomingMessage): Promise<number> {
     throw new BadRequest('the body is not JSON')
   }
   const { seats } = body ?? {}
-  if (typeof seats !== 'number' || !Number.isInteger(seats) || seats < 1) throw new BadRequest('seats must be a whole number above 0')
+  if (typeof seats !== 'number' || !Number.isSafeInteger(seats) || seats < 1) throw new BadRequest('seats must be a whole number above 0')
   return seats
 }
