@@ -7,8 +7,8 @@ interface Offer {
   readonly cents: number
   readonly stock: number
   readonly isVoucherUsed: boolean
-  /** The type of the order's latest event, if the order already exists. */
-  readonly last?: 'OrderPlaced' | 'OrderCancelled'
+  /** The order's latest event, if the order already exists. */
+  readonly last?: { readonly type: 'OrderPlaced' | 'OrderCancelled'; readonly data: Order }
 }
 
 /** Returns a query for all events of the order, its product and its voucher. Any of them can change the decision. */
@@ -30,12 +30,15 @@ export function placeOrder(order: Order): QueryDecider<Offer, ShopEvent> {
         ...offer,
         stock: data.product === order.product ? offer.stock + (isPlaced ? -data.quantity : data.quantity) : offer.stock,
         isVoucherUsed: data.voucher === order.voucher ? isPlaced : offer.isVoucherUsed,
-        ...(data.order === order.order && { last: type }),
+        ...(data.order === order.order && { last: { type, data } }),
       }
     },
     decide({ cents, stock, isVoucherUsed, last }) {
-      if (last === 'OrderPlaced') return []
-      if (last === 'OrderCancelled') throw new Refusal('this order was cancelled')
+      if (last?.type === 'OrderCancelled') throw new Refusal('this order was cancelled')
+      if (last !== undefined) {
+        if (!isSame(last.data, order)) throw new Refusal('this order already exists')
+        return []
+      }
       if (stock < order.quantity) throw new Refusal(`only ${stock} of this product left`)
       if (order.voucher !== undefined && isVoucherUsed) throw new Refusal('this voucher has been used')
       const price = order.voucher === undefined ? cents : Math.ceil(cents / 2)
@@ -43,4 +46,8 @@ export function placeOrder(order: Order): QueryDecider<Offer, ShopEvent> {
       return { stream: orderStream(order.order), events: placed }
     },
   }
+}
+
+function isSame(one: Order, other: Order): boolean {
+  return (['customer', 'product', 'quantity', 'voucher'] as const).every((field) => one[field] === other[field])
 }

@@ -42,6 +42,13 @@ it('places and cancels an order once, however often it is asked', () => {
   given<ShopEvent>(placed(first, 900), cancelled(first, 900)).when(cancelOrder).thenNothing()
 })
 
+it('refuses another order with the same name, instead of answering as if it had been placed', () => {
+  for (const change of [{ customer: 'grace@example.com' }, { product: 'coffee' }, { quantity: 1 }, { voucher: 'XMAS' }])
+    given<ShopEvent>(tea, placed(first, 900))
+      .when(placeOrder({ ...first, ...change }))
+      .thenThrows(/already exists/)
+})
+
 function placed(order: Order, cents: number): ShopEvent {
   return { type: 'OrderPlaced', data: { ...order, cents } }
 }
