@@ -37,7 +37,7 @@ export function routes(client: Client<ShopEvent>, pool: Pool, products: Projecti
       customer: Type.String(),
       product: Type.String(),
       quantity: amount,
-      voucher: Type.Optional(Type.String()),
+      voucher: Type.Optional(Type.String({ minLength: 1 })), // Fastify converts null to an empty string
     })
     app.put('/orders/:order', { schema: { params: orderParams, body: orderBody } }, async (request) => {
       const order = { ...request.body, ...request.params }

@@ -34,6 +34,12 @@ it('refuses a body that is not an order', async () => {
   expect(await ask('PUT', '/orders/1', { customer: 'ada@example.com', product: 'tea', quantity: 0 })).toMatchObject({ status: 400 })
 })
 
+it('does not take null for a voucher', async () => {
+  const order = { customer: 'ada@example.com', product: 'rice', quantity: 1, voucher: null }
+  await ask('PUT', '/products/rice', { cents: 200, stock: 1 })
+  expect(await ask('PUT', '/orders/2', order)).toMatchObject({ status: 400 })
+})
+
 it('stores no product that the list cannot hold', async () => {
   expect(await ask('PUT', '/products/house', { cents: 2 ** 31, stock: 1 })).toMatchObject({ status: 400 })
   expect(await ask('PUT', '/products/a%00b', { cents: 1, stock: 1 })).toMatchObject({ status: 400 })
