@@ -24,10 +24,20 @@ export async function measurePause(
   // Leave out the protocol's counters, because a killed node cannot report them.
   const { protocol: _, ...uncounted } = target
   const watched = { ...uncounted, append: (turn: number) => target.append(turn).then(look) }
-  const appending = runRound(watched, { inFlight, milliseconds: beforeKillMilliseconds + milliseconds, signal })
+  // The kill first waits for all nodes to serve, which can take any time. So the round has no fixed length.
+  const ending = new AbortController()
+  const appending = runRound(watched, { inFlight, milliseconds: Infinity, signal: AbortSignal.any([signal, ending.signal]) }).catch(
+    (error: unknown) => {
+      if (error !== ending.signal.reason) throw error
+    },
+  )
   const killing = sleep(beforeKillMilliseconds)
     .then(kill)
-    .finally(() => (longest = 0))
+    .then((killed) => {
+      longest = 0
+      return sleep(milliseconds, killed, { signal }).catch(() => killed)
+    })
+    .finally(() => ending.abort())
   const [killed] = await Promise.all([killing, appending])
   look() // also counts the time since the last acknowledgement, in case the last appends failed
   return { killed, milliseconds: longest }

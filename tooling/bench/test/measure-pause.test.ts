@@ -28,6 +28,22 @@ it('counts the time until the end if appends are never answered again', { timeou
   expect(milliseconds).toBeGreaterThan(190)
 })
 
+it('keeps appending after a kill that takes longer than the time that is measured', { timeout: 60_000 }, async () => {
+  let isKilled = false
+  let appendsAfterKill = 0
+  const target = targetOf(async () => {
+    if (isKilled) appendsAfterKill++
+    await sleep(2)
+  })
+  const kill = async (): Promise<string> => {
+    await sleep(100)
+    isKilled = true
+    return 'leader'
+  }
+  await measurePause(target, kill, { milliseconds: 50, signal: new AbortController().signal })
+  expect(appendsAfterKill).toBeGreaterThan(0)
+})
+
 function targetOf(append: () => Promise<void>): Target {
   return { key: 'synod', name: 'none', durable: 'nothing', client: 'none', pids: [], prepare: () => Promise.resolve(), append }
 }
