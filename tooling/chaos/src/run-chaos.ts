@@ -44,11 +44,19 @@ const warmUpMilliseconds = 2_000
 const calmMillisecondsMax = 3_000
 
 export async function runChaos(options: ChaosOptions): Promise<ChaosResult> {
-  const { folder, report, signal, milliseconds } = options
   if (options.faults.length === 0) throw new Error('no fault is left to inject, so the run would prove nothing')
-  const dice = new Dice(options.seed)
-  report(`founding a cluster in ${folder}`)
+  options.report(`founding a cluster in ${options.folder}`)
   const cluster = await Cluster.found(options)
+  try {
+    return await runOn(cluster, options)
+  } finally {
+    await cluster.stop()
+  }
+}
+
+async function runOn(cluster: Cluster, options: ChaosOptions): Promise<ChaosResult> {
+  const { folder, report, signal, milliseconds } = options
+  const dice = new Dice(options.seed)
   await cluster.healthy()
   const load = await Load.start(cluster, dice.named('load'), join(folder, 'backups'))
   const { history } = load
@@ -80,9 +88,12 @@ export async function runChaos(options: ChaosOptions): Promise<ChaosResult> {
   const ended = performance.now()
   report('judging what the clients saw')
   await load.endAppends()
-  violations.push(...(await judge(cluster, load)))
+  try {
+    violations.push(...(await judge(cluster, load)))
+  } catch (error) {
+    violations.push({ kind: 'unchecked', message: `the checks could not be finished: ${(error as Error).stack ?? String(error)}` })
+  }
   await load.stop()
-  await cluster.stop()
   if (violations.length > 0) saveHistory(history, join(folder, 'history.jsonl'))
   return {
     struck,

@@ -1,7 +1,7 @@
 /** Tests the course of a chaos run in virtual time, with stand-ins for the cluster and the load. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
-import { tmpdir } from 'node:os'
+import { devNull, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import timers from 'node:timers/promises'
 import { Cluster, History, Load, runChaos, type ChaosOptions, type ChaosResult } from '@synod/chaos'
@@ -9,12 +9,16 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 
 let folder: string
 let history: History
+let stopped: string[]
+let cluster: { machines: object[]; healthy: () => Promise<void>; stop: () => Promise<unknown> }
 
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'synod-chaos-test-'))
   history = new History()
   const done = (): Promise<void> => Promise.resolve()
-  vi.spyOn(Cluster, 'found').mockResolvedValue({ machines: [], healthy: done, stop: done } as unknown as Cluster)
+  stopped = []
+  cluster = { machines: [], healthy: done, stop: () => Promise.resolve(stopped.push('cluster')) }
+  vi.spyOn(Cluster, 'found').mockResolvedValue(cluster as unknown as Cluster)
   vi.spyOn(Load, 'start').mockResolvedValue({ history, endAppends: done, stop: done } as unknown as Load)
   // The fake timers of vitest do not replace node:timers/promises.
   let now = 0
@@ -38,12 +42,14 @@ function run(faults: ChaosOptions['faults']): Promise<ChaosResult> {
   return runChaos(options as unknown as ChaosOptions)
 }
 
+const calm = { name: 'calm', does: '', run: () => Promise.resolve() }
+
 test('a run in which no fault is possible does not pass', async () => {
   await expect(run([])).rejects.toThrow('no fault')
 })
 
 test('a run fails if the nodes serve but acknowledge no append after a fault', async () => {
-  const { violations } = await run([{ name: 'calm', does: '', run: () => Promise.resolve() }])
+  const { violations } = await run([calm])
   expect(violations).toEqual([{ kind: 'liveness', message: 'calm: still not healthy after 120 s: no append was acknowledged' }])
 })
 
@@ -58,4 +64,18 @@ test('the seed decides the order of the faults, however many random numbers a fa
     return (await run(faults)).struck.slice(0, 15).map(({ fault }) => fault)
   }
   expect(await orderWith(1)).toEqual(await orderWith(2))
+})
+
+test('a run whose checks throw stops the nodes, and reports what it has found before', async () => {
+  cluster.machines.push({ id: 'n1', url: '', exits: [], logFile: devNull })
+  vi.spyOn(globalThis, 'fetch').mockResolvedValue(Response.json({ events: [] })) // the load has no client to ask afterwards
+  const { violations } = await run([calm])
+  expect(violations.map(({ kind }) => kind)).toEqual(['liveness', 'unchecked'])
+  expect(stopped).toEqual(['cluster'])
+})
+
+test('the nodes are stopped if the cluster never becomes healthy', async () => {
+  cluster.healthy = () => Promise.reject(new Error('n1 does not answer'))
+  await expect(run([calm])).rejects.toThrow('n1 does not answer')
+  expect(stopped).toEqual(['cluster'])
 })
