@@ -18,8 +18,6 @@ export interface Violation {
   readonly message: string
 }
 
-/** The exit code of a node that cannot run with its configuration or its store (docs/operating.md). */
-const refused = 78
 const pageEvents = 4_096
 const readMilliseconds = 30_000
 const catchUpMilliseconds = 120_000
@@ -27,10 +25,6 @@ const catchUpMilliseconds = 120_000
 export async function judge(cluster: Cluster, load: Load): Promise<readonly Violation[]> {
   const { history } = load
   const violations: Violation[] = history.surprises.map((message) => ({ kind: 'client', message }))
-  for (const { id, exits } of cluster.machines)
-    for (const { code, at } of exits)
-      if (code === refused)
-        violations.push({ kind: 'node', message: `${id} refused to run, ${(at / 1000).toFixed(0)} s into the chaos test` })
   const pages: { readonly id: string; readonly events: readonly SeenEvent[] }[] = []
   for (const { id, url } of cluster.machines) {
     try {

@@ -8,6 +8,7 @@ import { judge, type Violation } from './judge.ts'
 import { saveHistory } from './load/history.ts'
 import { Load } from './load/load.ts'
 import { Cluster, NotHealthyError, recovered, type ClusterOptions } from './machines/cluster.ts'
+import { nodeFailures } from './node-failures.ts'
 
 export interface ChaosOptions extends ClusterOptions {
   readonly faults: readonly Fault[]
@@ -94,6 +95,7 @@ async function runOn(cluster: Cluster, options: ChaosOptions): Promise<ChaosResu
     violations.push({ kind: 'unchecked', message: `the checks could not be finished: ${(error as Error).stack ?? String(error)}` })
   }
   await load.stop()
+  violations.push(...cluster.machines.flatMap(nodeFailures))
   if (violations.length > 0) saveHistory(history, join(folder, 'history.jsonl'))
   return {
     struck,

@@ -1,5 +1,5 @@
 /** Tests the course of a chaos run in virtual time, with stand-ins for the cluster and the load. */
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
 import { devNull, tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -78,4 +78,22 @@ test('the nodes are stopped if the cluster never becomes healthy', async () => {
   cluster.healthy = () => Promise.reject(new Error('n1 does not answer'))
   await expect(run([calm])).rejects.toThrow('n1 does not answer')
   expect(stopped).toEqual(['cluster'])
+})
+
+test.each([
+  { what: 'a full disk', code: 70, line: { event: 'failed', code: 'disk_full' }, found: [] },
+  { what: 'a database that is down', code: 70, line: { event: 'failed', code: 'unavailable' }, found: [] },
+  { what: 'a kill', code: 'SIGKILL', line: { event: 'starting' }, found: [] },
+  { what: 'a broken invariant', code: 70, line: { event: 'failed', code: 'internal' }, found: ['n1 logged'] },
+  { what: 'an unexpected error in a request', code: 0, line: { event: 'requestFailed' }, found: ['n1 logged'] },
+  { what: 'a refusal to run', code: 78, line: {}, found: ['n1 ended with 78'] },
+  { what: 'a lack of memory', code: 'SIGABRT', line: {}, found: ['n1 ended with SIGABRT'] },
+])('a node that recovers from $what causes $found.length violations', async ({ code, line, found }) => {
+  history.acknowledged.push({ called: Infinity, at: 0 })
+  const logFile = join(folder, 'n1.log')
+  writeFileSync(logFile, `${JSON.stringify(line)}\nthis is no JSON\n`)
+  cluster.machines.push({ id: 'n1', url: '', exits: [{ code, at: 0 }], logFile })
+  vi.spyOn(globalThis, 'fetch').mockRejectedValue(new Error('the events do not matter here'))
+  const messages = (await run([calm])).violations.map(({ message }) => message).filter((message) => message.startsWith('n1'))
+  expect(messages).toEqual(found.map((text): unknown => expect.stringContaining(text)))
 })

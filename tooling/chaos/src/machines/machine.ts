@@ -46,8 +46,8 @@ export class Machine {
   readonly data: string
   /** The path of `main.ts` in the build that the node runs when it starts again. */
   program = ownProgram
-  /** The exit codes of the node's processes, except for processes that a signal killed. */
-  readonly exits: { readonly code: number; readonly at: number }[] = []
+  /** How each of the node's processes has ended: its exit code, or the signal that killed it. */
+  readonly exits: { readonly code: number | string; readonly at: number }[] = []
   readonly #options: MachineOptions
   #connectionString = ''
   #isHeldDown = false
@@ -195,13 +195,13 @@ export class Machine {
       if (this.#isHeldDown || this.#postgres === undefined) await sleep(50)
       else {
         const code = await this.#runNode()
-        if (code !== null && !this.#isHeldDown) this.exits.push({ code, at: performance.now() })
+        this.exits.push({ code, at: performance.now() })
         await sleep(restartMilliseconds)
       }
     }
   }
 
-  async #runNode(): Promise<number | null> {
+  async #runNode(): Promise<number | string> {
     const log = openSync(this.logFile, 'a')
     const { damage } = this.#options
     const damaging = damage === undefined ? [] : ['--import', damageModule]
@@ -220,7 +220,7 @@ export class Machine {
     const node = spawn(command, given, { env, stdio: ['ignore', log, log] })
     closeSync(log)
     this.#node = node
-    const code = await new Promise<number | null>((resolve) => node.once('exit', resolve))
+    const code = await new Promise<number | string>((resolve) => node.once('exit', (status, signal) => resolve(status ?? signal!)))
     this.#node = undefined
     return code
   }
