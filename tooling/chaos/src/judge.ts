@@ -8,7 +8,6 @@ import { claimed } from './load/claims.ts'
 import { group } from './load/consume.ts'
 import { seen, type ChaosEvent, type History } from './load/history.ts'
 import type { Load } from './load/load.ts'
-import { isShortLived } from './load/retention.ts'
 import type { Cluster } from './machines/cluster.ts'
 import type { RecordedEvent } from '@synod/client'
 
@@ -40,7 +39,7 @@ export async function judge(cluster: Cluster, load: Load): Promise<readonly Viol
     if (difference !== undefined) violations.push({ kind: 'agreement', message: `${first.id} and ${other.id} differ: ${difference}` })
   }
   const logs = pages.map(({ id, events }) => logOf(id, events, history))
-  violations.push(...logs.flatMap(({ lost }) => lost))
+  violations.push(...logs.flatMap(({ wrong }) => wrong))
   const head = Math.max(...logs.map(({ witness }) => witness.length))
   violations.push(...(await waitForReaders(load, head)))
   const isAlike = violations.every(({ kind }) => kind !== 'agreement')
@@ -78,26 +77,27 @@ function firstDifference(one: readonly SeenEvent[], other: readonly SeenEvent[])
  * their appends. Any other missing event counts as lost. Lost events are filled in too, so that each one is reported
  * only once.
  */
-function logOf(node: string, visible: readonly SeenEvent[], { appends }: History): { witness: WitnessEvent[]; lost: Violation[] } {
+function logOf(node: string, visible: readonly SeenEvent[], { appends, hidden }: History): { witness: WitnessEvent[]; wrong: Violation[] } {
   const witness: WitnessEvent[] = []
-  const lost: Violation[] = []
+  const wrong: Violation[] = []
   for (const { position, ...event } of visible) witness[position - 1] = event
   for (const { identity, stream, count, outcome } of appends) {
     if (outcome.kind !== 'appended') continue
     for (let ordinal = 0; ordinal < count; ordinal++) {
       const back = count - 1 - ordinal
       const position = outcome.position - back
-      if (witness[position - 1] !== undefined) continue
+      const hiding = hidden.get(identity)
+      const what = `event ${ordinal} of append ${identity}, acknowledged at position ${position},`
+      if (witness[position - 1] !== undefined) {
+        if (hiding?.isCertain === true) wrong.push({ kind: 'retention', message: `${what} is not hidden on ${node}` })
+        continue
+      }
       const event = { stream, identity, ordinal, revision: outcome.revision - back }
-      witness[position - 1] = isShortLived(stream) ? { ...event, hiddenAfter: Infinity, hiddenSince: -Infinity } : event
-      if (!isShortLived(stream))
-        lost.push({
-          kind: 'lost',
-          message: `event ${ordinal} of append ${identity}, acknowledged at position ${position}, is not on ${node}`,
-        })
+      witness[position - 1] = hiding === undefined ? event : { ...event, hiddenAfter: Infinity, hiddenSince: hiding.since }
+      if (hiding === undefined) wrong.push({ kind: 'lost', message: `${what} is not on ${node}` })
     }
   }
-  return { witness: Array.from(witness, (event) => event ?? { stream: '', identity: 'unknown', ordinal: 0, revision: 0 }), lost }
+  return { witness: Array.from(witness, (event) => event ?? { stream: '', identity: 'unknown', ordinal: 0, revision: 0 }), wrong }
 }
 
 /** Waits until the subscription and the consumer group have reached the end. */

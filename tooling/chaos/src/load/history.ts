@@ -23,6 +23,11 @@ export class History {
   readonly appends: AppendOperation[] = []
   /** Conditional appends, which may be refused. */
   readonly claims: BoundaryAppend[] = []
+  /**
+   * The appends whose events retention has hidden, by identity. `since` is when the call that hid them was made. If
+   * that call was not answered, they may still be visible.
+   */
+  readonly hidden = new Map<string, { readonly since: number; readonly isCertain: boolean }>()
   readonly reads: (AllRead | StreamRead)[] = []
   readonly followed: SubscriptionSeen[] = []
   readonly group: GroupHistory = {

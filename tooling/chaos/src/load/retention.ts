@@ -3,27 +3,38 @@
  * events. So events disappear from the log while other clients read it.
  */
 import { randomUUID } from 'node:crypto'
-import { StreamNotFoundError, UnavailableError } from '@synod/client'
+import { UnavailableError } from '@synod/client'
 import type { Dice } from '@synod/simulator/dice'
 import type { ChaosClient, History } from './history.ts'
 import type { Pace } from './pace.ts'
 
-const prefix = 'cart-'
 const streams = 6
 
-/** Whether the events of a stream may be hidden. */
-export function isShortLived(stream: string): boolean {
-  return stream.startsWith(prefix)
+interface Cart {
+  readonly stream: string
+  /** The appends whose events must still be visible, oldest first. */
+  readonly kept: string[]
+  maxCount: number
 }
 
+/** Nobody else changes these streams, so this client knows which events are hidden. It records them in the history. */
 export async function retain(name: string, client: ChaosClient, history: History, dice: Dice, pace: Pace): Promise<void> {
+  const carts = new Map<number, Cart>()
+  const hide = ({ kept }: Cart, keep: number, since: number, isCertain: boolean): void => {
+    while (kept.length > keep) history.hidden.set(kept.shift()!, { since, isCertain })
+  }
   for (let count = 1; await pace.next(); count++) {
-    const stream = `${prefix}${dice.whole(1, streams)}`
+    const number = dice.whole(1, streams)
+    const cart = carts.get(number) ?? { stream: `cart-${count}`, kept: [], maxCount: Infinity }
+    carts.set(number, cart)
+    const { stream } = cart
     const identity = `${name}.${count}`
     const call = performance.now()
     const event = { id: randomUUID(), type: 'Changed', data: { identity, ordinal: 0 } }
     const operation = { kind: 'append', client: name, identity, stream, expected: 'any', count: 1, call } as const
     const answer = await pace.untilKnown(() => client.append(stream, event))
+    cart.kept.push(identity)
+    hide(cart, cart.maxCount, call, answer !== undefined)
     if (answer === undefined) {
       history.appends.push({ ...operation, returned: Infinity, outcome: { kind: 'unknown' } })
       continue
@@ -32,12 +43,19 @@ export async function retain(name: string, client: ChaosClient, history: History
     history.acknowledge(call, 1)
     history.appends.push({ ...operation, returned: performance.now(), outcome })
     const change = dice.unit()
+    if (change >= 0.1) continue
+    const isDeletion = change < 0.05
+    cart.maxCount = isDeletion ? Infinity : dice.whole(1, 20)
+    const since = performance.now()
+    let isCertain = true
     try {
-      if (change < 0.05) await client.deleteStream(stream)
-      else if (change < 0.1) await client.setStreamMetadata(stream, { maxCount: dice.whole(1, 20) })
+      await (isDeletion ? client.deleteStream(stream) : client.setStreamMetadata(stream, { maxCount: cart.maxCount }))
     } catch (error) {
-      // If the outcome is unknown, the stream may or may not have been deleted. Both are fine.
-      if (!(error instanceof UnavailableError || error instanceof StreamNotFoundError)) throw error
+      if (!(error instanceof UnavailableError)) throw error
+      // The change may take effect at any later time, or never. So this stream gets no more events.
+      isCertain = false
+      carts.delete(number)
     }
+    hide(cart, isDeletion ? 0 : cart.maxCount, since, isCertain)
   }
 }
