@@ -1,5 +1,6 @@
 export { faults } from './faults/index.ts'
 export { judge } from './judge.ts'
+export { backUp } from './load/back-up.ts'
 export { History, type ChaosClient } from './load/history.ts'
 export { Load } from './load/load.ts'
 export type { Pace } from './load/pace.ts'

@@ -1,9 +1,8 @@
 /** The mixed load of a chaos run: which clients it consists of, and how they are stopped. */
-import { mkdirSync } from 'node:fs'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { connect } from '@synod/client'
 import type { Dice } from '@synod/simulator/dice'
 import type { Cluster } from '../machines/cluster.ts'
+import { backUp } from './back-up.ts'
 import { claim } from './claims.ts'
 import { consume, definition, group } from './consume.ts'
 import { follow } from './follow.ts'
@@ -15,7 +14,6 @@ import { write } from './writers.ts'
 const writers = 6
 const competitors = 2
 const consumers = 2
-const betweenBackupsMilliseconds = 30_000
 
 export class Load {
   readonly history = new History()
@@ -69,7 +67,7 @@ export class Load {
       ...several(writers, (at) => write(`writer${at}`, this.#client(at), history, dice.named(`writer${at}`), pace(40))),
       ...several(competitors, (at) => claim(`claimer${at}`, this.#client(at), history, dice.named(`claimer${at}`), pace(100), names)),
       retain('retainer', this.#client(2), history, dice.named('retainer'), pace(100)),
-      this.#backUp(backups, writing),
+      backUp(this.#cluster, backups, history, writing),
     ].map((running) => this.#watched(running))
     this.#readers = [
       follow(this.#client(1), history, reading),
@@ -83,18 +81,6 @@ export class Load {
    */
   #watched(running: Promise<void>): Promise<void> {
     return running.catch((error: unknown) => void this.history.surprises.push(`client failed: ${(error as Error).stack ?? String(error)}`))
-  }
-
-  /** Takes one backup after another. A backup may fail during a fault, and the next one is then taken as usual. */
-  async #backUp(folder: string, over: AbortSignal): Promise<void> {
-    mkdirSync(folder, { recursive: true })
-    while (!over.aborted) {
-      await this.#cluster.synod('backup', folder, '--keep', '2').then(
-        () => this.history.backups++,
-        () => undefined,
-      )
-      await sleep(betweenBackupsMilliseconds, undefined, { signal: over }).catch(() => undefined)
-    }
   }
 
   #client(at: number): ChaosClient {

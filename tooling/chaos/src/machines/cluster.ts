@@ -169,6 +169,11 @@ export class Cluster {
     return run(process.execPath, ownProgram, ...given, '--nodes', this.urls.join(','))
   }
 
+  /** Runs `synod verify`. @throws Error if the folder has no backup, or a damaged one */
+  verify(folder: string): Promise<string> {
+    return run(process.execPath, ownProgram, 'verify', folder)
+  }
+
   async stop(): Promise<void> {
     await this.#network?.heal()
     await Promise.all(this.machines.map((machine) => machine.stop()))

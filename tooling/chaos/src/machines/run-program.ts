@@ -8,7 +8,7 @@ export async function run(program: string, ...given: readonly string[]): Promise
   try {
     return (await execute(program, given, { maxBuffer: 64 * 1024 * 1024 })).stdout
   } catch (cause) {
-    const { stderr = '', message } = cause as Error & { readonly stderr?: string }
-    throw new Error(`${program} ${given.join(' ')}: ${(stderr || message).trim().slice(-1000)}`, { cause })
+    const { stdout = '', stderr = '', message } = cause as Error & { readonly stdout?: string; readonly stderr?: string }
+    throw new Error(`${program} ${given.join(' ')}: ${(stderr || stdout || message).trim().slice(-1000)}`, { cause })
   }
 }
