@@ -1,13 +1,14 @@
 import { counted } from '../counted.ts'
+import { quoteForShell } from '../quote-for-shell.ts'
 import type { Finding } from './finding.ts'
 import type { ObservedCluster } from './observe-cluster.ts'
-import { word, type Site } from './site.ts'
+import type { Site } from './site.ts'
 
 /** Finds consumer groups that are making no progress. */
 export function groupFindings({ groups }: ObservedCluster, site: Site): readonly Finding[] {
   return groups.flatMap(({ group, consumers, lag, parked, why }) => {
     const findings: Finding[] = []
-    const name = word(group)
+    const name = quoteForShell(group)
     if (consumers.length === 0 && lag > 0)
       findings.push({
         name: 'groupWithoutConsumer',

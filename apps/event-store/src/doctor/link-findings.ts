@@ -1,8 +1,9 @@
 /** Finds members that are running but not connected, and other processes that answer at a member's address. */
 import type { Checkup } from '../node/http/json/checkup-json.ts'
+import { quoteForShell } from '../quote-for-shell.ts'
 import type { Finding } from './finding.ts'
 import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'
-import { listed, word, type Site } from './site.ts'
+import { listed, type Site } from './site.ts'
 
 /** A connection that is missing although both nodes are running. */
 interface Missing {
@@ -74,7 +75,12 @@ function wrongAddress(peer: ObservedNode, missing: readonly Missing[], site: Sit
     about: id,
     what: `${listed(seekers)} ${seekers.length === 1 ? 'looks' : 'look'} for ${id} at ${listed(places)}, but it is not there.`,
     meaning: `${id} listens at ${address}. It has moved, or its address is wrong in the config of ${listed(seekers)}.`,
-    steps: [site.change(`tell all nodes the address of ${id}:`, `members add ${id} --address ${word(address)} --url ${word(url)}`)],
+    steps: [
+      site.change(
+        `tell all nodes the address of ${id}:`,
+        `members add ${id} --address ${quoteForShell(address)} --url ${quoteForShell(url)}`,
+      ),
+    ],
   }
 }
 
@@ -101,7 +107,7 @@ function notConnected({ node, peer, link }: Missing, site: Site): Finding {
         'find out where the connection is blocked:',
         `nc -vz ${address
           .split(/:(?=\d+$)/)
-          .map(word)
+          .map(quoteForShell)
           .join(' ')}`,
       ),
     ],

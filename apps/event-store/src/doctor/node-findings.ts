@@ -3,9 +3,10 @@
  * progress.
  */
 import { counted } from '../counted.ts'
+import { quoteForShell } from '../quote-for-shell.ts'
 import type { Finding, Step } from './finding.ts'
 import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'
-import { word, type Site } from './site.ts'
+import type { Site } from './site.ts'
 
 /** A node that is more than this many slots behind is really lagging, and not just waiting for its next batch. */
 const slotsBehindMax = 1_000
@@ -94,7 +95,7 @@ function disks({ id, checkup }: ObservedNode, site: Site): readonly Finding[] {
         site.on(
           id,
           'find out what takes up the space. Delete what is not needed, or enlarge the disk. The node then continues on its own:',
-          `du -xah "$(df --output=target ${word(folder)} | tail -1)" 2>/dev/null | sort -h | tail -20`,
+          `du -xah "$(df --output=target ${quoteForShell(folder)} | tail -1)" 2>/dev/null | sort -h | tail -20`,
         ),
       ],
     },
@@ -104,7 +105,8 @@ function disks({ id, checkup }: ObservedNode, site: Site): readonly Finding[] {
 function backups({ id, url, checkup }: ObservedNode, site: Site): readonly Finding[] {
   if (checkup?.backup === undefined) return []
   const { folder, everyMinutes, ageSeconds, failure } = checkup.backup
-  const takeNow = (what: string): Step => site.on(id, what, `sudo -u synod synod backup ${word(folder)} --nodes ${word(url)}`)
+  const takeNow = (what: string): Step =>
+    site.on(id, what, `sudo -u synod synod backup ${quoteForShell(folder)} --nodes ${quoteForShell(url)}`)
   if (failure !== undefined)
     return [
       {

@@ -1,7 +1,8 @@
 /** Finds out why no node accepts appends. If the cluster still accepts appends, reports the nodes that are missing. */
+import { quoteForShell } from '../quote-for-shell.ts'
 import type { Finding, Step } from './finding.ts'
 import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'
-import { listed, word, type Site } from './site.ts'
+import { listed, type Site } from './site.ts'
 
 /** States in which a node has no valid store, so that starting it does not help. */
 const lostStates = new Set(['wiped', 'foreign', 'diverged'])
@@ -86,7 +87,10 @@ function withoutLost(nodes: readonly ObservedNode[], lost: readonly ObservedNode
       site.on(
         survivor.id,
         `add ${node.id} again:`,
-        site.synod(`members add ${node.id} --address ${word(node.checkup?.address ?? '')} --url ${word(node.url)}`, survivor),
+        site.synod(
+          `members add ${node.id} --address ${quoteForShell(node.checkup?.address ?? '')} --url ${quoteForShell(node.url)}`,
+          survivor,
+        ),
       ),
     ]),
   ]

@@ -3,6 +3,7 @@
  * this machine, or on their own machines as the service described in docs/operating.md.
  */
 import { dirname } from 'node:path'
+import { quoteForShell } from '../quote-for-shell.ts'
 import type { Step } from './finding.ts'
 import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'
 
@@ -42,7 +43,7 @@ export class Site {
           commands: [this.restart, 'journalctl -u synod -n 20'],
         },
       ]
-    const logs = ids.map((id) => `tail -n 5 ${word(`${this.#data}/${id}/node.log`)}`)
+    const logs = ids.map((id) => `tail -n 5 ${quoteForShell(`${this.#data}/${id}/node.log`)}`)
     return [{ what: 'If the node has exited, the last lines of its log say why:', commands: logs }, this.#startAll()]
   }
 
@@ -67,7 +68,7 @@ export class Site {
   synod(command: string, at = this.#cluster.nodes.find(({ state }) => state === 'serving') ?? this.#cluster.nodes[0]): string {
     const { hostname = '', port = '' } = URL.parse(at?.url ?? '') ?? {}
     const isFound = hostname === '127.0.0.1' && defaultPorts.includes(port)
-    return isFound ? `synod ${command}` : `synod ${command} --nodes ${word(at?.url ?? '')}`
+    return isFound ? `synod ${command}` : `synod ${command} --nodes ${quoteForShell(at?.url ?? '')}`
   }
 
   renewCertificate(id: string): Step {
@@ -92,7 +93,7 @@ export class Site {
       return [
         {
           what: `Stop \`synod start\` with Ctrl-C, and delete the store of ${node.id}:`,
-          commands: [`rm -rf ${folders.map(word).join(' ')}`],
+          commands: [`rm -rf ${folders.map(quoteForShell).join(' ')}`],
         },
         this.#startAll('Start the cluster again:'),
       ]
@@ -104,7 +105,7 @@ export class Site {
         'systemctl stop synod',
         'sudo -u postgres dropdb synod',
         'sudo -u postgres createdb synod --owner synod',
-        ...(journal === undefined ? [] : [`rm -rf ${word(journal)}`]),
+        ...(journal === undefined ? [] : [`rm -rf ${quoteForShell(journal)}`]),
         'systemctl start synod',
       ),
     ]
@@ -128,17 +129,12 @@ export class Site {
 
   get #startCommand(): string {
     const port = URL.parse(this.#cluster.nodes[0]?.url ?? '')?.port
-    return `SYNOD_DATA=${word(this.#data ?? '')} synod start --port ${port}`
+    return `SYNOD_DATA=${quoteForShell(this.#data ?? '')} synod start --port ${port}`
   }
 
   #configFile(id: string): string {
-    return this.#data === undefined ? '/etc/synod/node.json' : word(`${this.#data}/${id}/config.json`)
+    return this.#data === undefined ? '/etc/synod/node.json' : quoteForShell(`${this.#data}/${id}/config.json`)
   }
-}
-
-/** Returns the text as a single shell word. */
-export function word(text: string): string {
-  return /^[\w./:@-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`
 }
 
 export function listed(words: readonly string[]): string {

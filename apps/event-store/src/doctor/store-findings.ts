@@ -1,7 +1,8 @@
 /** Uses the state that a node reports to find out what is wrong with its store. */
+import { quoteForShell } from '../quote-for-shell.ts'
 import type { Finding, FindingName, Step } from './finding.ts'
 import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'
-import { word, type Site } from './site.ts'
+import type { Site } from './site.ts'
 
 interface Explained {
   readonly name: FindingName
@@ -39,7 +40,12 @@ const explained: Readonly<Record<string, Explained>> = {
     steps: (node, site, other) => [
       ...(other === undefined
         ? []
-        : [{ what: 'Find the first event that differs:', commands: [`synod compare ${word(node.url)} ${word(other.url)}`] }]),
+        : [
+            {
+              what: 'Find the first event that differs:',
+              commands: [`synod compare ${quoteForShell(node.url)} ${quoteForShell(other.url)}`],
+            },
+          ]),
       ...site.learnAgain(node),
     ],
   },

@@ -4,8 +4,8 @@
  */
 import { dataFolder } from '@synod/local-servers'
 import { packageName } from '../command-line/cluster/package-name.ts'
-import { word } from '../doctor/site.ts'
 import { exitCodes } from '../exit-codes.ts'
+import { quoteForShell } from '../quote-for-shell.ts'
 import { stopSignals } from '../stop-signals.ts'
 import { paxosPackage, type WantedConsensus } from './cluster-file.ts'
 import { describeFailure } from './describe-failure.ts'
@@ -83,8 +83,8 @@ export async function start(options: StartCommandOptions): Promise<number> {
 /** Tells the user what clients need, with commands that can be pasted into a shell. */
 export function explainKeys({ tokenFile, authority }: NonNullable<Supervisor['keys']>): string {
   return `other machines can reach the nodes, so clients have to prove who they are. They need copies of these two files:
-  export SYNOD_TOKEN=$(cat ${word(tokenFile)})
-  export NODE_EXTRA_CA_CERTS=${word(authority)}`
+  export SYNOD_TOKEN=$(cat ${quoteForShell(tokenFile)})
+  export NODE_EXTRA_CA_CERTS=${quoteForShell(authority)}`
 }
 
 /** @throws StartError */

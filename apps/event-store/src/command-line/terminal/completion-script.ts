@@ -5,6 +5,7 @@
  * commander.)
  */
 import type { Argument, Command, Option } from 'commander'
+import { quoteForShell } from '../../quote-for-shell.ts'
 
 export const shells = ['bash', 'zsh', 'fish'] as const
 export type Shell = (typeof shells)[number]
@@ -107,15 +108,14 @@ complete -o filenames -F _${name} ${name}
 }
 
 function zsh(name: string, commands: readonly CommandWords[]): string {
-  const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`
   const option = ({ flag, description, takes }: OptionWords): string => {
     const action =
       takes === 'nothing' ? '' : takes === 'file' ? ':file:_files' : takes === 'anything' ? ':value:' : `:value:(${takes.join(' ')})`
     const text = description.replace(/[[\]:\\]/g, '\\$&')
-    return quoted(`*${flag}[${text}]${action}`)
+    return quoteForShell(`*${flag}[${text}]${action}`)
   }
   const described = (some: readonly CommandWords[]): string =>
-    some.map(({ path, description }) => `    ${quoted(`${path.at(-1)}:${description.replaceAll(':', '\\:')}`)}`).join('\n')
+    some.map(({ path, description }) => `    ${quoteForShell(`${path.at(-1)}:${description.replaceAll(':', '\\:')}`)}`).join('\n')
   const caseOf = ({ path, options, words }: CommandWords): string => {
     const offered = words.length === 0 ? '' : ` '*:word:(${words.join(' ')})'`
     return `    ${path.at(-1)}) _arguments -S ${options.map(option).join(' ')}${offered} ;;`
