@@ -197,8 +197,9 @@ function versions({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
   })
 }
 
+/** A pre-release, such as `1.0.0-rc.1`, comes before its release. */
 function compareVersions(a: string, b: string): number {
-  return a.localeCompare(b, 'en', { numeric: true })
+  return Number(b.startsWith(`${a}-`)) - Number(a.startsWith(`${b}-`)) || a.localeCompare(b, 'en', { numeric: true })
 }
 
 function sizeOf(bytes: number): string {

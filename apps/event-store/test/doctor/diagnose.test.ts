@@ -186,6 +186,15 @@ describe('the doctor finds', () => {
     expect(commands(diagnose(observed)[0]!)).toContain(command)
   })
 
+  test.for([
+    ['1.9.0-rc.1', '1.9.0'],
+    ['1.9.0-rc.9', '1.9.0-rc.10'],
+    ['1.9.0', '1.9.1-rc.1'],
+  ] as const)('that %s is older than %s', ([older, version]) => {
+    const observed = cluster({ n1: node('n1', { version }), n2: node('n2', { version: older }), n3: node('n3', { version }) })
+    expect(found(observed)).toEqual(['oldVersion n2'])
+  })
+
   test('a node that has moved, once, although neither side finds the other', () => {
     const moved = checkup('n3', { address: '10.0.0.9:7001', links: linksTo('n1', { why: 'n1 cannot reach n3' }) })
     const observed = cluster({
