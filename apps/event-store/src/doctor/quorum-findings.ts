@@ -7,13 +7,15 @@ import { listed, type Site } from './site.ts'
 /** States in which a node has no valid store, so that starting it does not help. */
 const lostStates = new Set(['wiped', 'foreign', 'diverged'])
 
-export function quorumFindings({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
+export function quorumFindings({ nodes, mode }: ObservedCluster, site: Site): readonly Finding[] {
   const down = nodes.filter(isDown)
+  // With external durability, a node accepts appends without the others.
+  const quorum = mode.endsWith('durability external') ? 1 : quorumOf(nodes)
   // Count the running nodes instead of trusting their state: a node still reports that it is serving for a few seconds
   // after its peers are gone.
-  const isEnough = nodes.length - down.length >= quorumOf(nodes)
+  const isEnough = nodes.length - down.length >= quorum
   if (isEnough && nodes.some(({ state }) => state === 'serving' || state === 'catchingUp'))
-    return down.map((node) => nodeDown(node, nodes, site))
+    return down.map((node) => nodeDown(node, nodes, quorum, site))
   // Report nothing while nodes are still starting, because their real state will be known soon.
   if (isEnough && nodes.some(({ state }) => state === 'starting')) return []
   return [noQuorum(nodes, down, site)]
@@ -23,8 +25,8 @@ function isDown({ state, checkup, stranger }: ObservedNode): boolean {
   return state === 'unreachable' && checkup === undefined && stranger === undefined
 }
 
-function nodeDown({ id, url }: ObservedNode, nodes: readonly ObservedNode[], site: Site): Finding {
-  const spare = nodes.filter(({ state }) => state === 'serving').length - quorumOf(nodes)
+function nodeDown({ id, url }: ObservedNode, nodes: readonly ObservedNode[], quorum: number, site: Site): Finding {
+  const spare = nodes.filter(({ state }) => state === 'serving').length - quorum
   return {
     name: 'nodeDown',
     about: id,

@@ -83,6 +83,12 @@ describe('the doctor finds', () => {
       'systemctl restart synod',
     ],
     [
+      'that two nodes are down, but no lack of a quorum, if one node can accept appends on its own',
+      { ...cluster({ n2: down('n2'), n3: down('n3') }), mode: 'sequenced, durability external' },
+      ['nodeDown n2', 'nodeDown n3'],
+      'systemctl restart synod',
+    ],
+    [
       'that two stores are lost for good',
       cluster({ n1: node('n1', unavailable), n2: node('n2', { state: 'wiped' }), n3: node('n3', { state: 'wiped' }) }),
       ['noQuorum all'],
