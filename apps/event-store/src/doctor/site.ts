@@ -24,14 +24,18 @@ export class Site {
     this.#data = journal && dirname(dirname(journal))
   }
 
-  /** The command that restarts a node. */
-  get restart(): string {
-    return this.#data === undefined ? 'systemctl restart synod' : this.#startCommand
+  /** The command that restarts a running node. `synod start` restarts a node whose process ends. */
+  restart(id: string): string {
+    if (this.#data === undefined) return 'systemctl restart synod'
+    return `kill "$(cut -d' ' -f1 ${quoteForShell(`${this.#data}/${id}/node.lock`)})"`
   }
 
   /** The step that corrects the config file of a node, and restarts the node. */
   correct(id: string, what: string): Step {
-    return this.on(id, what, `sudoedit ${this.#configFile(id)}`, this.restart)
+    if (this.#data === undefined) return this.on(id, what, `sudoedit ${this.#configFile(id)}`, this.restart(id))
+    return startAgain(
+      `\`synod start\` writes the config files itself. Stop it with Ctrl-C, and make sure that ${this.#data}/${id} holds the data of ${id} and that no other process uses its ports.`,
+    )
   }
 
   /** The steps that start these nodes, or restart them if they hang. */
@@ -40,11 +44,14 @@ export class Site {
       return [
         {
           what: `On ${machineOf(ids)}, start the node. If it exits again, the last lines of its log say why:`,
-          commands: [this.restart, 'journalctl -u synod -n 20'],
+          commands: ['systemctl restart synod', 'journalctl -u synod -n 20'],
         },
       ]
     const logs = ids.map((id) => `tail -n 5 ${quoteForShell(`${this.#data}/${id}/node.log`)}`)
-    return [{ what: 'If the node has exited, the last lines of its log say why:', commands: logs }, this.#startAll()]
+    return [
+      { what: 'If the node has exited, the last lines of its log say why:', commands: logs },
+      startAgain('`synod start` restarts a node that has exited. If it does not, stop it with Ctrl-C.'),
+    ]
   }
 
   /** The step that runs commands on the machine of a node. */
@@ -72,8 +79,7 @@ export class Site {
   }
 
   renewCertificate(id: string): Step {
-    if (this.#data !== undefined)
-      return this.#startAll('`synod start` renews the certificate. Stop the cluster with Ctrl-C, and start it again:')
+    if (this.#data !== undefined) return startAgain('`synod start` renews the certificate when it starts. Stop it with Ctrl-C.')
     return {
       what: `Renew it on the machine that has the key of the authority, and copy the file to ${id}. The node notices it within seconds:`,
       commands: [`synod certificates node ${id} --config ${this.#configFile(id)}`],
@@ -95,7 +101,7 @@ export class Site {
           what: `Stop \`synod start\` with Ctrl-C, and delete the store of ${node.id}:`,
           commands: [`rm -rf ${folders.map(quoteForShell).join(' ')}`],
         },
-        this.#startAll('Start the cluster again:'),
+        startAgain(),
       ]
     }
     return [
@@ -121,20 +127,14 @@ export class Site {
     )
   }
 
-  #startAll(
-    what = '`synod start` restarts a node that has exited. If it does not, stop the cluster with Ctrl-C, and start it again:',
-  ): Step {
-    return { what, commands: [this.#startCommand] }
-  }
-
-  get #startCommand(): string {
-    const port = URL.parse(this.#cluster.nodes[0]?.url ?? '')?.port
-    return `SYNOD_DATA=${quoteForShell(this.#data ?? '')} synod start --port ${port}`
-  }
-
   #configFile(id: string): string {
     return this.#data === undefined ? '/etc/synod/node.json' : quoteForShell(`${this.#data}/${id}/config.json`)
   }
+}
+
+/** The step has no command, because the nodes do not know the options and the environment of `synod start`. */
+function startAgain(...before: readonly string[]): Step {
+  return { what: [...before, 'Then start the cluster again, with the same command as before.'].join(' '), commands: [] }
 }
 
 export function listed(words: readonly string[]): string {

@@ -222,11 +222,25 @@ describe('the doctor finds', () => {
     expect(commands(diagnose(cut)[0]!)).toEqual(['nc -vz 10.0.0.3 7001'])
     expect(found(cluster({ n3: { ...down('n3'), stranger: { id: 'n3', cluster: 'c2' } } }))).toEqual(['wrongAddress n3'])
   })
+})
 
-  test('the commands for a cluster of `synod start`', () => {
-    const disks = [{ of: 'journal', folder: '/data/n1/journal-n1', bytes: 1000, freeBytes: 500 }]
-    const [finding] = diagnose(cluster({ n1: node('n1', { checkup: checkup('n1', { isSupervised: true, disks }) }), n2: down('n2') }))
-    expect(commands(finding!)).toEqual(['tail -n 5 /data/n2/node.log', 'SYNOD_DATA=/data synod start --port 2113'])
+describe('for a cluster of `synod start`, the doctor', () => {
+  const disks = [{ of: 'journal', folder: '/data/n1/journal-n1', bytes: 1000, freeBytes: 500 }]
+  const n1 = node('n1', { checkup: checkup('n1', { isSupervised: true, disks }) })
+
+  test('does not guess the options of `synod start`', () => {
+    const [finding] = diagnose(cluster({ n1, n2: down('n2') }))
+    expect(commands(finding!)).toEqual(['tail -n 5 /data/n2/node.log'])
+    expect(finding!.steps.at(-1)?.what).toContain('with the same command as before')
+  })
+
+  test('restarts a single node through the supervisor', () => {
+    const [finding] = diagnose(cluster({ n1, n2: node('n2', { appliedSlot: 1 }) }))
+    expect(commands(finding!).at(-1)).toBe(`kill "$(cut -d' ' -f1 /data/n2/node.lock)"`)
+  })
+
+  test('does not advise editing a config file that every start overwrites', () => {
+    expect(diagnose(cluster({ n1, n2: node('n2', { state: 'foreign' }) })).flatMap(commands)).toEqual([])
   })
 })
 
