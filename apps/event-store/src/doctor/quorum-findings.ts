@@ -57,7 +57,7 @@ function noQuorum(nodes: readonly ObservedNode[], down: readonly ObservedNode[],
       meaning: `${needed} Too many of them have lost acknowledged writes at the same time, so they cannot recover those writes from the others.`,
       // Tell just enough nodes to keep their history, so that they complete a quorum. The remaining nodes then recover
       // their lost writes from that quorum.
-      steps: setBack.slice(0, missing).map(({ id }) => site.keepHistory(id)),
+      steps: site.keepHistory(setBack.slice(0, missing).map(({ id }) => id)),
     }
   return {
     ...common,

@@ -27,7 +27,7 @@ export class Site {
   /** The command that restarts a running node. `synod start` restarts a node whose process ends. */
   restart(id: string): string {
     if (this.#data === undefined) return 'systemctl restart synod'
-    return `kill "$(cut -d' ' -f1 ${quoteForShell(`${this.#data}/${id}/node.lock`)})"`
+    return `kill "$(cut -d' ' -f1 ${this.#fileOf(id, 'node.lock')})"`
   }
 
   /** The step that corrects the config file of a node, and restarts the node. */
@@ -47,7 +47,7 @@ export class Site {
           commands: ['systemctl restart synod', 'journalctl -u synod -n 20'],
         },
       ]
-    const logs = ids.map((id) => `tail -n 5 ${quoteForShell(`${this.#data}/${id}/node.log`)}`)
+    const logs = ids.map((id) => `tail -n 5 ${this.#fileOf(id, 'node.log')}`)
     return [
       { what: 'If the node has exited, the last lines of its log say why:', commands: logs },
       startAgain('`synod start` restarts a node that has exited. If it does not, stop it with Ctrl-C.'),
@@ -117,18 +117,35 @@ export class Site {
     ]
   }
 
-  /** The step that makes a node keep its stored history as it is, and take part in consensus again. */
-  keepHistory(id: string): Step {
-    return this.on(
-      id,
-      'accept its history as it is, but only if no newer copy of its store exists. Events that were only in the newer copy will be lost. When the node is ready, stop it with Ctrl-C, and start it as usual:',
-      ...(this.#data === undefined ? ['systemctl stop synod'] : []),
-      `${this.#data === undefined ? serviceRun : ''}synod node --config ${this.#configFile(id)} --keep-history`,
+  /** The steps that make these nodes keep their stored histories as they are, and take part in consensus again. */
+  keepHistory(ids: readonly string[]): readonly Step[] {
+    const kept = ids.map((id) =>
+      this.on(
+        id,
+        `accept the history of ${id} as it is, but only if no newer copy of its store exists. Events that were only in the newer copy will be lost. Leave this running in a terminal of its own:`,
+        this.#data === undefined
+          ? 'systemctl stop synod'
+          : `${this.restart(id)}; while [ -e ${this.#fileOf(id, 'node.lock')} ]; do sleep 1; done`,
+        `${this.#data === undefined ? serviceRun : ''}synod node --config ${this.#configFile(id)} --keep-history`,
+      ),
     )
+    const stop = `When all nodes are ready, stop ${listed(ids)} with Ctrl-C`
+    if (this.#data === undefined)
+      return [...kept, { what: `${stop}, and start the service there again:`, commands: ['systemctl start synod'] }]
+    // The databases run only as long as `synod start` does.
+    return [
+      { what: 'Stop `synod start` with Ctrl-C, and start it again with the additional option --no-restart.', commands: [] },
+      ...kept,
+      startAgain(`${stop}, and \`synod start\` too.`),
+    ]
+  }
+
+  #fileOf(id: string, name: string): string {
+    return quoteForShell(`${this.#data}/${id}/${name}`)
   }
 
   #configFile(id: string): string {
-    return this.#data === undefined ? '/etc/synod/node.json' : quoteForShell(`${this.#data}/${id}/config.json`)
+    return this.#data === undefined ? '/etc/synod/node.json' : this.#fileOf(id, 'config.json')
   }
 }
 
