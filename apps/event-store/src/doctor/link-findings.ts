@@ -106,6 +106,7 @@ function notConnected({ node, peer, link }: Missing, site: Site): Finding {
         node.id,
         'find out where the connection is blocked:',
         `nc -vz ${address
+          .replace(/[[\]]/g, '')
           .split(/:(?=\d+$)/)
           .map(quoteForShell)
           .join(' ')}`,

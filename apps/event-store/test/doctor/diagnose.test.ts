@@ -201,6 +201,12 @@ describe('the doctor finds', () => {
     expect(found(observed)).toEqual(['oldVersion n2'])
   })
 
+  test('a blocked connection to an IPv6 address, which nc takes without brackets', () => {
+    const n1 = node('n1', { checkup: checkup('n1', { links: linksTo('n3', { addresses: ['[fd00::3]:7001'] }) }) })
+    const n3 = node('n3', { checkup: checkup('n3', { address: '[fd00::3]:7001' }) })
+    expect(diagnose(cluster({ n1, n3 })).flatMap(commands)).toEqual(['nc -vz fd00::3 7001'])
+  })
+
   test('a node that has moved, once, although neither side finds the other', () => {
     const moved = checkup('n3', { address: '10.0.0.9:7001', links: linksTo('n1', { why: 'n1 cannot reach n3' }) })
     const observed = cluster({
