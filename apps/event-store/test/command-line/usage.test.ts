@@ -229,6 +229,16 @@ describe('the completion of bash', () => {
     expect(await offered('streams', '--json', 'delete', '--e')).toEqual(['--expected'])
   })
 
+  test('completes paths that are arguments, and values after an equals sign', async () => {
+    mkdirSync(join(folder, 'my backups'))
+    expect(await offered('verify', 'my')).toEqual(['my backups'])
+    expect(await offered('verify', '--j')).toEqual(['--json'])
+    expect(await offered('read', 'my')).toEqual([])
+    // For bash, the equals sign is a word of its own.
+    expect(await offered('start', '--paxos', '=', 'b')).toEqual(['basic'])
+    expect(await offered('start', '--paxos', '=')).toEqual(['basic', 'multi'])
+  })
+
   test.runIf(process.platform === 'linux')('adds a slash to a folder, but not to a command with the same name', async () => {
     mkdirSync(join(folder, 'certificates'))
     writeFileSync(join(folder, 'script'), (await runSynodHere(['completion', 'bash'], nowhere)).out)

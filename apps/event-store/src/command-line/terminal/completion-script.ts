@@ -19,6 +19,8 @@ interface CommandWords {
   readonly words: readonly string[]
   /** Whether the command has subcommands. */
   readonly hasInside: boolean
+  /** Whether an argument is a file or a folder. */
+  readonly takesFile: boolean
 }
 
 interface OptionWords {
@@ -51,6 +53,7 @@ function wordsOf(parent: Command, before: readonly string[]): CommandWords[] {
       options: help.visibleOptions(command).flatMap(toOptionWords),
       words: [...namesOf(inside), ...command.registeredArguments.flatMap((argument: Argument) => argument.argChoices ?? [])],
       hasInside: inside.length > 0,
+      takesFile: command.registeredArguments.some((argument) => ['file', 'folder'].includes(argument.name())),
     }
     return [words, ...inside]
   })
@@ -71,22 +74,26 @@ function toOptionWords(option: Option): OptionWords[] {
 }
 
 function bash(name: string, commands: readonly CommandWords[]): string {
+  const files = `local IFS=$'\\n'; COMPREPLY=($(compgen -f -- "$current")); `
   const values = commands.flatMap((command) =>
     command.options.flatMap(({ flag, takes }) => {
       if (takes === 'nothing') return []
-      const files = `local IFS=$'\\n'; COMPREPLY=($(compgen -f -- "$current")); `
       const reply = takes === 'file' ? files : takes === 'anything' ? '' : `COMPREPLY=($(compgen -W '${takes.join(' ')}' -- "$current")); `
       return `    '${command.path.join(' ')} ${flag}') ${reply}return ;;`
     }),
   )
+  const paths = `if [[ $current != -* ]]; then ${files}return; fi; `
   const words = commands.map(
-    (command) => `    '${command.path.join(' ')}') words='${[...command.options.map(({ flag }) => flag), ...command.words].join(' ')}' ;;`,
+    (command) =>
+      `    '${command.path.join(' ')}') ${command.takesFile ? paths : ''}words='${[...command.options.map(({ flag }) => flag), ...command.words].join(' ')}' ;;`,
   )
   const outer = commands.filter(({ hasInside }) => hasInside).map(({ path }) => path.join(' '))
   return `# bash completion of ${name}: eval "$(${name} completion bash)"
 _${name}() {
   local current="\${COMP_WORDS[COMP_CWORD]}" previous="\${COMP_WORDS[COMP_CWORD-1]}" command='' words='' word
   COMPREPLY=()
+  # In --option=value, the equals sign is a word of its own.
+  if [[ $current == = ]]; then current=''; elif [[ $previous == = ]]; then previous="\${COMP_WORDS[COMP_CWORD-2]}"; fi
   for word in "\${COMP_WORDS[@]:1:COMP_CWORD-1}"; do
     if [[ $word == -* ]]; then continue; fi
     if [[ -n $command ]]; then command="$command $word"; break; fi
@@ -112,13 +119,14 @@ function zsh(name: string, commands: readonly CommandWords[]): string {
     const action =
       takes === 'nothing' ? '' : takes === 'file' ? ':file:_files' : takes === 'anything' ? ':value:' : `:value:(${takes.join(' ')})`
     const text = description.replace(/[[\]:\\]/g, '\\$&')
-    return quoteForShell(`*${flag}[${text}]${action}`)
+    return quoteForShell(`*${flag}${takes === 'nothing' ? '' : '='}[${text}]${action}`)
   }
   const described = (some: readonly CommandWords[]): string =>
     some.map(({ path, description }) => `    ${quoteForShell(`${path.at(-1)}:${description.replaceAll(':', '\\:')}`)}`).join('\n')
-  const caseOf = ({ path, options, words }: CommandWords): string => {
-    const offered = words.length === 0 ? '' : ` '*:word:(${words.join(' ')})'`
-    return `    ${path.at(-1)}) _arguments -S ${options.map(option).join(' ')}${offered} ;;`
+  const caseOf = ({ path, options, words, takesFile }: CommandWords): string => {
+    // Unless arguments are allowed, zsh completes no options after one.
+    const offered = takesFile ? '_files' : `(${words.join(' ')})`
+    return `    ${path.at(-1)}) _arguments -S ${options.map(option).join(' ')} '*:argument:${offered}' ;;`
   }
   const outer = commands.filter(({ path }) => path.length === 1)
   const cases = outer.map((command) => {
@@ -162,20 +170,25 @@ compdef _${name} ${name}
 
 function fish(name: string, commands: readonly CommandWords[]): string {
   const quoted = (text: string): string => `'${text.replaceAll('\\', '\\\\').replaceAll("'", "\\'")}'`
-  const seen = (words: readonly string[]): string => words.map((word) => `__fish_seen_subcommand_from ${word}`).join('; and ')
+  const after = (words: readonly string[]): string => `-n "__${name}_after '${words.join(' ')}'"`
   const lines = commands.flatMap((command) => {
-    const { path, words, hasInside } = command
-    const inside = `-n '${seen(path)}'`
+    const { path, words, hasInside, takesFile } = command
+    const inside = after([...path, '*'])
     const options = command.options.map(({ flag, description, takes }) => {
       const value = takes === 'nothing' ? '' : takes === 'file' ? ' -r -F' : takes === 'anything' ? ' -x' : ` -x -a '${takes.join(' ')}'`
       return `complete -c ${name} ${inside} -l ${flag.slice(2)}${value} -d ${quoted(description)}`
     })
     const offered = words.length === 0 || hasInside ? [] : [`complete -c ${name} ${inside} -a '${words.join(' ')}'`]
-    const outer = path.slice(0, -1)
-    const siblings = commands.filter((other) => other.path.length === path.length && other.path[0] === path[0])
-    const none = `not __fish_seen_subcommand_from ${siblings.map((other) => other.path.at(-1)).join(' ')}`
-    const first = outer.length === 0 ? '__fish_use_subcommand' : `'${seen(outer)}; and ${none}'`
-    return [`complete -c ${name} -n ${first} -a ${path.at(-1)} -d ${quoted(command.description)}`, ...options, ...offered]
+    const files = takesFile ? [`complete -c ${name} ${inside} -F`] : []
+    const itself = `complete -c ${name} ${after([...path.slice(0, -1), ''])} -a ${path.at(-1)} -d ${quoted(command.description)}`
+    return [itself, ...options, ...offered, ...files]
   })
-  return `# fish completion of ${name}: ${name} completion fish | source\ncomplete -c ${name} -f\n${lines.join('\n')}\n`
+  return `# fish completion of ${name}: ${name} completion fish | source
+function __${name}_after -d 'Checks whether the words before the cursor, without options, match a pattern'
+  set -l words (commandline -opc | string match -v -- '-*')
+  string match -q -- "$words[1] $argv" "$words "
+end
+complete -c ${name} -f
+${lines.join('\n')}
+`
 }
