@@ -36,6 +36,17 @@ test('a new version of commands is used when every voter knows it, and not befor
   for (const id of cluster.members) expect(cluster.node(id)).toMatchObject({ list: ['n1', 'n2', 'new'], failures: [] })
 })
 
+test('the operator is warned once if the epoch with the newer formats cannot begin', async () => {
+  cluster = await LogCluster.open()
+  for (const id of ['n1', 'n2']) await upgrade(id)
+  cluster.withoutPackages.add('n1')
+  await upgrade('n3')
+  await cluster.scheduler.run(10_000)
+  expect(cluster.warnings).toEqual([expect.stringMatching(/^the cluster cannot switch to newer formats yet: n1 cannot load/)])
+  cluster.withoutPackages.delete('n1')
+  await cluster.until(() => cluster.node('n1').log.configuration()?.formats?.commands === 2, 10_000)
+})
+
 test('the cluster waits for a voter that does not answer', async () => {
   cluster = await LogCluster.open()
   for (const id of ['n1', 'n2']) await upgrade(id)

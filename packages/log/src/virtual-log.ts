@@ -224,7 +224,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
     }
     this.#startJobs = () => [
       returnVotes(member),
-      raiseFormats(member),
+      raiseFormats({ ...member, warn }),
       watchMissingSlots({
         scheduler,
         exchange,

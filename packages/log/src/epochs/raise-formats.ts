@@ -4,6 +4,7 @@ import type { Change } from '../members/change.ts'
 import type { Configuration } from '../members/configuration.ts'
 import type { Epochs } from './epochs.ts'
 import { firstFormats, isKnown, type Formats } from '../formats.ts'
+import { LogError } from '../ordered-log.ts'
 import { repeat, within } from '../waiting.ts'
 
 interface RaiseFormatsOptions {
@@ -12,6 +13,7 @@ interface RaiseFormatsOptions {
   readonly known: Formats
   readonly epochs: Epochs
   readonly scheduler: Scheduler
+  readonly warn: ((message: string) => void) | undefined
   readonly isServing: () => boolean
   readonly reconfigure: (change: Change, signal: AbortSignal) => Promise<Configuration>
 }
@@ -24,13 +26,19 @@ const raiseMs = 5000
  * fallback is needed if that voter is down: every voter has to answer, so no other node could succeed either. Returns a
  * function that stops the attempts.
  */
-export function raiseFormats({ self, known, epochs, scheduler, isServing, reconfigure }: RaiseFormatsOptions): () => void {
+export function raiseFormats({ self, known, epochs, scheduler, warn, isServing, reconfigure }: RaiseFormatsOptions): () => void {
+  let warned: string | undefined
+  const onFailure = (error: Error): void => {
+    // The usual reason is a voter that is restarting for its upgrade, which needs no warning.
+    if ((error instanceof LogError && error.code === 'unavailable') || error.message === warned) return
+    warned = error.message
+    warn?.(`the cluster cannot switch to newer formats yet: ${warned}`)
+  }
   return repeat(scheduler, pauseMs, async () => {
     const { formats = firstFormats, voters } = epochs.running.record.configuration
     if (isKnown(known, formats)) return undefined
     if (voters[0]?.node === self && isServing())
-      // The usual reason for a failure is a voter that has not been upgraded yet.
-      await within(scheduler, raiseMs, (signal) => reconfigure({ kind: 'raiseFormats' }, signal)).catch(() => undefined)
+      await within(scheduler, raiseMs, (signal) => reconfigure({ kind: 'raiseFormats' }, signal)).catch(onFailure)
     return pauseMs
   })
 }
