@@ -19,18 +19,20 @@ export async function installCondaPackage(
   version: string,
   cache: string,
   report: (message: string) => void,
+  signal?: AbortSignal,
 ): Promise<string> {
   const folder = join(cache, `${name}-${version}`)
-  await installOnce(folder, 'complete', async () => {
+  const install = async (): Promise<void> => {
     const installer = await firstInstaller()
     report(`fetching ${name} ${version} from conda-forge`)
     const what = ['--override-channels', '--channel', 'conda-forge', `${name}=${version}`]
-    await run(installer, ['create', '--yes', '--quiet', '--prefix', folder, ...what], { timeout: installMillisecondsMax })
+    await run(installer, ['create', '--yes', '--quiet', '--prefix', folder, ...what], { timeout: installMillisecondsMax, signal })
     // If this process is root, Postgres runs as another user. That user must be able to read the files, regardless of
     // root's umask.
     if (process.getuid?.() === 0) await run('chmod', ['-R', 'a+rX', folder])
     writeFileSync(join(folder, 'complete'), '')
-  })
+  }
+  await installOnce(folder, 'complete', install, signal)
   return folder
 }
 

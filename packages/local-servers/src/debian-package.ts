@@ -29,6 +29,7 @@ interface DownloadOptions {
   readonly withDependencies?: boolean
   /** Called if the package is not in the cache yet. */
   readonly report?: (message: string) => void
+  readonly signal?: AbortSignal | undefined
 }
 
 /**
@@ -39,11 +40,12 @@ interface DownloadOptions {
  */
 export function downloadDebianPackage(name: string, cache: string, options: DownloadOptions = {}): Promise<void> {
   const kept = join(cache, name)
-  return installOnce(kept, 'usr', () => downloadInto(kept, name, options))
+  return installOnce(kept, 'usr', () => downloadInto(kept, name, options), options.signal)
 }
 
 async function downloadInto(kept: string, name: string, options: DownloadOptions): Promise<void> {
   options.report?.(`fetching ${name} from Debian’s packages`)
+  const limits = { timeout: stepMillisecondsMax, signal: options.signal }
   const work = `${kept}.download`
   rmSync(work, { recursive: true, force: true }) // an interrupted download may have left it behind
   try {
@@ -60,13 +62,13 @@ async function downloadInto(kept: string, name: string, options: DownloadOptions
       'Debug::NoLocking=1',
       `APT::Sandbox::User=${userInfo().username}`,
     ].flatMap((setting) => ['-o', setting])
-    await run('apt-get', [...settings, 'update'], { timeout: stepMillisecondsMax })
+    await run('apt-get', [...settings, 'update'], limits)
     const download = options.withDependencies ? ['--download-only', '--no-install-recommends', '-y', 'install', name] : ['download', name]
-    await run('apt-get', [...settings, ...download], { timeout: stepMillisecondsMax, cwd: archives })
+    await run('apt-get', [...settings, ...download], { ...limits, cwd: archives })
     const files = readdirSync(archives).filter((entry) => entry.endsWith('.deb'))
     if (files.length === 0) throw new Error('apt-get downloaded nothing')
     const unpacked = join(work, 'unpacked')
-    for (const file of files) await run('dpkg', ['-x', join(archives, file), unpacked], { timeout: stepMillisecondsMax })
+    for (const file of files) await run('dpkg', ['-x', join(archives, file), unpacked], limits)
     renameSync(unpacked, kept)
   } finally {
     rmSync(work, { recursive: true, force: true })

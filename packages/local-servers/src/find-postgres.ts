@@ -33,9 +33,14 @@ const placesOfInstallers = [
  * are none, downloads the package from conda-forge or Debian once, which takes a few seconds and does not require root.
  * A folder that already has data needs the major version that wrote it.
  * @param report called if something has to be downloaded
+ * @param signal ends a download
  * @throws ServerError `postgres_not_found`, which says what to install
  */
-export async function findPostgres(dataFolder: string, report: (message: string) => void = () => {}): Promise<PostgresPrograms> {
+export async function findPostgres(
+  dataFolder: string,
+  report: (message: string) => void = () => {},
+  signal?: AbortSignal,
+): Promise<PostgresPrograms> {
   const writtenBy = writerOf(dataFolder)
   const user = unprivilegedUser(dataFolder)
   const isReachable = (folder: string): boolean => blockedFolder(folder, user) === undefined
@@ -61,9 +66,10 @@ export async function findPostgres(dataFolder: string, report: (message: string)
   const failures: string[] = []
   for (const fetch of [fromCondaForge, fromDebian]) {
     try {
-      const found = await fetch(writtenBy ?? fetchedMajor, cache, report)
+      const found = await fetch(writtenBy ?? fetchedMajor, cache, report, signal)
       if (isRight(found)) return found
     } catch (error) {
+      signal?.throwIfAborted()
       failures.push(String(error).slice(0, 500))
     }
   }
@@ -127,16 +133,26 @@ async function programsIn(folder: string, environment: Readonly<Record<string, s
   }
 }
 
-async function fromCondaForge(major: number, cache: string, report: (message: string) => void): Promise<PostgresPrograms | undefined> {
-  return programsIn(join(await installCondaPackage('postgresql', String(major), cache, report), 'bin'))
+async function fromCondaForge(
+  major: number,
+  cache: string,
+  report: (message: string) => void,
+  signal?: AbortSignal,
+): Promise<PostgresPrograms | undefined> {
+  return programsIn(join(await installCondaPackage('postgresql', String(major), cache, report, signal), 'bin'))
 }
 
 /**
  * Fetches Postgres from the distribution's packages. Debian and Ubuntu offer only one version, so `_major` is ignored.
  */
-async function fromDebian(_major: number, cache: string, report: (message: string) => void): Promise<PostgresPrograms | undefined> {
+async function fromDebian(
+  _major: number,
+  cache: string,
+  report: (message: string) => void,
+  signal?: AbortSignal,
+): Promise<PostgresPrograms | undefined> {
   const folder = join(cache, 'postgresql')
-  await downloadDebianPackage('postgresql', cache, { withDependencies: true, report })
+  await downloadDebianPackage('postgresql', cache, { withDependencies: true, report, signal })
   const [programs] = versionsIn(join(folder, 'usr', 'lib', 'postgresql'), '')
   return programs === undefined ? undefined : programsIn(programs, { LD_LIBRARY_PATH: libraryFolders(folder).join(':') })
 }

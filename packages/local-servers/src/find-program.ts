@@ -31,8 +31,8 @@ interface Program {
 }
 
 /** Returns the path of nats-server. @throws ServerError `nats_not_found`, which says what to install */
-export async function findNats(): Promise<string> {
-  const found = await findProgram({
+export async function findNats(signal?: AbortSignal): Promise<string> {
+  const program: Program = {
     variable: 'NATS_SERVER',
     names: ['nats-server'],
     greeting: 'nats-server',
@@ -40,8 +40,8 @@ export async function findNats(): Promise<string> {
     packagePath: 'usr/sbin/nats-server',
     advice: 'install nats-server (apt-get install nats-server, brew install nats-server)',
     code: 'nats_not_found',
-  })
-  return found.path
+  }
+  return (await findProgram(program, signal)).path
 }
 
 /** Returns the path of etcd. @throws ServerError `etcd_not_found`, which says what to install */
@@ -80,7 +80,7 @@ export function findChromium(): Promise<FoundProgram> {
  * variable, or searches the PATH. If nothing is found, downloads Debian's package once into the user's cache folder,
  * which does not require root.
  */
-async function findProgram(program: Program): Promise<FoundProgram> {
+async function findProgram(program: Program, signal?: AbortSignal): Promise<FoundProgram> {
   const { variable, code, withDependencies = false } = program
   const advice = `${program.advice} or set ${variable} to its path`
   const named = process.env[variable]
@@ -95,7 +95,7 @@ async function findProgram(program: Program): Promise<FoundProgram> {
   }
   const folder = join(programCache(), program.package)
   try {
-    await downloadDebianPackage(program.package, programCache(), { withDependencies })
+    await downloadDebianPackage(program.package, programCache(), { withDependencies, signal })
   } catch (cause) {
     const reason = String(cause).slice(0, 500)
     throw new ServerError(code, `${program.package} is not installed, and could not be downloaded (${reason}): ${advice}`, { cause })

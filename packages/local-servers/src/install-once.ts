@@ -11,17 +11,19 @@ const running = new Map<string, Promise<void>>()
  * Calls `install`, unless `folder` is complete already. If another process is installing into the same folder, waits
  * for it first. Callers in this process share one attempt, so that they do not repeat it after a failure or a Ctrl-C.
  * @param proof the name of an entry that exists in `folder` only if the installation is complete
+ * @param signal ends the wait for another process
  */
-export function installOnce(folder: string, proof: string, install: () => Promise<void>): Promise<void> {
-  const attempt = running.get(folder) ?? installLocked(folder, proof, install).finally(() => running.delete(folder))
+export function installOnce(folder: string, proof: string, install: () => Promise<void>, signal?: AbortSignal): Promise<void> {
+  const attempt = running.get(folder) ?? installLocked(folder, proof, install, signal).finally(() => running.delete(folder))
   running.set(folder, attempt)
   return attempt
 }
 
-async function installLocked(folder: string, proof: string, install: () => Promise<void>): Promise<void> {
+async function installLocked(folder: string, proof: string, install: () => Promise<void>, signal?: AbortSignal): Promise<void> {
   const isComplete = (): boolean => existsSync(join(folder, proof))
   mkdirSync(dirname(folder), { recursive: true })
   for (; !isComplete(); await sleep(100)) {
+    signal?.throwIfAborted()
     const lock = lockOrUndefined(`${folder}.lock`)
     if (lock === undefined) continue
     try {

@@ -32,6 +32,8 @@ export interface NatsOptions {
    * the others, in the form `nats://host:port`.
    */
   readonly cluster?: { readonly name: string; readonly port: number; readonly routes: readonly string[] }
+  /** Ends a download of the program. */
+  readonly signal?: AbortSignal | undefined
 }
 
 export interface NatsServer extends AsyncDisposable {
@@ -59,7 +61,7 @@ const logBytesMax = 16 * 1024 * 1024
  * @throws ServerError `nats_not_found`, `server_did_not_start`
  */
 export async function startNats(options: NatsOptions = {}): Promise<NatsServer> {
-  const path = await findNats()
+  const path = await findNats(options.signal)
   const host = '127.0.0.1'
   const port = options.port ?? (await freePort())
   const monitorPort = await freePort()

@@ -23,6 +23,8 @@ export interface PostgresOptions {
   readonly settings?: Readonly<Record<string, string>>
   /** Called if Postgres has to be downloaded first. */
   readonly report?: (message: string) => void
+  /** Ends a download of the program. */
+  readonly signal?: AbortSignal | undefined
 }
 
 export interface PostgresServer {
@@ -72,7 +74,7 @@ export async function startPostgres(options: PostgresOptions): Promise<PostgresS
 }
 
 async function startIn(folder: string, options: PostgresOptions): Promise<PostgresServer> {
-  const programs = await findPostgres(folder, options.report)
+  const programs = await findPostgres(folder, options.report, options.signal)
   mkdirSync(dirname(folder), { recursive: true })
   const lock = lockFolder(`${folder}.lock`)
   try {

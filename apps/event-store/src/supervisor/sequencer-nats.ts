@@ -38,6 +38,8 @@ export interface StartSequencerOptions {
   readonly data: string
   readonly restarts: boolean
   readonly report: (message: string) => void
+  /** Ends a download of NATS. */
+  readonly signal: AbortSignal
   readonly environment: NodeJS.ProcessEnv
 }
 
@@ -48,11 +50,11 @@ export interface StartSequencerOptions {
  * @throws ServerError
  */
 export async function startSequencer(options: StartSequencerOptions): Promise<SupervisedNats | undefined> {
-  const { file, data, restarts, report, environment } = options
+  const { file, data, restarts, report, signal, environment } = options
   if (environment.NATS_URL || !(file.jetstream === true || file.protocol === jetstreamPackage)) return undefined
   const port = sequencerPort(options.port)
   report(`starting NATS with JetStream at 127.0.0.1:${port}; if it orders the log, nothing can be appended while it is down`)
-  const nats = new SupervisedNats({ folder: join(data, 'jetstream'), port, jetstream: true, restarts, report })
+  const nats = new SupervisedNats({ folder: join(data, 'jetstream'), port, jetstream: true, restarts, report, signal })
   // Retry for a while. If an earlier supervisor was killed, its NATS server exits on its own, but may still be holding
   // the port.
   for (const deadline = performance.now() + leftoverMillisecondsMax; ; await sleep(200)) {
@@ -61,7 +63,7 @@ export async function startSequencer(options: StartSequencerOptions): Promise<Su
       await nats.start()
       return nats
     } catch (error) {
-      if (performance.now() > deadline) throw error
+      if (signal.aborted || performance.now() > deadline) throw error
     }
   }
 }

@@ -20,6 +20,8 @@ export interface SupervisedNatsOptions {
   readonly jetstream?: boolean
   readonly restarts: boolean
   readonly report: (message: string) => void
+  /** Ends a download of NATS. */
+  readonly signal: AbortSignal
 }
 
 const restartMilliseconds = 200
@@ -82,8 +84,8 @@ export class SupervisedNats {
   }
 
   #startServer(): Promise<NatsServer> {
-    const { folder, port, jetstream = false } = this.#options
-    return startNats({ dataDir: folder, port, jetstream })
+    const { folder, port, jetstream = false, signal } = this.#options
+    return startNats({ dataDir: folder, port, jetstream, signal })
   }
 }
 

@@ -28,6 +28,8 @@ export interface SupervisedNodeOptions {
   readonly optionsOf: (name: string) => Promise<Readonly<Record<string, unknown>> | undefined>
   readonly restarts: boolean
   readonly report: (message: string) => void
+  /** Ends a download of Postgres. */
+  readonly signal: AbortSignal
 }
 
 const restartMilliseconds = 1000
@@ -106,7 +108,8 @@ export class SupervisedNode {
 
   async #startPostgres(): Promise<PostgresServer> {
     try {
-      const postgres = await startPostgres({ dataDir: join(this.#options.folder, 'postgres'), report: this.#options.report })
+      const { folder, report, signal } = this.#options
+      const postgres = await startPostgres({ dataDir: join(folder, 'postgres'), report, signal })
       this.#postgres = postgres
       lowerPriority(postgres)
       void postgres.exited.then(() => this.#onPostgresExit())

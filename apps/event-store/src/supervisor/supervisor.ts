@@ -89,7 +89,9 @@ export class Supervisor {
    * @throws StartError, ServerError, ConfigError, StoreError
    */
   start(): Promise<void> {
-    this.#starting ??= this.#startAll()
+    this.#starting ??= this.#startAll().catch((error: unknown) => {
+      if (!this.#stopping.signal.aborted) throw error
+    })
     return this.#starting
   }
 
@@ -125,19 +127,20 @@ export class Supervisor {
     this.#ports = await reserveNodePorts(host, port, ids)
     report(`data in ${data}`)
     const environment = this.#environment
-    const places = await openTransportPlaces({ transport, file, data, host: inUrl(host), restarts, report, environment })
+    const { signal } = this.#stopping
+    const places = await openTransportPlaces({ transport, file, data, host: inUrl(host), restarts, report, signal, environment })
     this.#places = places
     await this.#createLocks(file, places)
     await this.#runSequencer(file)
     await writeClusterFile(data, file)
     for (const id of ids) await makeFolder(join(data, id), 0o755)
     this.#nodes = ids.map((id, index) => this.#node(file, places, id, index))
-    if (this.#stopping.signal.aborted) return
+    if (signal.aborted) return
     report(`starting Postgres for ${ids.join(', ')}`)
     const databases = await Promise.all(this.#nodes.map((node) => node.database()))
-    if (this.#stopping.signal.aborted) return
+    if (signal.aborted) return
     if (file.state === 'founding') file = await this.#initStores(file, places, databases)
-    if (this.#stopping.signal.aborted) return
+    if (signal.aborted) return
     report(`starting nodes ${ids.join(', ')}`)
     for (const node of this.#nodes) node.run()
     await this.#waitReady()
@@ -171,6 +174,7 @@ export class Supervisor {
       optionsOf: (name) => this.#optionsOf(name),
       restarts,
       report,
+      signal: this.#stopping.signal,
     })
   }
 
@@ -193,9 +197,10 @@ export class Supervisor {
   /** Starts the JetStream server if it is needed and not running. @throws ServerError */
   #runSequencer(file: ClusterFile): Promise<void> {
     const { data, port, restarts, report } = this.#options
+    const { signal } = this.#stopping
     return this.#inTurn(async () => {
-      if (this.#stopping.signal.aborted) return
-      this.#sequencer ??= await startSequencer({ file, port, data, restarts, report, environment: this.#environment })
+      if (signal.aborted) return
+      this.#sequencer ??= await startSequencer({ file, port, data, restarts, report, signal, environment: this.#environment })
     })
   }
 

@@ -29,6 +29,8 @@ export interface OpenPlacesOptions {
   readonly host: string
   readonly restarts: boolean
   readonly report: (message: string) => void
+  /** Ends a download of NATS. */
+  readonly signal: AbortSignal
   readonly environment: NodeJS.ProcessEnv
 }
 
@@ -73,10 +75,10 @@ export async function openTransportPlaces(options: OpenPlacesOptions): Promise<T
   }
 }
 
-async function startOwn({ data, restarts, report }: OpenPlacesOptions): Promise<{ nats: SupervisedNats; port: number }> {
+async function startOwn({ data, restarts, report, signal }: OpenPlacesOptions): Promise<{ nats: SupervisedNats; port: number }> {
   report('starting NATS')
   const port = await freePort()
-  const nats = new SupervisedNats({ folder: join(data, 'nats'), port, restarts, report })
+  const nats = new SupervisedNats({ folder: join(data, 'nats'), port, restarts, report, signal })
   await nats.start()
   return { nats, port }
 }

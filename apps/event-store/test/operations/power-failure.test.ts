@@ -347,7 +347,14 @@ describe('a server of `start`', () => {
   })
 
   test('JetStream has a durable folder', async () => {
-    const nats = new SupervisedNats({ folder: disk.path('nats'), port: await freePort(), jetstream: true, restarts: false, report() {} })
+    const nats = new SupervisedNats({
+      folder: disk.path('nats'),
+      port: await freePort(),
+      jetstream: true,
+      restarts: false,
+      report() {},
+      signal: new AbortController().signal,
+    })
     await nats.start()
     await nats.stop()
     expect(disk.atRisk().filter((risk) => risk.endsWith(' nats'))).toEqual([])

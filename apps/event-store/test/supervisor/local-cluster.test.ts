@@ -1,9 +1,11 @@
-import { mkdirSync, mkdtempDisposableSync, readFileSync } from 'node:fs'
+import { chmodSync, existsSync, mkdirSync, mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs'
 import { getPriority, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
-import { isAlive } from '@synod/local-servers'
+import { isAlive, reservePortBlock } from '@synod/local-servers'
+import { openClusterFile, writeClusterFile } from '../../src/supervisor/cluster-file.ts'
 import { SupervisedNode } from '../../src/supervisor/supervised-node.ts'
+import { Supervisor } from '../../src/supervisor/supervisor.ts'
 import { startCluster } from '../fixtures/local-cluster.ts'
 
 test('while `start` waits for a node that hangs, it says which one', { timeout: 120_000 }, async () => {
@@ -44,7 +46,7 @@ test('`start` stops the databases and fails when its last node has ended for goo
 test('a node whose log cannot be opened says so, and can be stopped', async () => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-supervised-'))
   mkdirSync(join(folder.path, 'node.log'))
-  const unused = { configure: () => '', optionsOf: async () => undefined, report: () => {} }
+  const unused = { configure: () => '', optionsOf: async () => undefined, report: () => {}, signal: new AbortController().signal }
   const node = new SupervisedNode({ id: 'n1', folder: folder.path, restarts: false, ...unused })
   try {
     node.run()
@@ -54,4 +56,32 @@ test('a node whose log cannot be opened says so, and can be stopped', async () =
   } finally {
     await node.stopDatabase('immediate')
   }
+})
+
+test.for([
+  { transport: '@synod/transport-tcp', installer: 'micromamba' },
+  { transport: '@synod/transport-nats', installer: 'apt-get' },
+])('stopping ends a download by $installer, and begins no other', async ({ transport, installer }, { onTestFinished }) => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-download-'))
+  chmodSync(folder.path, 0o755)
+  const [data, calls] = [join(folder.path, 'data'), join(folder.path, 'calls')]
+  for (const name of ['micromamba', 'apt-get'])
+    writeFileSync(join(folder.path, name), `#!/bin/sh\n[ "$1" = --version ] && exit\necho ${name} >> '${calls}'\nexec /bin/sleep 60`, {
+      mode: 0o755,
+    })
+  // No machine has this version of Postgres, so it has to be downloaded.
+  mkdirSync(join(data, 'n1', 'postgres'), { recursive: true })
+  writeFileSync(join(data, 'n1', 'postgres', 'PG_VERSION'), '999\n')
+  await writeClusterFile(data, openClusterFile(folder.path, { nodes: 1, consensus: {} }))
+  const environment = { PATH: folder.path, XDG_CACHE_HOME: folder.path, NATS_URL: '', NATS_SERVER: '', SYNOD_POSTGRES_BIN: '' }
+  for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value)
+  onTestFinished(() => void vi.unstubAllEnvs())
+  const ports = await reservePortBlock()
+  onTestFinished(() => ports.release())
+  const usual = { host: '127.0.0.1', nodes: 1, consensus: {}, restarts: false, report: () => {} }
+  const supervisor = new Supervisor({ ...usual, data, port: ports.port, transport })
+  const started = supervisor.start()
+  await expect.poll(() => existsSync(calls) && readFileSync(calls, 'utf8')).toBe(`${installer}\n`)
+  await Promise.all([started, supervisor.stop()])
+  expect(readFileSync(calls, 'utf8')).toBe(`${installer}\n`)
 })
