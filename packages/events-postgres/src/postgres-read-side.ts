@@ -323,7 +323,7 @@ class PostgresReadSide implements ReadSide {
   async #refuseIncomplete(): Promise<void> {
     const { pool } = this.#reads
     const { schema } = this.#settings
-    await pool.query(dropPages(schema))
+    await dropPages(pool, schema)
     await pool.query(`delete from ${schema}.restoration where is_finished`)
     const { rows } = await pool.query<{ name: string }>(`select name from ${schema}.restoration`)
     if (rows[0] !== undefined) throw incomplete(rows[0].name)

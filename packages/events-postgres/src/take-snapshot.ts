@@ -1,11 +1,11 @@
 /**
  * Takes a snapshot of the state as of the last flush. Everything is read in a single repeatable-read transaction, so
  * flushes can continue in the meantime without affecting the snapshot. The pages are stored in a separate table, which
- * is unlogged and therefore writes no WAL. This table is dropped when the snapshot is released, or at the latest when
- * the read side is next opened. The transaction delays vacuum, but that matters little, because few rows are ever
- * updated or deleted.
+ * is unlogged and therefore writes no WAL. This table is dropped when the snapshot is released, or else when the read
+ * side is next opened. While another session has locked it, it remains, and the next snapshot reuses it. The
+ * transaction delays vacuum, but that matters little, because few rows are ever updated or deleted.
  */
-import { connectionOptions } from '@synod/postgres-schema'
+import { connectionOptions, dropUnlessLocked } from '@synod/postgres-schema'
 import type { Bytes } from '@synod/codec'
 import { ReadSideError, snapshotHeader } from '@synod/events'
 import type { MachineSnapshot } from '@synod/log'
@@ -16,6 +16,9 @@ import { fenced, markColumns, markOf, type OwnedMark } from './mark.ts'
 import { readSideErrorOf } from './postgres-failure.ts'
 import type { CheckedOptions } from './postgres-read-side-options.ts'
 import type { ReadPool } from './read-pool.ts'
+
+/** How long a release waits for locks. Autovacuum gives way only to a session that has waited for a second. */
+const releaseWaitMs = 2000
 
 /**
  * Takes a snapshot and calls `onPage` with each page. If `onPage` rejects, its error is passed on. Any other failure is
@@ -35,12 +38,13 @@ export async function takeSnapshot(
   let isInCallback = false
   try {
     await client.connect()
-    await reads.pool.query(dropPages(schema))
-    await reads.pool.query(
-      `create unlogged table ${schema}.snapshot_pages (place integer primary key, bytes bytea not null);
-      alter table ${schema}.snapshot_pages alter column bytes set storage external`,
-    )
     await client.query('set statement_timeout = 0')
+    await client.query(
+      (await dropPages(client, schema))
+        ? `create unlogged table ${schema}.snapshot_pages (place integer primary key, bytes bytea not null);
+          alter table ${schema}.snapshot_pages alter column bytes set storage external`
+        : `delete from ${schema}.snapshot_pages`,
+    )
     await client.query('begin transaction isolation level repeatable read, read only')
     const { rows } = await client.query(`select ${markColumns}, settings from ${schema}.mark`)
     const { boot, mark } = markOf(rows[0])
@@ -60,19 +64,20 @@ export async function takeSnapshot(
       header: snapshotHeader({ form, settings, mark }),
       page: (place) => readPage(reads, schema, place),
       release: async () => {
-        await reads.pool.query(dropPages(schema))
+        await dropPages(reads.pool, schema, releaseWaitMs)
       },
     }
   } catch (error) {
-    await reads.pool.query(dropPages(schema)).catch(() => {}) // the pages are dropped when the read side is next opened
+    await dropPages(reads.pool, schema, releaseWaitMs).catch(() => {}) // the pages are dropped when the read side is next opened
     throw isInCallback ? error : readSideErrorOf(error)
   } finally {
-    await client.end().catch(() => {}) // nothing is lost: this connection has only read
+    await client.end().catch(() => {}) // nothing is lost: every change has been answered
   }
 }
 
-export function dropPages(schema: string): string {
-  return `drop table if exists ${schema}.snapshot_pages`
+/** Returns false if the table remains, because another session has locked it. */
+export function dropPages(client: Pick<pg.ClientBase, 'query'>, schema: string, waitMs?: number): Promise<boolean> {
+  return dropUnlessLocked(client, `${schema}.snapshot_pages`, waitMs)
 }
 
 async function readPage(reads: ReadPool, schema: string, place: number): Promise<Bytes> {

@@ -72,7 +72,7 @@ async function opening() {
     opened.push(next)
     return next
   }
-  return { side, another, sql: (statement: string) => query(connectionString, statement) }
+  return { side, another, connectionString, sql: (statement: string) => query(connectionString, statement) }
 }
 
 async function query(connectionString: string, statement: string): Promise<readonly Record<string, unknown>[]> {
@@ -319,4 +319,25 @@ test('a snapshot is restored however long its statistics take', async () => {
   await snapshot.release()
   expect(await restored.open('s')).toEqual(flush(1).to)
   await expectFlushes(restored, 1)
+})
+
+test('the read side opens and takes snapshots while a dump holds the pages of an earlier snapshot', async () => {
+  const { side, another, connectionString, sql } = await opening()
+  await side.flush(flush(1))
+  await side.takeSnapshot(async () => {})
+  await side.close()
+  // pg_dump holds this lock on every table until it ends.
+  const dump = new pg.Client({ connectionString })
+  await dump.connect()
+  await using _ = { [Symbol.asyncDispose]: () => dump.end() }
+  await dump.query('begin; lock table synod_events.snapshot_pages in access share mode')
+  const again = another()
+  await again.open('s')
+  await again.flush(flush(2))
+  const pages: Uint8Array[] = []
+  const snapshot = await again.takeSnapshot(async (page) => void pages.push(page))
+  expect(await Promise.all(pages.map((_page, place) => snapshot.page(place)))).toEqual(pages)
+  await dump.query('commit')
+  await snapshot.release()
+  expect(await sql(`select from pg_tables where tablename = 'snapshot_pages'`)).toEqual([])
 })

@@ -11,6 +11,7 @@
  */
 import { checkKept, reclaimedError, StoreError, type Epoch, type KeptSlot, type Piece } from '@synod/log'
 import type { Bytes } from '@synod/codec'
+import { dropUnlessLocked } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
 import type { KnownPiece, PieceDirectory, PieceRow } from './piece-directory.ts'
 import {
@@ -211,7 +212,10 @@ export class PieceReclaimer {
   }
 }
 
-/** Drops the tables that do not belong to any piece. An interrupted reclaim may have left them. */
+/**
+ * Drops the tables that do not belong to any piece. An interrupted reclaim may have left them. A table that is locked
+ * remains until the store is next opened.
+ */
 export async function dropUnnamedTables(client: ClientBase, schema: string, directory: PieceDirectory): Promise<void> {
   const pieces = directory.epochs.flatMap((epoch) => directory.of(epoch))
   const named = new Set(pieces.flatMap(({ slots, kept }) => [`slots_${slots}`, `kept_${kept}`]))
@@ -220,7 +224,7 @@ export async function dropUnnamedTables(client: ClientBase, schema: string, dire
       where n.nspname = $1 and c.relkind = 'r' and c.relname ~ '^(slots|kept)_[0-9]+$'`,
     [schema],
   )
-  for (const { name } of rows) if (!named.has(name)) await client.query(`drop table if exists "${schema}".${name}`)
+  for (const { name } of rows) if (!named.has(name)) await dropUnlessLocked(client, `"${schema}".${name}`)
 }
 
 function* chunks(batch: readonly KeptSlot[]): Iterable<readonly PartRow[]> {

@@ -5,6 +5,7 @@
  * The rows are read block by block and not through the index, because the index itself may be damaged. If a range of
  * blocks cannot be read, it is split in half and each half is retried, down to individual rows.
  */
+import { dropUnlessLocked } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
 import type { KnownPiece, PieceDirectory } from './piece-directory.ts'
 import { createSlotsTable, nextNumber } from './piece-tables.ts'
@@ -64,7 +65,7 @@ export async function replaceTable(
   directory.replace([former], [now])
   // If a reader is still using the old table, this times out, and the table is dropped the next time the store is
   // opened.
-  await client.query(`set lock_timeout = '2s'; drop table if exists "${schema}".slots_${former.slots}`).catch(() => {})
+  await dropUnlessLocked(client, `"${schema}".slots_${former.slots}`, 2000).catch(() => {})
 }
 
 /**

@@ -169,6 +169,27 @@ describe('an interrupted reclaim', () => {
     await admin.end()
   }, 120_000)
 
+  it('does not keep the store from opening while a dump holds the table that it has left', async () => {
+    await using database = await testDatabase()
+    const { connectionString } = database
+    const openAndClose = async (): Promise<void> => {
+      const store = postgresLogStore({ connectionString })
+      await store.open('n1')
+      await store.close()
+    }
+    await openAndClose()
+    await run(connectionString, 'create table synod_log.slots_7 ()')
+    // pg_dump holds this lock on every table until it ends.
+    const dump = new pg.Client({ connectionString })
+    await dump.connect()
+    await using _ = { [Symbol.asyncDispose]: () => dump.end() }
+    await dump.query('begin; lock table synod_log.slots_7 in access share mode')
+    await openAndClose()
+    await dump.query('commit')
+    await openAndClose()
+    expect(await run(connectionString, `select from pg_tables where tablename = 'slots_7'`)).toEqual([])
+  })
+
   it('is complete if its change was committed but the answer was lost', async () => {
     await using database = await testDatabase()
     const { connectionString } = database

@@ -1,0 +1,17 @@
+import pg from 'pg'
+
+/**
+ * Drops a table if it exists. Returns false if another session still holds a lock on the table after `waitMs`. The wait
+ * must be limited, because `pg_dump` locks every table until it ends, which may take hours. Errors from pg are passed
+ * on.
+ */
+export async function dropUnlessLocked(client: Pick<pg.ClientBase, 'query'>, table: string, waitMs = 100): Promise<boolean> {
+  try {
+    // The statements of one message form one transaction, so the setting ends with them.
+    await client.query(`set local lock_timeout = ${waitMs}; drop table if exists ${table}`)
+    return true
+  } catch (error) {
+    if (error instanceof pg.DatabaseError && error.code === '55P03') return false
+    throw error
+  }
+}
