@@ -6,7 +6,7 @@
  * If the connection is lost during COMMIT, it is unknown whether the commit happened. So the next connection locks the
  * mark's row before reading it. Taking the lock waits until the earlier transaction has ended.
  */
-import { connectionOptions } from '@synod/postgres-schema'
+import { applySessionSettings, connectionOptions } from '@synod/postgres-schema'
 import { finished } from 'node:stream/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ReadSideError, type Flush } from '@synod/events'
@@ -86,8 +86,8 @@ export class FlushConnection {
       if (this.#client === client) this.#client = undefined
     })
     await client.connect()
-    await client.query('set synchronous_commit = off')
-    this.#client = client
+    this.#client = client // from here on, `flush` closes the connection after a failure
+    await applySessionSettings(client, { synchronous_commit: 'off' })
     return client
   }
 

@@ -3,7 +3,7 @@
  * records the owner of the read side and the last flushed slot. If a connection is lost, its read is repeated on
  * another one, which is safe because a read changes nothing.
  */
-import { connectionOptions, openPool, readRows, type CopiedRow } from '@synod/postgres-schema'
+import { applySessionSettings, connectionOptions, openPool, readRows, type CopiedRow } from '@synod/postgres-schema'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ReadSideError } from '@synod/events'
 import type pg from 'pg'
@@ -11,13 +11,6 @@ import { checkMark, type OwnedMark } from './mark.ts'
 import { isPassing, readSideErrorOf } from './postgres-failure.ts'
 import type { CheckedOptions } from './postgres-read-side-options.ts'
 import type { Row } from './row.ts'
-
-/**
- * Statements are planned once for each connection, since planning takes longer than most reads. All of them find rows
- * through an index. Other scans are turned off, because Postgres would otherwise keep using plans that it made while a
- * table was small.
- */
-const planning = 'set plan_cache_mode = force_generic_plan; set enable_seqscan = off; set enable_bitmapscan = off'
 
 export class ReadPool {
   readonly pool: pg.Pool
@@ -109,7 +102,7 @@ export class ReadPool {
   async #verify(client: pg.ClientBase, done: (error?: Error) => void): Promise<void> {
     let failure: Error | undefined
     try {
-      await client.query(planning)
+      await applySessionSettings(client)
       if (this.lastMark !== undefined) await checkMark(client, this.#settings.schema, this.lastMark)
     } catch (error) {
       failure = error instanceof Error ? error : new Error(String(error))

@@ -3,7 +3,7 @@
  * transaction that also increments the page count, so the count is right even after a crash. The mark (mark.ts) is set
  * after the last page.
  */
-import { connectionOptions } from '@synod/postgres-schema'
+import { applySessionSettings, connectionOptions } from '@synod/postgres-schema'
 import { finished } from 'node:stream/promises'
 import type { Bytes } from '@synod/codec'
 import { ReadSideError, type ReadSideMark } from '@synod/events'
@@ -54,7 +54,7 @@ export class Restoration implements MachineRestoration {
     const restoration = new Restoration(client, options.schema, name, mark, settings)
     try {
       await client.connect()
-      await client.query('set synchronous_commit = off')
+      await applySessionSettings(client, { synchronous_commit: 'off' })
       await restoration.#begin()
       return restoration
     } catch (error) {

@@ -5,7 +5,7 @@
  * side is next opened. While another session has locked it, it remains, and the next snapshot reuses it. The
  * transaction delays vacuum, but that matters little, because few rows are ever updated or deleted.
  */
-import { connectionOptions, dropUnlessLocked } from '@synod/postgres-schema'
+import { applySessionSettings, connectionOptions, dropUnlessLocked } from '@synod/postgres-schema'
 import type { Bytes } from '@synod/codec'
 import { ReadSideError, snapshotHeader } from '@synod/events'
 import type { MachineSnapshot } from '@synod/log'
@@ -38,7 +38,8 @@ export async function takeSnapshot(
   let isInCallback = false
   try {
     await client.connect()
-    await client.query('set statement_timeout = 0')
+    // The transaction is idle for as long as `onPage` takes.
+    await applySessionSettings(client, { idle_in_transaction_session_timeout: '0' })
     await client.query(
       (await dropPages(client, schema))
         ? `create unlogged table ${schema}.snapshot_pages (place integer primary key, bytes bytea not null);

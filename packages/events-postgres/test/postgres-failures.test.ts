@@ -147,7 +147,7 @@ describe('a Postgres read side', () => {
     const uncaught: unknown[] = []
     const onUncaught = (error: unknown): void => void uncaught.push(error)
     process.prependListener('uncaughtException', onUncaught)
-    proxy.eatAnswerTo('set plan_cache_mode')
+    proxy.eatAnswerTo('plan_cache_mode')
     expect(await side.streamEvents(1, 0, 1)).toHaveLength(2)
     process.off('uncaughtException', onUncaught)
     expect(proxy.eaten()).toBe(1)
@@ -340,4 +340,22 @@ test('the read side opens and takes snapshots while a dump holds the pages of an
   await dump.query('commit')
   await snapshot.release()
   expect(await sql(`select from pg_tables where tablename = 'snapshot_pages'`)).toEqual([])
+})
+
+test('the defaults of a database do not break flushes, snapshots or restorations', async () => {
+  const { connectionString, database } = await testDatabase()
+  await query(connectionString, `alter database ${database} set default_transaction_read_only = on`)
+  const [side, restored] = [postgresReadSide({ connectionString }), postgresReadSide({ connectionString, schema: 'restored' })]
+  opened.push(side, restored)
+  await side.open('s')
+  await side.flush(flush(1))
+  await side.sync?.()
+  const pages: Uint8Array[] = []
+  const { header } = await side.takeSnapshot(async (page) => void pages.push(page))
+  const restoration = await restored.restore('a'.repeat(64), header, 's')
+  for (const page of pages) await restoration.add(page)
+  await restoration.finish()
+  await restoration.close()
+  await restored.open('s')
+  await expectFlushes(restored, 1)
 })

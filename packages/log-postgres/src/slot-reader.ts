@@ -5,7 +5,7 @@
  * Complete rows are compared with their checksums. Slices cannot be checked in this way, because only a part of the row
  * is read. They are protected only by the page checksums of Postgres.
  */
-import { connectionOptions, openPool, readRows, type CopiedRow } from '@synod/postgres-schema'
+import { applySessionSettings, connectionOptions, openPool, readRows, type CopiedRow } from '@synod/postgres-schema'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { plainBytes, type Bytes } from '@synod/codec'
 import { missingSlice, reclaimedError, StoreError, type Epoch, type Index, type KeptEntry, type Slice, type StoredSlot } from '@synod/log'
@@ -14,7 +14,6 @@ import { slotChecksum } from './checksum.ts'
 import type { KnownPiece, PieceDirectory } from './piece-directory.ts'
 import { isDamage, isPassing, isTableGone, storeErrorOf } from './postgres-failure.ts'
 import type { CheckedOptions } from './postgres-log-store-options.ts'
-import { applySessionSettings } from './write-connection.ts'
 
 const rowsMax = 1024
 const slicesMax = 4096

@@ -1,4 +1,4 @@
-import { connectionOptions } from '@synod/postgres-schema'
+import { applySessionSettings, connectionOptions } from '@synod/postgres-schema'
 import { Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import pg from 'pg'
@@ -16,36 +16,6 @@ export interface WriteConnection {
   cut(): void
   /** Ends the session. Waits at most one second for it to close. */
   end(): Promise<void>
-}
-
-/**
- * Settings that the session must not inherit from the server, the database or the role. These settings also allow only
- * index scans, which read in order and can stop early. Without this restriction, Postgres could plan a full scan or
- * sort while a table is empty, and still use that plan when the table is large.
- */
-const sessionSettings: Readonly<Record<string, string>> = {
-  synchronous_commit: 'on',
-  default_transaction_isolation: 'read committed',
-  default_transaction_read_only: 'off',
-  statement_timeout: '0',
-  lock_timeout: '0',
-  transaction_timeout: '0',
-  idle_session_timeout: '0',
-  idle_in_transaction_session_timeout: '60s',
-  plan_cache_mode: 'force_generic_plan',
-  enable_seqscan: 'off',
-  enable_bitmapscan: 'off',
-  jit: 'off',
-  bytea_output: 'hex',
-}
-
-/** Applies the settings above, except for those that this version of Postgres does not have. */
-export async function applySessionSettings(client: pg.ClientBase): Promise<void> {
-  await client.query(
-    `select set_config(given.name, given.value, false)
-     from unnest($1::text[], $2::text[]) as given (name, value) join pg_settings s on s.name = given.name`,
-    [Object.keys(sessionSettings), Object.values(sessionSettings)],
-  )
 }
 
 /** Opens a connection for writes. Rejects with a pg error, or with a StoreError `unsafe_settings`. */
