@@ -17,10 +17,10 @@ const statementBytesMax = 1024 * 1024
 export async function writeCells(client: ClientBase, schema: string, cells: readonly Cell[]): Promise<void> {
   const removed = cells.flatMap(({ key, value }) => (value === null ? [Buffer.from(key)] : []))
   for (let from = 0; from < removed.length; from += statementCellsMax)
-    await client.query(`delete from ${schema}.cells where key = any($1::bytea[])`, [removed.slice(from, from + statementCellsMax)])
+    await client.query(`delete from "${schema}".cells where key = any($1::bytea[])`, [removed.slice(from, from + statementCellsMax)])
   for (const { keys, values } of statements(cells))
     await client.query(
-      `insert into ${schema}.cells (key, value) select * from unnest($1::bytea[], $2::bytea[])
+      `insert into "${schema}".cells (key, value) select * from unnest($1::bytea[], $2::bytea[])
         on conflict (key) do update set value = excluded.value`,
       [keys, values],
     )

@@ -53,8 +53,8 @@ export async function findPostings(
  * limit.
  */
 function statement(schema: string): string {
-  const meeting = `select first, last, count, positions from ${schema}.postings where term = q.term and last between q.low and
-    coalesce((select case when first <= q.high then last end from ${schema}.postings where term = q.term and last >= q.high order by last limit 1), q.high)`
+  const meeting = `select first, last, count, positions from "${schema}".postings where term = q.term and last between q.low and
+    coalesce((select case when first <= q.high then last end from "${schema}".postings where term = q.term and last >= q.high order by last limit 1), q.high)`
   return `select q.question, p.first, p.last, p.count, p.positions
     from unnest($1::bytea[], $2::bigint[], $3::bigint[], $4::integer[], $5::boolean[]) with ordinality as q (term, low, high, asked, backward, question)
     cross join lateral (

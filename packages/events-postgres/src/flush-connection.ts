@@ -54,7 +54,7 @@ export class FlushConnection {
   async #attempt(client: pg.Client, flush: Flush): Promise<void> {
     const { from, to, keysForgotten, cells } = flush
     const { schema } = this.#settings
-    const begun: unknown = await client.query(`begin; select ${markColumns} from ${schema}.mark for update`)
+    const begun: unknown = await client.query(`begin; select ${markColumns} from "${schema}".mark for update`)
     const found = markOf((begun as readonly pg.QueryResult[])[1]?.rows[0])
     if (found.boot === this.#boot && isSameMark(found.mark, to) && !isSameMark(from, to)) {
       await client.query('rollback') // an earlier attempt was committed, and its answer was lost
@@ -64,15 +64,15 @@ export class FlushConnection {
     if (found.boot !== this.#boot || !isSameMark(found.mark, from)) throw fenced(schema, found, expected)
     for (const { table, rows: buffer } of flushRows(flush)) {
       if (buffer.rows === 0) continue
-      const copy = client.query(copyFrom(`copy ${schema}.${table} from stdin (format binary)`))
+      const copy = client.query(copyFrom(`copy "${schema}".${table} from stdin (format binary)`))
       copy.end(buffer.finish())
       await finished(copy)
     }
     await writeCells(client, schema, cells)
     // Postgres only accepts several statements in one message if they have no parameters. So the values are part of the
     // text, which is safe because they are numbers.
-    await client.query(`delete from ${schema}.keys where sequence <= ${keysForgotten};
-      update ${schema}.mark set slot = ${to.slot}, position = ${to.position}, streams = ${to.streams};
+    await client.query(`delete from "${schema}".keys where sequence <= ${keysForgotten};
+      update "${schema}".mark set slot = ${to.slot}, position = ${to.position}, streams = ${to.streams};
       commit`)
   }
 

@@ -36,7 +36,7 @@ export function isSameMark(left: ReadSideMark, right: ReadSideMark): boolean {
  * the most recent ones if it crashes while this process keeps running.
  */
 export async function checkMark(client: ClientBase, schema: string, expected: OwnedMark): Promise<void> {
-  const { rows } = await client.query<MarkColumns>(`select ${markColumns} from ${schema}.mark`)
+  const { rows } = await client.query<MarkColumns>(`select ${markColumns} from "${schema}".mark`)
   const { boot, mark } = markOf(rows[0])
   if (boot === expected.boot && mark.slot >= expected.mark.slot) return
   throw fenced(schema, { boot, mark }, expected)

@@ -70,7 +70,7 @@ class PostgresReadSide implements ReadSide {
       await this.#migrate()
       await this.#refuseIncomplete()
       const { rows } = await this.#reads.pool.query(
-        `update ${schema}.mark set boot = boot + 1, settings = coalesce(settings, $1) where settings is null or settings = $1 returning ${markColumns}`,
+        `update "${schema}".mark set boot = boot + 1, settings = coalesce(settings, $1) where settings is null or settings = $1 returning ${markColumns}`,
         [settings],
       )
       if (rows.length === 0) throw await this.#otherSettings(settings)
@@ -128,7 +128,7 @@ class PostgresReadSide implements ReadSide {
     const { schema } = this.#settings
     const rows = await this.#query(
       'synod_sync',
-      `update ${schema}.mark set boot = boot where boot = $1::bigint and set_config('synchronous_commit', 'on', true) = 'on' returning boot`,
+      `update "${schema}".mark set boot = boot where boot = $1::bigint and set_config('synchronous_commit', 'on', true) = 'on' returning boot`,
       [this.#reads.lastMark?.boot ?? 0],
     )
     if (rows.length === 0) throw new ReadSideError('fenced', `another process has taken over the read side ${schema}: stop this one`)
@@ -139,8 +139,8 @@ class PostgresReadSide implements ReadSide {
     const rows = await this.#query(
       'synod_streams_named',
       `select s.number, s.name,
-          (select r.revision + r.count - 1 from ${schema}.runs r where r.stream = s.number order by r.revision desc limit 1)
-        from ${schema}.streams s where s.name = any($1::bytea[])`,
+          (select r.revision + r.count - 1 from "${schema}".runs r where r.stream = s.number order by r.revision desc limit 1)
+        from "${schema}".streams s where s.name = any($1::bytea[])`,
       [names.map((name) => Buffer.from(name))],
     )
     return rows.map(([number, name, revision]) => {
@@ -152,7 +152,7 @@ class PostgresReadSide implements ReadSide {
   async streamsNumbered(numbers: readonly number[]): Promise<readonly StreamName[]> {
     const rows = await this.#query(
       'synod_streams_numbered',
-      `select number, name from ${this.#settings.schema}.streams where number = any($1::integer[])`,
+      `select number, name from "${this.#settings.schema}".streams where number = any($1::integer[])`,
       [numbers],
     )
     if (rows.length < new Set(numbers).size) {
@@ -165,7 +165,7 @@ class PostgresReadSide implements ReadSide {
   async streamsWith(prefix: string, after: string, limit: number): Promise<readonly StreamName[]> {
     const rows = await this.#query(
       'synod_streams_with',
-      `select number, name from ${this.#settings.schema}.streams
+      `select number, name from "${this.#settings.schema}".streams
         where name >= $1::bytea and name < $2::bytea and name > $3::bytea order by name limit $4::bigint`,
       [Buffer.from(prefix), endOfPrefix(prefix), Buffer.from(after), limit],
     )
@@ -178,7 +178,7 @@ class PostgresReadSide implements ReadSide {
       'synod_last_events',
       `select r.revision, r.count, r.places
         from unnest($1::integer[], $2::bigint[]) with ordinality as q (stream, revision_max, question)
-        left join lateral (select revision, count, places from ${schema}.runs
+        left join lateral (select revision, count, places from "${schema}".runs
           where stream = q.stream and revision <= q.revision_max order by revision desc limit 1) r on true
         order by q.question`,
       [questions.map(({ streamNumber }) => streamNumber), questions.map(({ revisionMax }) => revisionMax)],
@@ -195,8 +195,8 @@ class PostgresReadSide implements ReadSide {
     const { schema } = this.#settings
     const rows = await this.#query(
       'synod_stream_events',
-      `select revision, count, places from ${schema}.runs where stream = $1::integer and revision <= $3::bigint
-        and revision >= coalesce((select max(revision) from ${schema}.runs where stream = $1::integer and revision <= $2::bigint), 0)
+      `select revision, count, places from "${schema}".runs where stream = $1::integer and revision <= $3::bigint
+        and revision >= coalesce((select max(revision) from "${schema}".runs where stream = $1::integer and revision <= $2::bigint), 0)
         order by revision`,
       [streamNumber, from, to],
     )
@@ -213,8 +213,8 @@ class PostgresReadSide implements ReadSide {
     const { schema } = this.#settings
     const rows = await this.#query(
       'synod_slots_holding',
-      `select slot, first_position, count, index from ${schema}.slots
-        where first_position between (select max(first_position) from ${schema}.slots where first_position <= $1::bigint) and $2::bigint
+      `select slot, first_position, count, index from "${schema}".slots
+        where first_position between (select max(first_position) from "${schema}".slots where first_position <= $1::bigint) and $2::bigint
         order by first_position`,
       [from, to],
     )
@@ -234,8 +234,8 @@ class PostgresReadSide implements ReadSide {
     const { schema } = this.#settings
     const rows = await this.#query(
       'synod_slots_at',
-      `select slot, first_position, count, index from ${schema}.slots
-        where first_position in (select (select max(first_position) from ${schema}.slots where first_position <= p) from unnest($1::bigint[]) p)
+      `select slot, first_position, count, index from "${schema}".slots
+        where first_position in (select (select max(first_position) from "${schema}".slots where first_position <= p) from unnest($1::bigint[]) p)
         order by first_position`,
       [positions],
     )
@@ -251,7 +251,7 @@ class PostgresReadSide implements ReadSide {
   async slots(from: Slot, to: Slot, limit: number): Promise<readonly SlotRow[]> {
     const rows = await this.#query(
       'synod_slots',
-      `select slot, first_position, count, index from ${this.#settings.schema}.slots
+      `select slot, first_position, count, index from "${this.#settings.schema}".slots
         where slot between $1::bigint and $2::bigint order by slot limit $3::bigint`,
       [from, to, limit],
     )
@@ -261,7 +261,7 @@ class PostgresReadSide implements ReadSide {
   async keys(above: number, limit: number): Promise<readonly KeyRow[]> {
     const rows = await this.#query(
       'synod_keys',
-      `select sequence, principal, key, digest, answer from ${this.#settings.schema}.keys where sequence > $1::bigint order by sequence limit $2::bigint`,
+      `select sequence, principal, key, digest, answer from "${this.#settings.schema}".keys where sequence > $1::bigint order by sequence limit $2::bigint`,
       [above, limit],
     )
     return rows.map(([sequence, principal, key, digest, answer]) => ({
@@ -280,7 +280,7 @@ class PostgresReadSide implements ReadSide {
   async cellsNamed(keys: readonly string[]): Promise<readonly Cell[]> {
     const rows = await this.#query(
       'synod_cells_named',
-      `select key, value from ${this.#settings.schema}.cells where key = any($1::bytea[])`,
+      `select key, value from "${this.#settings.schema}".cells where key = any($1::bytea[])`,
       [keys.map((key) => Buffer.from(key))],
     )
     return rows.map(cellOf)
@@ -289,7 +289,7 @@ class PostgresReadSide implements ReadSide {
   async cells(prefix: string, after: string, limit: number): Promise<readonly Cell[]> {
     const rows = await this.#query(
       'synod_cells',
-      `select key, value from ${this.#settings.schema}.cells where key >= $1::bytea and key < $2::bytea and key > $3::bytea order by key limit $4::bigint`,
+      `select key, value from "${this.#settings.schema}".cells where key >= $1::bytea and key < $2::bytea and key > $3::bytea order by key limit $4::bigint`,
       [Buffer.from(prefix), endOfPrefix(prefix), Buffer.from(after), limit],
     )
     return rows.map(cellOf)
@@ -324,8 +324,8 @@ class PostgresReadSide implements ReadSide {
     const { pool } = this.#reads
     const { schema } = this.#settings
     await dropPages(pool, schema)
-    await pool.query(`delete from ${schema}.restoration where is_finished`)
-    const { rows } = await pool.query<{ name: string }>(`select name from ${schema}.restoration`)
+    await pool.query(`delete from "${schema}".restoration where is_finished`)
+    const { rows } = await pool.query<{ name: string }>(`select name from "${schema}".restoration`)
     if (rows[0] !== undefined) throw incomplete(rows[0].name)
   }
 
@@ -334,7 +334,7 @@ class PostgresReadSide implements ReadSide {
   }
 
   async #otherSettings(settings: string): Promise<ReadSideError> {
-    const { rows } = await this.#reads.pool.query<{ settings: string }>(`select settings from ${this.#settings.schema}.mark`)
+    const { rows } = await this.#reads.pool.query<{ settings: string }>(`select settings from "${this.#settings.schema}".mark`)
     return new ReadSideError(
       'other_settings',
       `the read side was created with ${rows[0]?.settings} and cannot be opened with ${settings}: these settings are the same on every node and never change`,

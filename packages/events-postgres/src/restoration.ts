@@ -67,10 +67,10 @@ export class Restoration implements MachineRestoration {
     const table = copiedTables[page[0] ?? copiedTables.length]
     if (table === undefined) throw new ReadSideError('damaged', `a page of the snapshot is for table ${page[0]}, which does not exist`)
     await this.#transaction(async () => {
-      const copy = this.#client.query(copyFrom(`copy ${this.#schema}.${table} from stdin (format binary)`))
+      const copy = this.#client.query(copyFrom(`copy "${this.#schema}".${table} from stdin (format binary)`))
       copy.end(page.subarray(1))
       await finished(copy)
-      await this.#client.query(`update ${this.#schema}.restoration set pages = pages + 1`)
+      await this.#client.query(`update "${this.#schema}".restoration set pages = pages + 1`)
     })
     this.pages++
   }
@@ -78,18 +78,18 @@ export class Restoration implements MachineRestoration {
   async finish(): Promise<void> {
     if (this.#isFinished) return
     const { slot, position, streams } = this.#mark
-    const analyze = { text: `analyze ${tableNames.map((table) => `${this.#schema}.${table}`).join(', ')}`, query_timeout: analyzeMsMax }
+    const analyze = { text: `analyze ${tableNames.map((table) => `"${this.#schema}".${table}`).join(', ')}`, query_timeout: analyzeMsMax }
     // This commit waits for the disk, which makes all pages durable. ANALYZE is necessary because Postgres has no
     // statistics for planning queries yet.
     await this.#transaction(async () => {
       await this.#client.query(`set local synchronous_commit = on`)
-      await this.#client.query(`update ${this.#schema}.mark set slot = $1, position = $2, streams = $3, settings = $4`, [
+      await this.#client.query(`update "${this.#schema}".mark set slot = $1, position = $2, streams = $3, settings = $4`, [
         slot,
         position,
         streams,
         this.#settings,
       ])
-      await this.#client.query(`update ${this.#schema}.restoration set is_finished = true`)
+      await this.#client.query(`update "${this.#schema}".restoration set is_finished = true`)
       await this.#client.query(analyze)
     })
     this.#isFinished = true
@@ -107,17 +107,17 @@ export class Restoration implements MachineRestoration {
   async #begin(): Promise<void> {
     const schema = this.#schema
     await this.#client.query('begin')
-    const { rows: marks } = await this.#client.query<{ boot: string }>(`update ${schema}.mark set boot = boot + 1 returning boot`)
+    const { rows: marks } = await this.#client.query<{ boot: string }>(`update "${schema}".mark set boot = boot + 1 returning boot`)
     this.#boot = Number(marks[0]?.boot)
-    const { rows } = await this.#client.query<RestorationColumns>(`select name, pages, is_finished from ${schema}.restoration`)
+    const { rows } = await this.#client.query<RestorationColumns>(`select name, pages, is_finished from "${schema}".restoration`)
     const [found] = rows
     if (found?.name === this.#name) {
       this.pages = found.pages
       this.#isFinished = found.is_finished
     } else {
-      await this.#client.query(`truncate ${[...tableNames, 'restoration'].map((table) => `${schema}.${table}`).join(', ')}`)
-      await this.#client.query(`update ${schema}.mark set slot = 0, position = 0, streams = 0, settings = null`)
-      await this.#client.query(`insert into ${schema}.restoration (name, pages, is_finished) values ($1, 0, false)`, [this.#name])
+      await this.#client.query(`truncate ${[...tableNames, 'restoration'].map((table) => `"${schema}".${table}`).join(', ')}`)
+      await this.#client.query(`update "${schema}".mark set slot = 0, position = 0, streams = 0, settings = null`)
+      await this.#client.query(`insert into "${schema}".restoration (name, pages, is_finished) values ($1, 0, false)`, [this.#name])
     }
     await this.#client.query('commit')
   }
@@ -129,7 +129,7 @@ export class Restoration implements MachineRestoration {
   async #transaction(run: () => Promise<void>): Promise<void> {
     try {
       await this.#client.query('begin')
-      const { rows } = await this.#client.query<{ boot: string }>(`select boot from ${this.#schema}.mark for update`)
+      const { rows } = await this.#client.query<{ boot: string }>(`select boot from "${this.#schema}".mark for update`)
       if (Number(rows[0]?.boot) !== this.#boot)
         throw new ReadSideError('fenced', `another process has taken over the read side ${this.#schema}: stop this one`)
       await run()

@@ -42,18 +42,18 @@ export async function takeSnapshot(
     await applySessionSettings(client, { idle_in_transaction_session_timeout: '0' })
     await client.query(
       (await dropPages(client, schema))
-        ? `create unlogged table ${schema}.snapshot_pages (place integer primary key, bytes bytea not null);
-          alter table ${schema}.snapshot_pages alter column bytes set storage external`
-        : `delete from ${schema}.snapshot_pages`,
+        ? `create unlogged table "${schema}".snapshot_pages (place integer primary key, bytes bytea not null);
+          alter table "${schema}".snapshot_pages alter column bytes set storage external`
+        : `delete from "${schema}".snapshot_pages`,
     )
     await client.query('begin transaction isolation level repeatable read, read only')
-    const { rows } = await client.query(`select ${markColumns}, settings from ${schema}.mark`)
+    const { rows } = await client.query(`select ${markColumns}, settings from "${schema}".mark`)
     const { boot, mark } = markOf(rows[0])
     if (boot !== expected.boot) throw fenced(schema, { boot, mark }, expected)
     let places = 0
     for (const [table, columns] of copiedTables.entries()) {
-      for await (const page of copyPages(table, client.query(copyTo(`copy ${schema}.${columns} to stdout (format binary)`)))) {
-        await reads.pool.query(`insert into ${schema}.snapshot_pages (place, bytes) values ($1, $2)`, [places++, page])
+      for await (const page of copyPages(table, client.query(copyTo(`copy "${schema}".${columns} to stdout (format binary)`)))) {
+        await reads.pool.query(`insert into "${schema}".snapshot_pages (place, bytes) values ($1, $2)`, [places++, page])
         isInCallback = true
         await onPage(page)
         isInCallback = false
@@ -78,11 +78,11 @@ export async function takeSnapshot(
 
 /** Returns false if the table remains, because another session has locked it. */
 export function dropPages(client: Pick<pg.ClientBase, 'query'>, schema: string, waitMs?: number): Promise<boolean> {
-  return dropUnlessLocked(client, `${schema}.snapshot_pages`, waitMs)
+  return dropUnlessLocked(client, `"${schema}".snapshot_pages`, waitMs)
 }
 
 async function readPage(reads: ReadPool, schema: string, place: number): Promise<Bytes> {
-  const rows = await reads.copy(`select bytes from ${schema}.snapshot_pages where place = ${place}`)
+  const rows = await reads.copy(`select bytes from "${schema}".snapshot_pages where place = ${place}`)
   const page = rows[0]?.[0]
   if (page === undefined) throw new ReadSideError('closed', `the snapshot has no page ${place}, or was released`)
   return page

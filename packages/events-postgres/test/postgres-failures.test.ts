@@ -359,3 +359,12 @@ test('the defaults of a database do not break flushes, snapshots or restorations
   await restored.open('s')
   await expectFlushes(restored, 1)
 })
+
+test('the name of the schema may be a keyword of SQL', async () => {
+  const { connectionString } = await testDatabase()
+  const side = postgresReadSide({ connectionString, schema: 'user' })
+  opened.push(side)
+  await side.open('s')
+  await side.flush(flush(1))
+  await expectFlushes(side, 1)
+})
