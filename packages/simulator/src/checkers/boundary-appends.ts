@@ -1,14 +1,16 @@
 /**
  * Checks appends that span several streams. Either all writes of an append are in the log, next to each other, or none
  * of them is. Acknowledged appends must be at the position that the answer gave, and refused ones must not be in the
- * log. `LogModel` checks the results in the log, and this checker compares the log with the answers that the clients
- * got. Each write has its own identity: `c1.7/0` is the first write of append `c1.7`.
+ * log. `LogModel` checks the commands that the nodes proposed, and this checker compares the log with what the clients
+ * requested and were told. Each write has its own identity: `c1.7/0` is the first write of append `c1.7`.
  */
-import type { AppendOperation } from './history.ts'
+import type { AppendRequest } from '@synod/events'
+import { isAsExpected, type AppendOperation, type WitnessEvents } from './history.ts'
+import { fitsItem } from './matching.ts'
 import type { Violation } from './violation.ts'
 import type { Witness } from './witness.ts'
 
-export interface BoundaryAppend {
+export interface BoundaryAppend extends Pick<AppendRequest, 'checks' | 'condition' | 'visible'> {
   readonly client: string
   readonly call: number
   /** Infinity if the client never got an answer. */
@@ -29,7 +31,8 @@ export interface BoundaryAppend {
 
 export function checkBoundaryAppends(operations: readonly BoundaryAppend[], witness: Witness): Violation[] {
   const violations: Violation[] = []
-  for (const { identity, writes, outcome, mayFollowRefusal } of operations) {
+  for (const operation of operations) {
+    const { identity, writes, outcome, mayFollowRefusal } = operation
     const places = writes.map((_, write) => witness.placeOf(`${identity}/${write}`))
     const first = places[0] ?? -1
     const isThere = places.some((place) => place >= 0)
@@ -37,6 +40,9 @@ export function checkBoundaryAppends(operations: readonly BoundaryAppend[], witn
       violations.push({ kind: 'torn', message: `append ${identity} of ${writes.length} writes is at places ${places.join(' ')}` })
     if (outcome.kind === 'refused' && isThere && !mayFollowRefusal)
       violations.push({ kind: 'verdict', message: `append ${identity} was refused, but is in the log` })
+    const written = witness.appends[first]
+    const why = written && reasonToRefuse(operation, witness.events, written.position - written.count)
+    if (why !== undefined) violations.push({ kind: 'verdict', message: `append ${identity} is in the log, although ${why}` })
     if (outcome.kind !== 'appended') continue
     const last = witness.appends[places.at(-1) ?? -1]
     if (last === undefined)
@@ -48,6 +54,28 @@ export function checkBoundaryAppends(operations: readonly BoundaryAppend[], witn
       })
   }
   return violations
+}
+
+/**
+ * Returns why the append had to be refused when the log ended at `head`, if there is a reason. An event that was hidden
+ * while the log ended there may have been hidden before or after the append, so it is never a reason.
+ */
+function reasonToRefuse({ checks = [], condition, visible = [] }: BoundaryAppend, events: WitnessEvents, head: number): string | undefined {
+  for (const { stream, expected } of checks) {
+    const { revision = -1, hiddenAfter = Infinity } = events.findLast((event, at) => at < head && event.stream === stream) ?? {}
+    const mayBeDeleted = hiddenAfter <= head
+    if (!isAsExpected(expected, revision) && !isAsExpected(expected, revision, mayBeDeleted))
+      return `it expected ${expected} of ${stream}, which was at revision ${revision}`
+  }
+  const hidden = visible.find(({ position }) => (events[position - 1]?.hiddenAfter ?? Infinity) < head)
+  if (hidden !== undefined) return `it depends on position ${hidden.position}, which was hidden`
+  if (condition === undefined) return undefined
+  const { after = 0, failIfEventsMatch } = condition
+  if (after > head) return `its condition begins after position ${after}, and the log ended at ${head}`
+  const match = events
+    .slice(after, head)
+    .findIndex((event) => (event.hiddenAfter ?? Infinity) > head && failIfEventsMatch.items.some((item) => fitsItem(event, item)))
+  return match < 0 ? undefined : `position ${after + match + 1} matches its condition`
 }
 
 /**

@@ -83,13 +83,12 @@ export class BoundaryClient {
       })
       return { stream, expected, events }
     })
-    const asked = {
+    const demands = {
       ...(checks.length === 0 ? {} : { checks }),
       ...(condition === undefined ? {} : { condition }),
       visible: this.#retained.chance(0.5) ? this.#retained.shuffled(this.#read).slice(0, 2) : [],
-      principal: name,
-      ...(known.hasKey ? { idempotencyKey: `key ${this.#count}` } : {}),
     }
+    const asked = { ...demands, principal: name, ...(known.hasKey ? { idempotencyKey: `key ${this.#count}` } : {}) }
     const call = world.stamp()
     trace.add(world.now, name, 'append', `${identity} ${writes.map(({ stream }) => stream).join(' ')}`)
     let tries = 0
@@ -111,6 +110,7 @@ export class BoundaryClient {
       ...(reply.kind === 'none' ? {} : { session: reply.session }),
       identity,
       writes,
+      ...demands,
       outcome,
       mayFollowRefusal: tries > 1 && !(known.hasKey && plan.forgets !== 'keys'),
     })

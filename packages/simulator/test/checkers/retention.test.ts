@@ -5,6 +5,7 @@ import {
   checkHistory,
   checkRetention,
   type AllRead,
+  type BoundaryAppend,
   type GroupEnd,
   type HistoryOperation,
   type QueryOperation,
@@ -100,6 +101,31 @@ describe('reads', () => {
     expect(checkComebacks([without, { ...again, session: 'n1/2' }], witness)).toEqual([])
     expect(checkComebacks([{ ...without, returned: 64 }, again], witness)).toEqual([])
     expect(checkComebacks([ofGone(61, [6]), again], witness)).toHaveLength(1)
+  })
+})
+
+describe('an append that is in the log', () => {
+  /** Checks the history in which the append of the last event made this request. */
+  function check(asked: Partial<BoundaryAppend>): string[] {
+    const writes = [{ stream: 'gone', expected: 'any', count: 1 }] as const
+    const outcome = { kind: 'unknown' } as const
+    const last = { client: 'b', call: 100, returned: Infinity, identity: 'b', writes, outcome, mayFollowRefusal: false, ...asked }
+    const log = events.map((event) => ({ ...event, tags: [`at:${event.position}`] })).with(9, { ...events[9]!, identity: 'b/0', tags: [] })
+    return checkHistory({ operations: appends.slice(0, 9), boundary: [last], subscriptions: [] }, log).map(({ kind }) => kind)
+  }
+  const without = (position: number, after: number): Partial<BoundaryAppend> => ({
+    condition: { failIfEventsMatch: { items: [{ tags: [`at:${position}`] }] }, after },
+  })
+
+  test.each<[string, Partial<BoundaryAppend>, Partial<BoundaryAppend>]>([
+    ['follows no event that matches its condition', without(9, 9), without(9, 8)],
+    ['may follow a matching event that is hidden', without(4, 0), without(6, 0)],
+    ['has a condition whose position is in the log', without(1, 9), without(1, 10)],
+    ['has passed its checks', { checks: [{ stream: 'kept', expected: 4 }] }, { checks: [{ stream: 'kept', expected: 3 }] }],
+    ['depends only on visible events', { visible: at(6) }, { visible: at(4) }],
+  ])('%s', (_, right, wrong) => {
+    expect(check(right)).toEqual([])
+    expect(check(wrong)).toEqual(['verdict'])
   })
 })
 
