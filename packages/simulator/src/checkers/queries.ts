@@ -4,6 +4,7 @@
  * everything that was acknowledged before the query was called.
  */
 import type { Consistency, Direction, EventFilter } from '@synod/event-record'
+import { checkSeen } from './exactly-once.ts'
 import { passes } from './matching.ts'
 import type { SeenEvent, WitnessEvent } from './history.ts'
 import type { Violation } from './violation.ts'
@@ -74,13 +75,13 @@ function wrong(
     .join(' ')
   if (seen !== should)
     return `${direction} from ${from ?? 'its end'}, considered ${considered}: it has [${seen}], but should have [${should}]`
-  const torn = events.find(
-    (event) => all[event.position - 1]?.identity !== event.identity || all[event.position - 1]?.ordinal !== event.ordinal,
-  )
-  if (torn !== undefined) return `position ${torn.position} is a different event in the log`
+  const [misplaced] = checkSeen('it', events, witness)
+  if (misplaced !== undefined) return misplaced.message
   const comesBack = events.find(({ position }) => (all[position - 1]?.hiddenAfter ?? Infinity) < reached)
   if (comesBack !== undefined)
     return `it shows position ${comesBack.position}, which is hidden at ${reached}, and its node must have been that far`
-  const mayEnd = !isForward || !isEnd || considered >= reached || (from ?? 1) > reached
+  if (!isForward) return isEnd && considered > 1 ? `it ended at ${considered}, but the log begins at 1` : undefined
+  if (considered > all.length) return `it considered ${considered}, but the log ends at ${all.length}`
+  const mayEnd = !isEnd || considered >= reached || (from ?? 1) > reached
   return mayEnd ? undefined : `it ended at ${considered}, but its node must have been at ${reached}`
 }

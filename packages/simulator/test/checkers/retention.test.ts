@@ -147,6 +147,14 @@ describe('queries, subscriptions, groups', () => {
     expect(checkQuery(query(1_000, [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]))).toBe(1)
   })
 
+  test('a query says truly how far it has looked, and shows events with their own streams', () => {
+    const backward = { ...query(1_000, [10, 9]), direction: 'backward', considered: 9, isEnd: false } as const
+    expect(checkQuery(backward)).toBe(0)
+    expect(checkQuery({ ...backward, isEnd: true })).toBe(1)
+    expect(checkQuery({ ...backward, events: [events[9]!, { ...events[8]!, stream: 'gone' }] })).toBe(1)
+    expect(checkQuery({ ...query(1_000, [1, 3, 5, 6, 7, 8, 9, 10]), considered: 11 })).toBe(1)
+  })
+
   test('a subscription omits only hidden events', () => {
     expect(follow([1, 2, 3, 4, 5, 6, 7, 8, 9, 10], { kind: 'caughtUp', position: 10 })).toBe(0)
     expect(follow([1, 2, 3, 5, 6, 7, 8, 9, 10], { kind: 'caughtUp', position: 10 })).toBe(0)
