@@ -1,7 +1,8 @@
 /**
- * Compares the deliveries of a consumer group with the log. No event may be skipped. Events with the same key must be
- * delivered in order within a generation. A settled event may only be delivered again if it is replayed. An event may
- * only be parked in two cases: a handler started on it but did not acknowledge it, or it follows a parked event.
+ * Compares the deliveries of a consumer group with the log. The group may only pass an event that is parked, or that a
+ * consumer has acknowledged or skipped. Events with the same key must be delivered in order within a generation. A
+ * settled event may only be delivered again if it is replayed. An event may only be parked in two cases: a handler
+ * started on it but did not acknowledge it, or it follows a parked event.
  */
 import type { SeenEvent } from './history.ts'
 import type { Violation } from './violation.ts'
@@ -19,6 +20,7 @@ export interface GroupHistory {
   readonly deliveries: GroupDelivery[]
   /** The positions of events whose handlers started. */
   readonly begun: Set<number>
+  /** The acknowledgements that consumers sent, including those that got no answer. */
   readonly acknowledgements: { readonly position: number; readonly generation: number }[]
   /**
    * The positions of events whose last delivery was not acknowledged, because the deadline passed or the connection
@@ -52,9 +54,11 @@ export function checkGroup(group: string, history: GroupHistory, end: GroupEnd):
   const delivered = new Set(history.deliveries.map(({ event }) => event.position))
   const parked = new Set(end.parked.map(({ position }) => position))
   for (const position of delivered) if (!keys.has(position)) accuse(`position ${position} was delivered, but is not for the group`)
+  const skips = history.rejections.filter(({ rejection }) => rejection === 'skip')
+  const handled = new Set([...history.acknowledgements, ...skips].map(({ position }) => position))
   for (const { position, key, isHidden = false } of end.wanted)
-    if (!isHidden && position <= end.settled && !delivered.has(position) && !parked.has(position))
-      accuse(`position ${position} of ${key} was skipped`)
+    if (!isHidden && position <= end.settled && !handled.has(position) && !parked.has(position))
+      accuse(`position ${position} of ${key} is settled, but no consumer has acknowledged or skipped it`)
   checkOrder(history.deliveries, keys, accuse)
   const settledAt = new Map<number, { readonly at: number; readonly generation: number }>()
   for (const { position, at, generation } of history.settled) if (!settledAt.has(position)) settledAt.set(position, { at, generation })

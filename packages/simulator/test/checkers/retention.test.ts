@@ -179,6 +179,17 @@ describe('queries, subscriptions, groups', () => {
     expect(checkGroup('g', history, { ...end, parkedCounts: [1, 1] })).toHaveLength(1)
   })
 
+  test('a group settles an event only if a consumer has acknowledged or skipped it', () => {
+    const deliveries = [{ consumer: 'c', event: events[0]!, generation: 1, partition: 0, attempt: 1, at: 1 }]
+    const history = { deliveries, begun: new Set([1]), acknowledgements: [], unanswered: new Set([1]), rejections: [], settled: [] }
+    const end: GroupEnd = { wanted: [{ position: 1, key: 'kept' }], settled: 10, parked: [], parkedCounts: [0, 0] }
+    const answer = { position: 1, generation: 1 }
+    expect(checkGroup('g', { ...history, acknowledgements: [answer] }, end)).toEqual([])
+    expect(checkGroup('g', { ...history, rejections: [{ ...answer, rejection: 'skip' }] }, end)).toEqual([])
+    expect(checkGroup('g', { ...history, rejections: [{ ...answer, rejection: 'retry' }] }, end)).toHaveLength(1)
+    expect(checkGroup('g', history, end)).toHaveLength(1)
+  })
+
   test('a group parks events whose handlers have begun, and those that follow them', () => {
     const history = {
       deliveries: [],

@@ -21,10 +21,10 @@ export async function consume(
         const position = Number(event.position)
         seenBy.deliveries.push({ consumer: name, event: seen(event), generation, partition, attempt, at: performance.now() })
         seenBy.begun.add(position)
+        seenBy.acknowledgements.push({ position, generation })
         void delivery.ack().then((isSettled) => {
           if (!isSettled) return void seenBy.unanswered.add(position)
           seenBy.unanswered.delete(position)
-          seenBy.acknowledgements.push({ position, generation })
           seenBy.settled.push({ position, generation, at: performance.now() })
         })
         if (dice.chance(0.0005)) break
