@@ -71,7 +71,7 @@ export async function demandServing(run: Run, nodes: readonly SimNode[], when: s
   const isMissing = (node: SimNode): boolean => !done.includes(node) && isMember(run, node)
   const served = await world.runUntil(() => violations.length > 0 || !nodes.some(isMissing), msMax)
   if (served) return violations.length === 0
-  if (isBeyondRepair(run)) tally.add('clusters without a quorum of disks')
+  if (isBeyondRepair(run, nodes)) tally.add('clusters without a quorum of disks')
   else if (hasLostKeys(run)) tally.add('clusters without keys')
   else onViolation({ kind: 'liveness', message: `${msMax} ms ${when}: ${nodes.filter(isMissing).map(describe).join('; ')}` })
   return false
@@ -87,11 +87,12 @@ function isMember({ latest }: Run, { id }: SimNode): boolean {
 
 /**
  * True if no quorum of intact disks is left. This happens if a membership change removed a node with an intact disk
- * while another node lost its disk. The previous configuration is checked too, because the members may not know yet
- * that its epoch has ended.
+ * while another node lost its disk. The previous configuration is checked too, but only if none of the nodes that have
+ * to serve knows that its epoch has ended.
  */
-function isBeyondRepair({ latest, nodes }: Run): boolean {
-  return [latest.configuration, latest.former].some(({ voters }) => {
+function isBeyondRepair({ latest, nodes }: Run, serving: readonly SimNode[]): boolean {
+  const hasFormerEnded = serving.some(({ disk }) => disk.chain?.current.configuration.epoch === latest.configuration.epoch)
+  return [latest.configuration, ...(hasFormerEnded ? [] : [latest.former])].some(({ voters }) => {
     // A vote belongs to one incarnation of a disk.
     const healthy = voters.filter(({ node, incarnation }) => nodes.some(({ id, disk }) => id === node && disk.incarnation === incarnation))
     return healthy.length * 2 <= voters.length
