@@ -100,11 +100,11 @@ function isBeyondRepair({ latest, nodes }: Run, serving: readonly SimNode[]): bo
 }
 
 /**
- * True if the keys for personal data are missing on every node that has to serve. In that case, the data can no longer
- * be read, and the nodes stall while they wait for the keys.
+ * True if the simulator has destroyed keys for personal data, and they are missing on every node that has to serve. In
+ * that case, the data can no longer be read, and the nodes stall while they wait for the keys.
  */
 export function hasLostKeys({ nodes, asked }: Run): boolean {
-  return nodes.some(({ disk }) => disk.keys.wasUsed) && asked.nodes.every(({ disk }) => disk.keys.contents.size === 0)
+  return nodes.some(({ disk }) => disk.keys.wasEmptied) && asked.nodes.every(({ disk }) => disk.keys.contents.size === 0)
 }
 
 function clientsOf({ clients, boundaryClients, retentionClients, subjectClients }: Run) {

@@ -97,6 +97,7 @@ export function figuresText(figures: Figures): string {
         .map((kind) => `${kind} ${counts[`changed: ${kind}`] ?? 0} of ${counts[`change: ${kind}`] ?? 0}`)
         .join(', ')}; changes after the quorum was healed ${counts['changes after the healing'] ?? 0}, all of which had to succeed`,
       `  upgrades finished ${counts['upgrades finished'] ?? 0}; commands in the format of the next version ${counts['commands of the next version'] ?? 0}`,
+      `  seeds whose checks were cut short: too many disks lost ${counts['clusters without a quorum of disks'] ?? 0}, all keys lost ${counts['clusters without keys'] ?? 0}`,
     )
     if (counts['specification events'] !== undefined)
       lines.push(

@@ -21,6 +21,8 @@ export class SubjectClient {
   readonly #forgotten = new Map<string, number>()
   /** The people whom the cluster may forget at any time, because a request to forget them got no answer. */
   readonly #doubtful = new Set<string>()
+  /** The position of the last acknowledged append. */
+  #position = 0
   #count = 0
   #isOver = false
   readonly done: Promise<void>
@@ -58,7 +60,10 @@ export class SubjectClient {
       ? { kind: 'appended', position: reply.value.position, revision: reply.value.revision }
       : { kind: 'unknown' }
     trace.add(world.now, name, outcome.kind, identity)
-    if (isAnswered) tally.add('appends of personal data')
+    if (isAnswered) {
+      tally.add('appends of personal data')
+      this.#position = reply.value.position
+    }
     const returned = isAnswered ? { returned: world.stamp(), session: reply.session } : { returned: Infinity }
     history.push({ kind: 'append', client: name, call, identity, stream, expected: 'any', count: 1, outcome, ...returned })
   }
@@ -70,7 +75,8 @@ export class SubjectClient {
     if (reply.kind !== 'answer') return void this.#doubtful.add(subject)
     tally.add('people forgotten')
     trace.add(world.now, name, 'forgotten', `${subject} ${reply.value.position}`)
-    this.#forgotten.set(subject, reply.value.position)
+    // Whatever position the node names, the request covers everything that was acknowledged before it.
+    this.#forgotten.set(subject, Math.max(reply.value.position, this.#position))
   }
 
   async #look(): Promise<void> {

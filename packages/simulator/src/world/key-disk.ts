@@ -12,7 +12,7 @@ const saveMsMean = 5
 export class KeyDisk {
   readonly #dice: Dice
   #contents = new Map<string, Bytes>()
-  #wasUsed = false
+  #wasEmptied = false
 
   constructor(dice: Dice) {
     this.#dice = dice
@@ -22,9 +22,9 @@ export class KeyDisk {
     return this.#contents
   }
 
-  /** True if the disk has ever had keys. */
-  get wasUsed(): boolean {
-    return this.#wasUsed
+  /** True if the simulator has ever taken all keys off this disk. */
+  get wasEmptied(): boolean {
+    return this.#wasEmptied
   }
 
   open(life: Life): KeyStore {
@@ -35,7 +35,6 @@ export class KeyDisk {
         await sleep()
         const saved = Uint8Array.from(content)
         this.#contents.set(name, saved)
-        this.#wasUsed = true
         return saved
       },
       remove: async (name) => {
@@ -47,6 +46,7 @@ export class KeyDisk {
 
   /** Sets the disk back to an older copy of its contents, or to an empty one. */
   setBack(contents: ReadonlyMap<string, Bytes> = new Map()): void {
+    this.#wasEmptied ||= this.#contents.size > 0 && contents.size === 0
     this.#contents = new Map(contents)
   }
 }
