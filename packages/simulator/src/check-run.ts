@@ -47,7 +47,7 @@ async function check(run: Run): Promise<void> {
   if (serving === undefined) throw new Error('no node of the quorum is up')
   const { applied, pages } = await readAlike(run, servings)
   const log = await readLog(serving, archive)
-  const model = modelOf(run)
+  const model = new LogModel(run.plan.machineLimits)
   const answered = runModel(run, model, log, 1, applied)
   const visible = model.events.filter(({ hiddenAfter }) => hiddenAfter === undefined).map(seen)
   for (const [at, events] of pages.entries()) {
@@ -169,10 +169,6 @@ function compare({ onViolation }: Run, visible: readonly SeenEvent[], read: read
       kind: 'agreement',
       message: `visible event ${at + 1} is ${JSON.stringify(visible[at])} in the log, but ${JSON.stringify(read[at])} on ${node}`,
     })
-}
-
-function modelOf({ plan }: Run): LogModel {
-  return new LogModel(plan.machineLimits)
 }
 
 /** Executes the slots `from` to `to` in the model, and returns the number of commands that the model answered. */

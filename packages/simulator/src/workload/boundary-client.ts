@@ -12,7 +12,7 @@ import { drawCondition, drawExpected, drawFilter, drawLabels, drawWrites } from 
 import type { ClientOptions } from './client.ts'
 import { codeOf, isTemporary, request, type Reply } from './request.ts'
 import { retainedStreams } from './retention-client.ts'
-import { seen, simEvent, toWrite, type SimWrite } from './sim-event.ts'
+import { idOf, seen, simEvent, toWrite, type SimWrite } from './sim-event.ts'
 import { mayTryAgain } from './workload-plan.ts'
 
 export interface BoundaryHistory {
@@ -78,7 +78,7 @@ export class BoundaryClient {
     let event = 0
     const drawnWrites = writes.map(({ stream, expected, count }, write): SimWrite => {
       const events = Array.from({ length: count }, (_, at) => {
-        const id = known.hasIds ? idOf(number, this.#count, event++) : undefined
+        const id = known.hasIds ? idOf(0xb000_0000 + number, this.#count, event++) : undefined
         return simEvent(`${identity}/${write}`, at, dice.whole(0, plan.paddingBytesMax), id, drawLabels(dice))
       })
       return { stream, expected, events }
@@ -189,9 +189,4 @@ export class BoundaryClient {
   #accuse(message: string): void {
     this.#options.onViolation({ kind: 'verdict', message: `${this.#options.name}: ${message}` })
   }
-}
-
-function idOf(client: number, count: number, at: number): string {
-  const hex = (value: number, digits: number): string => value.toString(16).padStart(digits, '0')
-  return `${hex(0xb000_0000 + client, 8)}-${hex(at, 4)}-4000-8000-${hex(count, 12)}`
 }

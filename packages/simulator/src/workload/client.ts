@@ -12,7 +12,7 @@ import type { Trace } from '../world/trace.ts'
 import type { World } from '../world/world.ts'
 import { drawRead, type ReadDrawn } from './reads.ts'
 import { codeOf, isTemporary, request, temporaryCodes, type Reply } from './request.ts'
-import { simEvent, toWrite, type SimWrite } from './sim-event.ts'
+import { idOf, simEvent, toWrite, type SimWrite } from './sim-event.ts'
 import { mayTryAgain, type WorkloadPlan } from './workload-plan.ts'
 
 export interface ClientOptions {
@@ -324,9 +324,4 @@ async function firstAnswer<T>(calls: readonly Promise<Reply<T>>[]): Promise<Repl
 function figure(outcome: AppendOperation['outcome']): string {
   if (outcome.kind === 'appended') return ` ${outcome.position}`
   return outcome.kind === 'rejected' ? ` ${outcome.actual}` : ''
-}
-
-function idOf(client: number, count: number, at: number): string {
-  const hex = (value: number, digits: number): string => value.toString(16).padStart(digits, '0')
-  return `${hex(client, 8)}-${hex(at, 4)}-4000-8000-${hex(count, 12)}`
 }

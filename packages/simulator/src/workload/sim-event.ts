@@ -69,3 +69,9 @@ export function seen({ record, position, stream, revision }: RecordedEvent): See
     .split(' ')
   return { identity, ordinal: Number(ordinal), position, stream, revision, type, tags }
 }
+
+/** Returns the id of event `at` in the append that has the number `count` at its client. */
+export function idOf(client: number, count: number, at: number): string {
+  const hex = (value: number, digits: number): string => value.toString(16).padStart(digits, '0')
+  return `${hex(client, 8)}-${hex(at, 4)}-4000-8000-${hex(count, 12)}`
+}

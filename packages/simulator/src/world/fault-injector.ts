@@ -31,7 +31,7 @@ export class FaultInjector {
   begin(): void {
     const { nodes } = this.#options
     for (const node of nodes) {
-      this.#often('crash', () => this.#crash(node, 'crash'))
+      this.#often('crash', () => node.crash('crash'))
       this.#often('crashInTurn', () => this.#crashInTurn(node))
       this.#often('stop', () => node.stop())
       this.#often('pause', () => this.#pause(node))
@@ -84,15 +84,11 @@ export class FaultInjector {
     next()
   }
 
-  #crash(node: SimNode, why: string): void {
-    node.crash(why)
-  }
-
   /** Crashes all nodes together, either immediately or just after a randomly chosen node has written something. */
   #crashAll(): void {
     const { dice, nodes } = this.#options
     const crash = (): void => {
-      for (const node of nodes) this.#crash(node, 'all at once')
+      for (const node of nodes) node.crash('all at once')
     }
     const { life } = dice.pick(nodes)
     if (life === undefined || dice.chance(0.3)) crash()
@@ -214,7 +210,7 @@ export class FaultInjector {
     const { dice, network, nodes } = this.#options
     const moved = dice.chance(0.5) ? nodes : [dice.pick(nodes)]
     for (const { id } of moved) network.move(id)
-    for (const node of moved) this.#crash(node, 'moved')
+    for (const node of moved) node.crash('moved')
   }
 
   /**
