@@ -3,6 +3,10 @@
  * questions regardless of its incarnation, even after its store was wiped. Frames can be lost, so every question has a
  * timeout, after which the asker may ask again. An answer that this build cannot read counts as lost.
  *
+ * An answer may hold many megabytes, and a slow link may need longer for it than any sensible timeout. If the asker
+ * gave up and asked again, the copies would fill the link and no answer would ever be in time. So large answers are
+ * sent in parts, and each part restarts the timeouts of all questions to that peer, whose answers may queue behind it.
+ *
  *   question = id u53 · topic u8 · body
  *   answer   = id u53 · 1 u8 · body, or id u53 · 0 u8 · reason of the refusal string
  */
@@ -39,6 +43,10 @@ interface Question {
 
 /** How long to wait for the answer to a question that takes the peer little work, in milliseconds. */
 export const answerMs = 1000
+/** The size of the parts of a large answer. A link has to carry one part within the timeout of a question. */
+export const partBytesMax = 128 * 1024
+/** A question times out after this long even if parts still arrive, because they may belong to other answers. */
+const answerMsMax = 60_000
 
 const questionChannel = 1
 const answerChannel = 2
@@ -55,6 +63,8 @@ export class LogExchange {
   readonly #scheduler: Scheduler
   readonly #answerers = new Map<number, Answerer>()
   readonly #questions = new Map<number, Question>()
+  /** When the latest part of a large message arrived from each peer. */
+  readonly #partAt = new Map<NodeId, number>()
   /** The id of the last question. */
   #asked: number
   #answering = 0
@@ -70,6 +80,7 @@ export class LogExchange {
     this.#network = network
     this.#scheduler = scheduler
     this.#asked = (nonce % 2 ** 31) * 2 ** 22
+    network.onPart = (from) => this.#partAt.set(from, scheduler.now())
     network.on(questionChannel, (from, body) => this.#onQuestion(from, body))
     network.on(answerChannel, (_, body) => this.#onAnswer(body))
     network.on(hintChannel, (from, body) => this.onHint(from, body))
@@ -80,18 +91,21 @@ export class LogExchange {
   }
 
   /**
-   * Sends a question to a peer, and resolves with the answer. Rejects with a LogError: `unavailable` if no answer comes
-   * within `forMs`, or `refused` with the reason that the other node gives.
+   * Sends a question to a peer, and resolves with the answer. Rejects with a LogError: `unavailable` if neither the
+   * answer nor a part of any answer comes for `forMs`, or `refused` with the reason that the other node gives.
    */
   ask(peer: NodeId, topic: Topic, body: Bytes, forMs: number): Promise<Bytes> {
     if (this.#closed) return Promise.reject(LogError.closed())
     const id = ++this.#asked
     return new Promise<Bytes>((resolve, reject) => {
-      const late = (): void => {
-        this.#questions.delete(id)
-        reject(new LogError('unavailable', `${peer} did not answer within ${forMs} ms`))
-      }
-      const cancel = this.#scheduler.at(this.#scheduler.now() + forMs, late)
+      const askedAt = this.#scheduler.now()
+      const waitFrom = (since: number): (() => void) =>
+        this.#scheduler.at(since + forMs, () => {
+          const partAt = this.#partAt.get(peer) ?? since
+          if (partAt > since && partAt - askedAt < answerMsMax) cancel = waitFrom(partAt)
+          else this.#questions.get(id)?.reject(new LogError('unavailable', `${peer} did not answer within ${forMs} ms`))
+        })
+      let cancel = waitFrom(askedAt)
       const ended = <T>(settle: (value: T) => void) => {
         return (value: T): void => {
           cancel()

@@ -2,7 +2,7 @@ import type { Bytes } from '@synod/codec'
 import { TransportError } from '@synod/transport'
 import type { Voter } from '../members/configuration.ts'
 import { FrameRouter } from './frame-router.ts'
-import { LogExchange } from './log-exchange.ts'
+import { LogExchange, partBytesMax } from './log-exchange.ts'
 import { PeerNetwork } from './peer-network.ts'
 import type { CompleteOptions } from '../virtual-log-options.ts'
 
@@ -43,6 +43,7 @@ export function openLogPeers(
     nonce,
     identity,
     configuration: { epoch: 0, voters: [] },
+    partBytesMax,
     warn,
   })
   for (const peer of peers) network.admit(peer)

@@ -38,6 +38,8 @@ export interface PeerNetworkOptions {
    * dropped. Default 128 MiB.
    */
   readonly assemblyBytesMax?: number
+  /** Larger messages are split into parts of this size, even if they fit into a frame of the transport. */
+  readonly partBytesMax?: number
   /**
    * Whether to accept frames from a peer. `opening` identifies which start of the peer sent them. By default, all
    * frames are accepted. Rejected frames are dropped, as if the network had lost them.
@@ -101,6 +103,8 @@ export class PeerNetwork {
   readonly #listeners = new Map<number, Listener>()
   readonly #dropped = new Map<string, number>()
   #messages = 0
+  /** Called for each part of a split message, before the message is delivered. */
+  onPart: (from: NodeId) => void = () => {}
 
   constructor(options: PeerNetworkOptions) {
     this.#options = options
@@ -152,7 +156,7 @@ export class PeerNetwork {
     if (peer === undefined) throw new LogError('invalid_configuration', `${to} is not a peer of ${this.#options.self}`)
     const pieces = body instanceof Uint8Array ? [body] : body
     const length = pieces.reduce((sum, piece) => sum + piece.length, 0)
-    const room = this.#options.transport.frameBytesMax - peer.header.length - 17
+    const room = Math.min(this.#options.transport.frameBytesMax - peer.header.length - 17, this.#options.partBytesMax ?? Infinity)
     if (length <= room) {
       const frame = ByteWriter.brief(peer.header.length + 1 + length)
         .raw(peer.header)
@@ -275,6 +279,7 @@ export class PeerNetwork {
     const channel = reader.u8()
     if ((channel & splitBit) === 0) return this.#deliver(from, channel, reader.raw(reader.remaining))
     const whole = this.#assemble(peer, channel & ~splitBit, reader)
+    this.onPart(from)
     if (whole !== undefined) this.#deliver(from, channel & ~splitBit, whole)
   }
 

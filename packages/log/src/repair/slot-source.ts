@@ -31,7 +31,7 @@ interface Answer<T> {
   readonly answer: T
 }
 
-/** The longest time to wait for one answer. A large entry may take this long on a slow link. */
+/** The longest time to wait for an answer to begin. */
 const answerMs = 5_000
 const firstAnswerMs = 1_500
 /** If no answer has come after this time, the next peer is asked too. */
