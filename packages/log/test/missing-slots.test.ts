@@ -1,4 +1,5 @@
 import type { NodeId } from '@synod/codec'
+import { pause } from '@synod/scheduler'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
 import { expect, it } from 'vitest'
 import { EpochChain } from '../src/epochs/epoch-chain.ts'
@@ -44,4 +45,26 @@ it('a peer that does not answer does not prevent a node from taking a snapshot',
 it('a node takes no snapshot if a peer still has the slots, or if no peer answers', async () => {
   expect(await findsThemMissing({ n2: reclaimed, n3: anEntry })).toBe(false)
   expect(await findsThemMissing({ n2: undefined, n3: undefined })).toBe(false)
+})
+
+it('the checks leave most of a slow link to the catch-up, although each answer holds a large entry', async () => {
+  const scheduler = new VirtualScheduler()
+  let asked = 0
+  const end = watchMissingSlots({
+    scheduler,
+    exchange: {
+      async ask() {
+        asked++
+        await pause(scheduler, 8000)
+        return anEntry
+      },
+    },
+    peers: () => ['n2'],
+    chain: () => chain,
+    progress: () => ({ applied: 5, decided: 100 }),
+    onMissing: () => {},
+  })
+  await scheduler.run(60_000)
+  end()
+  expect(asked).toBe(2)
 })

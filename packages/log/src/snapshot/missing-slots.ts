@@ -18,6 +18,11 @@ interface MissingSlotsOptions {
 
 const checkMs = 3_000
 const answerMs = 1_000
+/**
+ * If a peer has the entry, it answers with all of it, and on a slow link the catch-up has to wait meanwhile. So the
+ * pause after such a check is at least this many times as long as the check.
+ */
+const pauseFactor = 4
 
 /**
  * Checks whether the peers have reclaimed slots that this node still needs. Calls `onMissing` if no peer can send the
@@ -33,6 +38,7 @@ export function watchMissingSlots({ scheduler, exchange, peers, chain, progress,
     if (!isStuck) return checkMs
     const { epoch, index } = chain().place(applied + 1)
     const { branch } = chain().of(epoch)!
+    const askedAt = scheduler.now()
     const answers = await Promise.all(
       peers().map(async (peer) => {
         const answer = await exchange.ask(peer, 'entries', encodeEntriesQuestion({ epoch, branch }, index), answerMs).catch(() => undefined)
@@ -41,6 +47,6 @@ export function watchMissingSlots({ scheduler, exchange, peers, chain, progress,
     )
     const isAvailable = answers.some((answer) => answer !== undefined && typeof answer !== 'string' && answer.length > 0)
     if (answers.includes('reclaimed') && !isAvailable && progress().applied === applied) onMissing()
-    return checkMs
+    return isAvailable ? Math.max(checkMs, (scheduler.now() - askedAt) * pauseFactor) : checkMs
   })
 }
