@@ -242,6 +242,20 @@ describe('a frame that is arriving', () => {
     expect(own.connections()).toMatchObject({ connections: 1, overloadedEnded: 0 })
   })
 
+  test('is answered with pongs, because the pings of the client wait behind it', async () => {
+    const send = (part: Uint8Array, fin = false): void => client.webSocket.send(part, { fin, binary: true })
+    let sent = 100_000
+    send(large.subarray(0, sent))
+    await expect
+      .poll(() => {
+        send(large.subarray(sent, ++sent))
+        return client.messages.at(-1)?.kind
+      })
+      .toBe('pong')
+    send(large.subarray(sent), true)
+    await client.next('appended')
+  })
+
   test('may come in many fragments', async () => {
     for (let at = 0; at < large.length; at += 1000)
       client.webSocket.send(large.subarray(at, at + 1000), { fin: at + 1000 >= large.length, binary: true })

@@ -42,6 +42,11 @@ export interface ConnectionOptions {
  * this grace period.
  */
 const answerGraceMilliseconds = 250
+/**
+ * While a large frame is arriving, the node sends a pong at this interval. The client's pings wait behind the frame, so
+ * a client on a slow link would otherwise take the node for dead, and send the frame again on a new connection.
+ */
+const pongMilliseconds = 250
 
 export class Connection {
   readonly #webSocket: WebSocket
@@ -58,6 +63,7 @@ export class Connection {
   #closing: Closing | undefined
   #heardAt: number
   #pingedAt: number
+  #pongedAt = 0
   #framesIn = 0
 
   constructor(webSocket: WebSocket, options: ConnectionOptions) {
@@ -104,8 +110,12 @@ export class Connection {
    */
   onChunk(length: number): void {
     if (this.#isEnded) return this.#closing?.onChunk(length)
-    this.#heardAt = this.#options.shared.clock.now
-    if (!this.#intake.onChunk(length)) this.#end('overloaded', 1013, tooMuchInFlight)
+    const { now } = this.#options.shared.clock
+    this.#heardAt = now
+    if (!this.#intake.onChunk(length)) return this.#end('overloaded', 1013, tooMuchInFlight)
+    if (now - Math.max(this.#intake.since ?? now, this.#pongedAt) < pongMilliseconds) return
+    this.#pongedAt = now
+    this.#outbox.add({ kind: 'pong' })
   }
 
   announce(topology: Topology): void {
