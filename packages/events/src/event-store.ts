@@ -80,6 +80,8 @@ export interface ReadOptions {
    * a short page does not mean that the end was reached.
    */
   readonly limit: number
+  /** Limits the size of the page to less than `pageBytesMax`. A page can always hold one event. */
+  readonly bytesMax?: number
   readonly consistency: Consistency
   /**
    * The read waits until this node has applied this position. The read therefore sees the event at that position even

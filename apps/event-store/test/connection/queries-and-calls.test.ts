@@ -32,7 +32,7 @@ describe('a query', () => {
     expect(page).toMatchObject({ request: 1, considered: 42, isEnd: true })
     expect(page.events).toHaveLength(1)
     const { signal: _signal, ...options } = served.store.queries[0] ?? {}
-    expect(options).toEqual({ filter, from: 7, direction: 'backward', limit: 3, consistency: 'local', atLeast: 40 })
+    expect(options).toEqual({ filter, from: 7, direction: 'backward', limit: 3, bytesMax: 256 * 1024, consistency: 'local', atLeast: 40 })
   })
 
   test('may return an empty page before the end, and the client continues', async () => {

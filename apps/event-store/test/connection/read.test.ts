@@ -1,5 +1,6 @@
+import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { EventStoreError, type RecordedEvent } from '@synod/events'
 import { ScriptedStore, serve, stored, storedWith, type Served } from '../http/served.ts'
 import { FrameClient } from './frame-client.ts'
@@ -45,7 +46,7 @@ describe('a read', () => {
     client.send(read(1, asked))
     await client.next('page')
     const { signal: _signal, ...options } = served.store.reads[0] ?? {}
-    expect(options).toEqual(expected)
+    expect(options).toEqual({ ...expected, bytesMax: 256 * 1024 })
   })
 
   test('returns an empty page at the end', async () => {
@@ -136,4 +137,25 @@ test('for a client that takes no data, only a few pages are read, and the others
   stalled.webSocket.resume()
   await stalled.until((message) => message.kind === 'page' && message.request === 20)
   expect(stalled.messages.filter(({ kind }) => kind === 'page')).toHaveLength(20)
+})
+
+test('the first page of a connection is small, and later ones are as large as the link carries in a second', async () => {
+  const large = storedWith(Buffer.from(JSON.stringify('x'.repeat(100_000))))
+  served.store.onRead = async () => [large]
+  await using slow = await FrameClient.connect(served.port, { autoPong: false })
+  const now = vi.spyOn(performance, 'now')
+  onTestFinished(() => now.mockRestore())
+  let time = Math.ceil(performance.now())
+  now.mockImplementation(() => time)
+  for (const [request, milliseconds] of [500, 10, 5000, 0].entries()) {
+    const pinged = once(slow.webSocket, 'ping')
+    slow.send(read(request + 1))
+    await slow.next('page')
+    expect(served.store.reads.at(-1)).toHaveProperty('bytesMax')
+    const [data] = await pinged
+    time += milliseconds
+    slow.webSocket.pong(data)
+  }
+  const { length } = large.record
+  expect(served.store.reads.map(({ bytesMax }) => bytesMax)).toEqual([256 * 1024, length * 2, length * 100, 64 * 1024])
 })

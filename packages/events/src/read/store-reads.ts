@@ -148,8 +148,8 @@ export class StoreReads {
     }
   }
 
-  #page(backward: boolean, { limit, signal }: Pick<ReadOptions, 'limit' | 'signal'>): Omit<ScanPage, 'from' | 'to' | 'scanMax'> {
-    return { backward, limit, bytesMax: this.#parts.limits.pageBytesMax, signal }
+  #page(backward: boolean, { limit, bytesMax = Infinity, signal }: ReadOptions): Omit<ScanPage, 'from' | 'to' | 'scanMax'> {
+    return { backward, limit, bytesMax: Math.min(bytesMax, this.#parts.limits.pageBytesMax), signal }
   }
 
   /** Throws if an option is invalid. Returns true if the read goes backward. */

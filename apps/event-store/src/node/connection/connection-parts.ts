@@ -8,6 +8,7 @@ import type { AwakeClock } from './awake-clock.ts'
 import type { Deadlines } from './deadlines.ts'
 import type { OpenRequests } from './open-requests.ts'
 import type { Outbox } from './outbox.ts'
+import type { PageSize } from './page-size.ts'
 
 /** The parts that all connections of a node share. */
 export interface SharedParts {
@@ -30,6 +31,7 @@ export interface ConnectionParts extends SharedParts {
   readonly caller: Caller
   readonly outbox: Outbox
   readonly requests: OpenRequests
+  readonly pageSize: PageSize
   /**
    * Answers a request with the error that was thrown. The request must already be closed, or must never have been
    * opened.

@@ -19,6 +19,7 @@ import type { Topology } from './connection-server.ts'
 import { FrameIntake } from './frame-intake.ts'
 import { OpenRequests } from './open-requests.ts'
 import { Outbox } from './outbox.ts'
+import { PageSize } from './page-size.ts'
 import { Reads } from './reads.ts'
 import { refusalOf } from './refusal.ts'
 import type { SendBudget } from './send-budget.ts'
@@ -79,7 +80,11 @@ export class Connection {
       onLost: () => this.#onLost(),
     })
     const refuse = (request: RequestNumber, error: unknown): void => this.#refuse(request, error)
-    const parts: ConnectionParts = { ...shared, caller, outbox: this.#outbox, requests: this.#requests, refuse }
+    const pageSize = new PageSize((data) => {
+      this.#outbox.flush()
+      webSocket.ping(data)
+    })
+    const parts: ConnectionParts = { ...shared, caller, outbox: this.#outbox, requests: this.#requests, pageSize, refuse }
     this.#appends = new Appends(parts)
     this.#reads = new Reads(parts)
     this.#subscriptions = new Subscriptions(parts)
@@ -87,6 +92,7 @@ export class Connection {
     webSocket.on('message', (data, isBinary) => this.#onFrame(plainBytes(data as Buffer), isBinary))
     webSocket.on('ping', (data) => this.#intake.onPingOrPong(data.length))
     webSocket.on('pong', (data) => this.#intake.onPingOrPong(data.length))
+    webSocket.on('pong', (data) => pageSize.onPong(data))
     webSocket.on('error', (error: Error & { code?: string }) => this.#onError(error))
     webSocket.on('close', () => this.#onClose())
     const onRightsChanged = (): void =>

@@ -123,11 +123,13 @@ class Read {
   }
 
   async #read(): Promise<void> {
-    const { outbox, requests, refuse } = this.#parts
+    const { outbox, requests, pageSize, refuse } = this.#parts
     const { request } = this.#message
     try {
       const answer = await this.#answer()
-      if (requests.close(request, this)) outbox.add(answer)
+      if (!requests.close(request, this)) return
+      outbox.add(answer)
+      if ('events' in answer) pageSize.onPage(answer.events)
     } catch (error) {
       if (requests.close(request, this)) refuse(request, error)
     } finally {
@@ -137,14 +139,14 @@ class Read {
   }
 
   async #answer(): Promise<NodeMessage> {
-    const { limits } = this.#parts
+    const { limits, pageSize } = this.#parts
     const message = this.#message
     const { request } = message
     const { signal } = this.#controller
     if (message.kind === 'call') return { kind: 'result', request, result: await call(this.#parts, message, limits.jsonDepthMax, signal) }
     const { from, direction, limit, consistency, atLeast } = message
     const given = { ...(from !== undefined && { from }), ...(atLeast !== undefined && { atLeast }) }
-    const options: ReadOptions = { direction, limit, consistency, signal, ...given }
+    const options: ReadOptions = { direction, limit, bytesMax: pageSize.bytesMax, consistency, signal, ...given }
     const store = storeFor(this.#parts, options)
     if (message.kind === 'query') {
       const { events, considered, isEnd } = await store.query({ ...options, filter: message.filter })

@@ -1,0 +1,46 @@
+/**
+ * Chooses the size of a connection's pages, so that one takes about a second to arrive. A client sees nothing of a page
+ * until it is complete, and gives up on a node that is silent for three seconds. The socket does not show how fast the
+ * link is, because buffers on the way accept megabytes. So a WebSocket ping follows a large page, and its pong shows
+ * when the page has arrived.
+ */
+import type { Bytes } from '@synod/codec'
+import type { RecordedEvent } from '@synod/events'
+
+const firstPageBytes = 256 * 1024
+const pageBytesMin = 64 * 1024
+const pageMilliseconds = 1000
+/** The content of the ping, which tells its pong from others. */
+const mark = Buffer.from('page')
+
+export class PageSize {
+  readonly #ping: (data: Bytes) => void
+  #bytesMax = firstPageBytes
+  /** The page whose pong has not arrived yet. */
+  #measured: { readonly bytes: number; readonly sentAt: number } | undefined
+
+  /** `ping` must send the ping behind all messages that were added to the outbox. */
+  constructor(ping: (data: Bytes) => void) {
+    this.#ping = ping
+  }
+
+  get bytesMax(): number {
+    return this.#bytesMax
+  }
+
+  /** Called when a page has been added to the outbox. */
+  onPage(events: readonly Pick<RecordedEvent, 'record'>[]): void {
+    const bytes = events.reduce((sum, { record }) => sum + record.length, 0)
+    // The time of a small page says little about the speed of the link.
+    if (this.#measured !== undefined || bytes < pageBytesMin / 2) return
+    this.#measured = { bytes, sentAt: performance.now() }
+    this.#ping(mark)
+  }
+
+  onPong(data: Bytes): void {
+    if (this.#measured === undefined || !mark.equals(data)) return
+    const { bytes, sentAt } = this.#measured
+    this.#measured = undefined
+    this.#bytesMax = Math.max(pageBytesMin, Math.floor((bytes * pageMilliseconds) / Math.max(1, performance.now() - sentAt)))
+  }
+}
