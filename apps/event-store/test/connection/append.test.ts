@@ -151,6 +151,22 @@ describe('appends', () => {
     expect(performance.now() - startedAt).toBeGreaterThan(850)
   })
 
+  test.each([
+    ['have more time if the node is applying slots', 1, [1, 2]],
+    ['have no more time if the node is stuck', 0, [2, 1]],
+  ])('that wait behind several MiB %s', async (_, slots, order) => {
+    await using own = await serve({ answerMillisecondsMax: 100 })
+    await using sending = await FrameClient.connect(own.port)
+    own.store.onAppend = async (signal) => {
+      setImmediate(() => (own.appliedSlot += slots))
+      await untilAborted(signal)
+      throw new EventStoreError('unavailable', 'the outcome is unknown (timeout)')
+    }
+    sending.send(append(1, { records: Array.from({ length: 5 }, () => record('x'.repeat(900_000))) }))
+    sending.send(append(2))
+    expect([(await sending.next('refused')).request, (await sending.next('refused')).request]).toEqual(order)
+  })
+
   test('get an answer after the deadline even if the store does not react, and a later answer is dropped', async () => {
     const late = Promise.withResolvers<Appended>()
     served.store.onAppend = () => late.promise

@@ -125,6 +125,7 @@ export interface Served extends AsyncDisposable {
   readonly store: ScriptedStore
   state: 'serving' | 'unavailable' | 'wiped' | 'foreign' | 'diverged'
   leader: string | null
+  appliedSlot: number
   /** All changes of the cluster that were requested. */
   readonly changes: readonly Change[]
   onReconfigure: (this: void, signal: AbortSignal) => Promise<ClusterConfiguration>
@@ -171,14 +172,16 @@ export async function serve(
 ): Promise<Served> {
   const store = new ScriptedStore()
   const changes: Change[] = []
-  const served: { -readonly [Key in 'store' | 'state' | 'leader' | 'changes' | 'onReconfigure' | 'changed']: Served[Key] } = {
-    store,
-    state: 'serving',
-    leader: 'n1',
-    changes,
-    onReconfigure: async () => configuration,
-    changed: () => {},
-  }
+  const served: { -readonly [Key in 'store' | 'state' | 'leader' | 'appliedSlot' | 'changes' | 'onReconfigure' | 'changed']: Served[Key] } =
+    {
+      store,
+      state: 'serving',
+      leader: 'n1',
+      appliedSlot: 2,
+      changes,
+      onReconfigure: async () => configuration,
+      changed: () => {},
+    }
   const place = { operatingUrl: '' }
   const options: Parameters<typeof openHttpServer>[0] = {
     host: '127.0.0.1',
@@ -208,7 +211,7 @@ export async function serve(
         epoch: 1,
         formats: firstFormats,
         decidedSlot: 3,
-        appliedSlot: 2,
+        appliedSlot: served.appliedSlot,
         position: 42,
       }),
       ask: (member) => askNode(member, '0'.repeat(32)),

@@ -96,11 +96,22 @@ class FrameAppends {
   end(): void {
     if (this.#open.size === 0) return this.#release()
     this.#frames.add(this)
-    this.#wait(deadlineFactor(this.#frameBytes))
-  }
-
-  #wait(times: number): void {
-    this.#deadline = this.#parts.answers.begin(() => (times > 1 ? this.#wait(times - 1) : this.#onDeadline()))
+    const { node, bytes } = this.#parts
+    const ownTimes = deadlineFactor(this.#frameBytes)
+    // The appends wait behind all others at this node. If they were refused while a slow disk or link works through
+    // those, the client would send copies, which would wait even longer. A node that is stuck gets no such extra time.
+    const allTimes = deadlineFactor(bytes.bytes)
+    const appliedBefore = allTimes > ownTimes ? node.status().appliedSlot : Infinity
+    const isWorking = (): boolean => {
+      const { state, appliedSlot } = node.status()
+      return state === 'serving' && appliedSlot > appliedBefore
+    }
+    const wait = (times: number): void => {
+      this.#deadline = this.#parts.answers.begin(() =>
+        times < ownTimes || (times < allTimes && isWorking()) ? wait(times + 1) : this.#onDeadline(),
+      )
+    }
+    wait(1)
   }
 
   abort(): void {
