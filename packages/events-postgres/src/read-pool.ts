@@ -3,7 +3,7 @@
  * records the owner of the read side and the last flushed slot. If a connection is lost, its read is repeated on
  * another one, which is safe because a read changes nothing.
  */
-import { applySessionSettings, connectionOptions, openPool, readRows, type CopiedRow } from '@synod/postgres-schema'
+import { applySessionSettings, connectionOptions, openPool, readRows, refuseUnsafeSettings, type CopiedRow } from '@synod/postgres-schema'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ReadSideError } from '@synod/events'
 import type pg from 'pg'
@@ -102,6 +102,9 @@ export class ReadPool {
   async #verify(client: pg.ClientBase, done: (error?: Error) => void): Promise<void> {
     let failure: Error | undefined
     try {
+      // The log checks its own database, but the read side may be in another one.
+      if (this.lastMark === undefined)
+        await refuseUnsafeSettings(client, (message) => new ReadSideError('unsafe_settings', `the read side's ${message}`))
       await applySessionSettings(client)
       if (this.lastMark !== undefined) await checkMark(client, this.#settings.schema, this.lastMark)
     } catch (error) {

@@ -368,3 +368,15 @@ test('the name of the schema may be a keyword of SQL', async () => {
   await side.flush(flush(1))
   await expectFlushes(side, 1)
 })
+
+test('a Postgres with unsafe settings is refused, because it may not be the one that holds the log', async () => {
+  const { side } = await opening()
+  const { header } = await side.takeSnapshot(async () => {})
+  const { connectionString, database } = await testDatabase()
+  await query(connectionString, `alter database ${database} set zero_damaged_pages = on`)
+  const unsafe = postgresReadSide({ connectionString })
+  opened.push(unsafe)
+  const refused = { name: 'ReadSideError', code: 'unsafe_settings', message: expect.stringContaining('RESET zero_damaged_pages') }
+  await expect(unsafe.open('s')).rejects.toMatchObject(refused)
+  await expect(unsafe.restore('a'.repeat(64), header, 's')).rejects.toMatchObject(refused)
+})

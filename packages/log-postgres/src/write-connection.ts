@@ -1,10 +1,10 @@
-import { applySessionSettings, connectionOptions } from '@synod/postgres-schema'
+import { applySessionSettings, connectionOptions, refuseUnsafeSettings } from '@synod/postgres-schema'
 import { Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { StoreError } from '@synod/log'
 import pg from 'pg'
 import { storeErrorOf } from './postgres-failure.ts'
 import type { CheckedOptions } from './postgres-log-store-options.ts'
-import { refuseUnsafeSettings } from './safe-settings.ts'
 
 /**
  * A connection whose session settings have been set explicitly. It can be closed immediately, even while it is waiting
@@ -21,7 +21,7 @@ export interface WriteConnection {
 /** Opens a connection for writes. Rejects with a pg error, or with a StoreError `unsafe_settings`. */
 export async function connectForWriting(
   options: Pick<CheckedOptions, 'connectionString' | 'statementTimeoutMs'>,
-  warn: (message: string) => void = () => {},
+  warn?: (message: string) => void,
 ): Promise<WriteConnection> {
   const socket = new Socket()
   const client = new pg.Client({
@@ -34,7 +34,7 @@ export async function connectForWriting(
   }
   try {
     await client.connect()
-    await refuseUnsafeSettings(client, warn)
+    await refuseUnsafeSettings(client, (message) => new StoreError('unsafe_settings', message), warn)
     await applySessionSettings(client)
     const end = async (): Promise<void> => {
       await Promise.race([client.end().catch(() => {}), sleep(1000, undefined, { ref: false })]) // closed below in any case

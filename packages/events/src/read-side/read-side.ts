@@ -246,6 +246,7 @@ export class ReadSideError extends Error {
     | 'unavailable'
     | 'closed'
     | 'invalid_options'
+    | 'unsafe_settings'
     | 'other_settings'
     | 'unknown_version'
   constructor(code: ReadSideError['code'], message: string, options?: ErrorOptions) {

@@ -4,7 +4,6 @@
  * `synchronous_commit` was off. The check covers the current session's settings, and the defaults that the database and
  * the role give to every new session. It runs before this package changes any setting.
  */
-import { StoreError } from '@synod/log'
 import type { ClientBase } from 'pg'
 
 const unsafe: Readonly<Record<string, { readonly value: string; readonly danger: string }>> = {
@@ -34,21 +33,24 @@ const query = `
     and split_part(entry, '=', 1) = any($1)`
 
 /**
- * If a setting is unsafe, throws a StoreError `unsafe_settings` that names the setting and the remedy. Warns if the
- * database has no page checksums.
+ * If a setting is unsafe, throws the error that `refusal` returns for a message that names the setting and the remedy.
+ * Warns if the database has no page checksums.
  */
-export async function refuseUnsafeSettings(client: ClientBase, warn: (message: string) => void): Promise<void> {
+export async function refuseUnsafeSettings(
+  client: ClientBase,
+  refusal: (message: string) => Error,
+  warn?: (message: string) => void,
+): Promise<void> {
   const { rows } = await client.query<Found>(query, [[...Object.keys(unsafe), 'data_checksums']])
   for (const { name, value, source } of rows) {
     const rule = unsafe[name]
     if (rule !== undefined && normalised(value) === rule.value) {
-      throw new StoreError(
-        'unsafe_settings',
+      throw refusal(
         `Postgres runs with ${name} = ${value} (set by: ${source}): ${rule.danger}. ${remedy(name, rule.value === 'off' ? 'on' : 'off', source)}`,
       )
     }
     if (name === 'data_checksums' && value === 'off') {
-      warn(
+      warn?.(
         'Postgres runs without data checksums, so it may return damaged data without noticing. Stop it and run: pg_checksums --enable -D <data folder>',
       )
     }
