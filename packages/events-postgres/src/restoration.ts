@@ -15,10 +15,10 @@ import { readSideErrorOf } from './postgres-failure.ts'
 import type { CheckedOptions } from './postgres-read-side-options.ts'
 
 /**
- * The timeout for ANALYZE, set to the longest delay that a timer allows. ANALYZE reads tens of thousands of pages from
- * each large table. If it timed out once, it would time out again on every startup.
+ * The timeout for ANALYZE and DELETE, set to the longest delay that a timer allows. Both read tens of thousands of
+ * pages from each large table. If they timed out once, they would time out again on every startup.
  */
-const analyzeMsMax = 2 ** 31 - 1
+const longStatementMsMax = 2 ** 31 - 1
 
 const tableNames = copiedTables.map((columns) => columns.split(' ')[0])
 
@@ -78,7 +78,10 @@ export class Restoration implements MachineRestoration {
   async finish(): Promise<void> {
     if (this.#isFinished) return
     const { slot, position, streams } = this.#mark
-    const analyze = { text: `analyze ${tableNames.map((table) => `"${this.#schema}".${table}`).join(', ')}`, query_timeout: analyzeMsMax }
+    const analyze = {
+      text: `analyze ${tableNames.map((table) => `"${this.#schema}".${table}`).join(', ')}`,
+      query_timeout: longStatementMsMax,
+    }
     // This commit waits for the disk, which makes all pages durable. ANALYZE is necessary because Postgres has no
     // statistics for planning queries yet.
     await this.#transaction(async () => {
@@ -115,11 +118,29 @@ export class Restoration implements MachineRestoration {
       this.pages = found.pages
       this.#isFinished = found.is_finished
     } else {
-      await this.#client.query(`truncate ${[...tableNames, 'restoration'].map((table) => `"${schema}".${table}`).join(', ')}`)
+      await this.#empty()
       await this.#client.query(`update "${schema}".mark set slot = 0, position = 0, streams = 0, settings = null`)
       await this.#client.query(`insert into "${schema}".restoration (name, pages, is_finished) values ($1, 0, false)`, [this.#name])
     }
     await this.#client.query('commit')
+  }
+
+  /**
+   * Empties the tables. TRUNCATE needs a lock that `pg_dump` withholds until it ends, so the rows are deleted if the
+   * lock does not come. The wait is long enough for autovacuum, which gives way after `deadlock_timeout`.
+   */
+  async #empty(): Promise<void> {
+    const tables = [...tableNames, 'restoration'].map((table) => `"${this.#schema}".${table}`)
+    try {
+      await this.#client.query(`savepoint unchanged;
+        select set_config('lock_timeout', (2 * setting::integer)::text, true) from pg_settings where name = 'deadlock_timeout';
+        truncate ${tables.join(', ')}`)
+    } catch (error) {
+      if (!(error instanceof pg.DatabaseError && error.code === '55P03')) throw error
+      const deletes = tables.map((table) => `delete from ${table}`).join('; ')
+      const statement = { text: `rollback to savepoint unchanged; ${deletes}`, query_timeout: longStatementMsMax }
+      await this.#client.query(statement)
+    }
   }
 
   /**

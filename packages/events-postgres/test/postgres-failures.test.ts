@@ -342,6 +342,28 @@ test('the read side opens and takes snapshots while a dump holds the pages of an
   expect(await sql(`select from pg_tables where tablename = 'snapshot_pages'`)).toEqual([])
 })
 
+test('a snapshot is restored while a dump holds the tables', async () => {
+  const { side, another, connectionString, sql } = await opening()
+  await side.flush(flush(1))
+  const pages: Uint8Array[] = []
+  const { header } = await side.takeSnapshot(async (page) => void pages.push(page))
+  await side.flush(flush(2))
+  await side.close()
+  // This setting shortens the wait for the lock.
+  await sql(`alter database ${new URL(connectionString).pathname.slice(1)} set deadlock_timeout = 10`)
+  const dump = new pg.Client({ connectionString })
+  await dump.connect()
+  await using _ = { [Symbol.asyncDispose]: () => dump.end() }
+  await dump.query('begin; lock table synod_events.slots in access share mode')
+  const restored = another()
+  const restoration = await restored.restore('a'.repeat(64), header, 's')
+  for (const page of pages) await restoration.add(page)
+  await restoration.finish()
+  await restoration.close()
+  await restored.open('s')
+  await expectFlushes(restored, 1)
+})
+
 test('the defaults of a database do not break flushes, snapshots or restorations', async () => {
   const { connectionString, database } = await testDatabase()
   await query(connectionString, `alter database ${database} set default_transaction_read_only = on`)
