@@ -43,14 +43,17 @@ export class PieceReclaimer {
   readonly #settings: CheckedOptions
   readonly #boot: number
   readonly #directory: PieceDirectory
+  /** The tables that belong to no piece, but could not be dropped yet. The newest one comes first. */
+  readonly #unused: string[]
   #running: Promise<void> = Promise.resolve()
   #closed = false
   readonly #counters = { pieces_reclaimed: 0, parts_kept: 0, bytes_kept: 0 }
 
-  constructor(settings: CheckedOptions, boot: number, directory: PieceDirectory) {
+  constructor(settings: CheckedOptions, boot: number, directory: PieceDirectory, unused: readonly string[]) {
     this.#settings = settings
     this.#boot = boot
     this.#directory = directory
+    this.#unused = [...unused]
   }
 
   /** Reclaims a piece. Concurrent calls run one after another. Rejects with a StoreError or a RangeError. */
@@ -195,15 +198,18 @@ export class PieceReclaimer {
   }
 
   /**
-   * Drops the old table of a piece. If a reader is still using the table after two seconds, the table is dropped the
-   * next time the store is opened.
+   * Drops the old table of a piece, and the tables that could not be dropped earlier. It gives up if a reader or
+   * `pg_dump` is still using one of them after two seconds.
    */
   async #dropUnused(client: ClientBase, { slots, kept }: PieceRow): Promise<void> {
-    const table = slots === undefined ? `kept_${kept}` : `slots_${slots}`
+    this.#unused.unshift(slots === undefined ? `kept_${kept}` : `slots_${slots}`)
     try {
-      await client.query(`drop table if exists "${this.#settings.schema}".${table}`)
+      while (this.#unused.length > 0) {
+        await client.query(`drop table if exists "${this.#settings.schema}".${this.#unused[0]}`)
+        this.#unused.shift()
+      }
     } catch {
-      // The table is dropped the next time the store is opened.
+      // The remaining tables are dropped after the next reclaim, or the next time the store is opened.
     }
   }
 
@@ -213,10 +219,10 @@ export class PieceReclaimer {
 }
 
 /**
- * Drops the tables that do not belong to any piece. An interrupted reclaim may have left them. A table that is locked
- * remains until the store is next opened.
+ * Drops the tables that do not belong to any piece. An interrupted reclaim may have left them. Returns the names of the
+ * tables that remain, because another session has locked them.
  */
-export async function dropUnnamedTables(client: ClientBase, schema: string, directory: PieceDirectory): Promise<void> {
+export async function dropUnnamedTables(client: ClientBase, schema: string, directory: PieceDirectory): Promise<readonly string[]> {
   const pieces = directory.epochs.flatMap((epoch) => directory.of(epoch))
   const named = new Set(pieces.flatMap(({ slots, kept }) => [`slots_${slots}`, `kept_${kept}`]))
   const { rows } = await client.query<{ name: string }>(
@@ -224,7 +230,9 @@ export async function dropUnnamedTables(client: ClientBase, schema: string, dire
       where n.nspname = $1 and c.relkind = 'r' and c.relname ~ '^(slots|kept)_[0-9]+$'`,
     [schema],
   )
-  for (const { name } of rows) if (!named.has(name)) await dropUnlessLocked(client, `"${schema}".${name}`)
+  const locked: string[] = []
+  for (const { name } of rows) if (!named.has(name) && !(await dropUnlessLocked(client, `"${schema}".${name}`))) locked.push(name)
+  return locked
 }
 
 function* chunks(batch: readonly KeptSlot[]): Iterable<readonly PartRow[]> {

@@ -232,7 +232,7 @@ class PostgresLogStore implements LogStore {
             this.#readAll(epoch, first, last),
           ),
       )
-      await dropUnnamedTables(connection.client, this.#settings.schema, this.#directory)
+      const unused = await dropUnnamedTables(connection.client, this.#settings.schema, this.#directory)
       const repairer = new SlotRepairer(this.#settings, recovered.boot, this.#directory)
       const writer = new FencedWriter({
         settings: this.#settings,
@@ -249,7 +249,7 @@ class PostgresLogStore implements LogStore {
       this.#opened = {
         writer,
         repairer,
-        reclaimer: new PieceReclaimer(this.#settings, recovered.boot, this.#directory),
+        reclaimer: new PieceReclaimer(this.#settings, recovered.boot, this.#directory, unused),
         keptWriter: new KeptWriter(this.#settings, recovered.boot, this.#directory),
         checker: new StoreOperationChecker(recovered.epochs),
       }

@@ -111,6 +111,41 @@ it('a log of 32 MiB of which nine tenths are hidden shrinks by at least three qu
   await again.close()
 }, 120_000)
 
+it('tables that a dump has kept from being dropped are dropped after the next reclaim', async () => {
+  await using database = await testDatabase()
+  const { connectionString } = database
+  const dump = new pg.Client({ connectionString })
+  await dump.connect()
+  await using _ = { [Symbol.asyncDispose]: () => dump.end() }
+  // This table was left over before the store was opened.
+  await dump.query('create schema synod_log; create table synod_log.slots_99 ()')
+  await dump.query('begin; lock table synod_log.slots_99 in access share mode')
+  const store = postgresLogStore({ connectionString, pieceBytes: MiB / 2 })
+  await store.open('n1')
+  await fill(store, 192)
+  const reclaimNext = (): Promise<void> => {
+    const piece = store.pieces(epoch, 192).find(({ keptBytes }) => keptBytes === undefined)!
+    return store.reclaim(
+      epoch,
+      piece,
+      keep(piece, () => false),
+    )
+  }
+  await dump.query('lock table synod_log.slots_1 in access share mode')
+  let isOver = false
+  const reclaimed = reclaimNext().finally(() => (isOver = true))
+  // The test ends the wait for the lock, which would otherwise take two seconds.
+  const cancel = `select pg_cancel_backend(pid) from pg_stat_activity where datname = current_database() and wait_event = 'relation'`
+  await expect.poll(() => run(connectionString, cancel).then(() => isOver)).toBe(true)
+  await reclaimed
+  await dump.query('commit')
+  const left = `select from pg_tables where tablename in ('slots_1', 'slots_99')`
+  expect(await run(connectionString, left)).toHaveLength(2)
+  await reclaimNext()
+  expect(await run(connectionString, left)).toHaveLength(0)
+  await store.close()
+})
+
 describe('an interrupted reclaim', () => {
   it('leaves the piece either unchanged or reclaimed; the next one completes it and leaves no unused table', async () => {
     await using database = await testDatabase()
