@@ -45,6 +45,8 @@ export class PieceReclaimer {
   readonly #directory: PieceDirectory
   /** The tables that belong to no piece, but could not be dropped yet. The newest one comes first. */
   readonly #unused: string[]
+  /** The attempt whose commit was not answered. Until its outcome is known, the directory may be out of date. */
+  #unanswered: { readonly piece: KnownPiece; readonly below: KnownPiece | undefined } | undefined
   #running: Promise<void> = Promise.resolve()
   #closed = false
   readonly #counters = { pieces_reclaimed: 0, parts_kept: 0, bytes_kept: 0 }
@@ -96,7 +98,13 @@ export class PieceReclaimer {
     below: KnownPiece | undefined,
     keep: AsyncIterable<readonly KeptSlot[]>,
   ): Promise<void> {
-    if (await this.#adoptChange(client, piece, below)) return
+    const earlier = this.#unanswered ?? { piece, below }
+    const isAdopted = await this.#adoptChange(client, earlier.piece, earlier.below)
+    this.#unanswered = undefined
+    if (isAdopted) {
+      if (earlier.piece.epoch === piece.epoch && earlier.piece.from === piece.from) return
+      throw new StoreError('unavailable', 'an earlier reclaim has changed the pieces of the log: try again')
+    }
     const isWhole = piece.slots !== undefined
     const joined =
       below !== undefined && below.slots === undefined && isWhole && below.keptBytes < this.#settings.pieceBytes ? below : undefined
@@ -113,7 +121,9 @@ export class PieceReclaimer {
     const former = joined === undefined ? [piece] : [joined, piece]
     await beginOwned(client, schema, this.#boot, 'key share')
     await replacePieces(client, schema, former, [now])
+    this.#unanswered = { piece, below }
     await client.query('commit')
+    this.#unanswered = undefined
     this.#directory.replace(former, [now])
     this.#counters.pieces_reclaimed++
     await this.#dropUnused(client, piece)
@@ -183,16 +193,17 @@ export class PieceReclaimer {
    * from Postgres. If so, updates the directory and returns true.
    */
   async #adoptChange(client: ClientBase, piece: KnownPiece, below: KnownPiece | undefined): Promise<boolean> {
-    const { rows } = await client.query<PieceColumns>(
-      `select ${pieceColumns} from "${this.#settings.schema}".pieces where epoch = $1::bigint and from_index between $2::bigint and $3::bigint order by from_index`,
-      [piece.epoch, below?.from ?? piece.from, piece.from],
-    )
+    const text = `select ${pieceColumns} from "${this.#settings.schema}".pieces where epoch = $1::bigint and from_index between $2::bigint and $3::bigint order by from_index`
+    const values = [piece.epoch, below?.from ?? piece.from, piece.from]
+    await client.query(`${text} for share`, values) // waits for a commit that is still running
+    const { rows } = await client.query<PieceColumns>(text, values)
     const found = rows.map(pieceRow)
-    const known = below === undefined ? [piece] : [below, piece]
-    const isAsKnown =
-      found.length === known.length && found.every(({ slots, kept }, at) => slots === known[at]?.slots && kept === known[at]?.kept)
-    if (isAsKnown) return false
-    this.#directory.replace(known, found)
+    // A repair may have moved the slots to another table in the meantime, so only the tables of kept parts are compared.
+    const isUnchanged = found.some(
+      ({ from, slots, kept }) => from === piece.from && kept === piece.kept && (slots === undefined) === (piece.slots === undefined),
+    )
+    if (isUnchanged) return false
+    this.#directory.replace(below === undefined ? [piece] : [below, piece], found)
     await this.#dropUnused(client, piece)
     return true
   }

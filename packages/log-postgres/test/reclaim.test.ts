@@ -4,6 +4,7 @@ import { postgresLogStore } from '@synod/log-postgres'
 import { testDatabase } from '@synod/local-servers'
 import pg from 'pg'
 import { describe, expect, it } from 'vitest'
+import { postgresProxy } from './postgres-proxy.ts'
 import { run } from './store-fixture.ts'
 
 const epoch = 1
@@ -223,6 +224,32 @@ describe('an interrupted reclaim', () => {
     await dump.query('commit')
     await openAndClose()
     expect(await run(connectionString, `select from pg_tables where tablename = 'slots_7'`)).toEqual([])
+  })
+
+  it.each([
+    ['previous', 0],
+    ['next', 2],
+  ])('loses nothing if the answer to its commit was lost, and the %s piece is reclaimed first', async (_, other) => {
+    await using database = await testDatabase()
+    const proxy = await postgresProxy(database.port)
+    using _proxy = { [Symbol.dispose]: () => proxy.close() }
+    const options = { connectionString: database.connectionString.replace(`:${database.port}/`, `:${proxy.port}/`), pieceBytes: 100_000 }
+    const store = postgresLogStore(options)
+    await store.open('n1')
+    for (let index = 1; index <= 32; index++) await store.write([slot(index), { op: 'decidedThrough', epoch, index }])
+    const isKept = (event: number): boolean => event % slotEvents === 0
+    const [first, second] = store.pieces(epoch, 31)
+    await store.reclaim(epoch, first!, keep(first!, isKept))
+    const piece = store.pieces(epoch, 31)[other]!
+    proxy.arm({ fault: 'lostAnswer', text: 'commit\0' })
+    await expect(store.reclaim(epoch, second!, keep(second!, isKept))).rejects.toMatchObject({ code: 'unavailable' })
+    await store.reclaim(epoch, piece, keep(piece, isKept)).catch((error: unknown) => expect(error).toMatchObject({ code: 'unavailable' }))
+    await store.close()
+    const again = postgresLogStore(options)
+    await again.open('n1')
+    const firstEvents = Array.from({ length: 32 }, (_none, at) => ({ epoch, index: at + 1, offset: 0, length: eventBytes }))
+    expect(await again.slices(firstEvents)).not.toContain(undefined)
+    await again.close()
   })
 
   it('is complete if its change was committed but the answer was lost', async () => {
