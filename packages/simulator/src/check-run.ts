@@ -6,6 +6,7 @@ import type { RecordedEvent } from '@synod/events'
 import { decodeEntry, StoreError, type Entry } from '@synod/log'
 import { checkAges } from './checkers/ages.ts'
 import { checkHistory } from './checkers/check-history.ts'
+import { checkSeen } from './checkers/exactly-once.ts'
 import type { SeenEvent, WitnessEvent } from './checkers/history.ts'
 import { checkGroup } from './checkers/groups.ts'
 import { checkPersonalData, findForgottenKey } from './checkers/personal-data.ts'
@@ -102,15 +103,17 @@ async function checkConsumers({ group, onViolation }: Run, { events }: Serving, 
     .filter((event) => passes(event, definition.filter ?? {}))
     .map((event) => ({ position: event.position, key: keyOf(definition, event), isHidden: event.hiddenAfter !== undefined }))
   const before = await events.groups.get(group.group)
-  const parked: { position: number; reason: string }[] = []
+  const parked: (SeenEvent & { reason: string })[] = []
   for (let after = 0; ; after = parked.at(-1)?.position ?? after) {
     const page = await events.groups.parked(group.group, { after, limit: pageEvents })
     if (page.length === 0) break
-    parked.push(...page.map(({ event, reason }) => ({ position: event.position, reason })))
+    parked.push(...page.map(({ event, reason }) => ({ ...seen(event), reason })))
   }
   const after = await events.groups.get(group.group)
   const end = { wanted, settled: before.settled, parked, parkedCounts: [before.parked, after.parked] } as const
   for (const violation of checkGroup(group.group, history, end)) onViolation(violation)
+  const shown = [...history.deliveries.map(({ event }) => event), ...parked]
+  for (const violation of checkSeen(`group ${group.group}`, shown, { events: all })) onViolation(violation)
 }
 
 async function readAll({ events }: Serving): Promise<RecordedEvent[]> {

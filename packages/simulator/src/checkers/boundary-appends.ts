@@ -17,7 +17,7 @@ export interface BoundaryAppend extends Pick<AppendRequest, 'checks' | 'conditio
   readonly returned: number
   readonly session?: string
   readonly identity: string
-  readonly writes: readonly Pick<AppendOperation, 'stream' | 'expected' | 'count'>[]
+  readonly writes: readonly Pick<AppendOperation, 'stream' | 'expected' | 'count' | 'contents'>[]
   readonly outcome:
     | { readonly kind: 'appended'; readonly position: number; readonly revisions: readonly number[] }
     | { readonly kind: 'refused' }
@@ -86,7 +86,7 @@ function reasonToRefuse({ checks = [], condition, visible = [] }: BoundaryAppend
  */
 export function singleAppends({ client, call, returned, session, identity, writes, outcome }: BoundaryAppend): AppendOperation[] {
   let position = outcome.kind === 'appended' ? outcome.position - writes.reduce((sum, { count }) => sum + count, 0) : 0
-  return writes.map(({ stream, expected, count }, write) => {
+  return writes.map(({ stream, expected, count, contents }, write) => {
     position += count
     return {
       kind: 'append',
@@ -98,6 +98,7 @@ export function singleAppends({ client, call, returned, session, identity, write
       stream,
       expected: writes.findIndex((other) => other.stream === stream) === write ? expected : 'any',
       count,
+      contents,
       outcome: outcome.kind === 'appended' ? { kind: 'appended', position, revision: outcome.revisions[write] ?? -1 } : { kind: 'unknown' },
     }
   })

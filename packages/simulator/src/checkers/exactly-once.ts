@@ -20,6 +20,11 @@ export function checkExactlyOnce(history: readonly HistoryOperation[], witness: 
         kind: 'torn',
         message: `append ${identity}: ${operation.count} events to ${operation.stream}; in the log ${append.count} to ${append.stream}`,
       })
+    else if (
+      append !== undefined &&
+      operation.contents?.some((sent, at) => sent !== witness.events[append.position - append.count + at]?.content)
+    )
+      violations.push({ kind: 'altered', message: `append ${identity} at position ${append.position} is not what its client sent` })
     if (outcome.kind === 'rejected' && append !== undefined && operation.mayFollowRefusal !== true)
       violations.push({ kind: 'verdict', message: `append ${identity} was refused, but is at position ${append.position}` })
     if (outcome.kind !== 'appended') continue
@@ -44,7 +49,7 @@ export function checkExactlyOnce(history: readonly HistoryOperation[], witness: 
  * Checks that a reader saw exactly the events that the log has at their positions. `reader` names the reader in the
  * violation message.
  */
-export function checkSeen(reader: string, seen: readonly SeenEvent[], witness: Witness): Violation[] {
+export function checkSeen(reader: string, seen: readonly SeenEvent[], witness: Pick<Witness, 'events'>): Violation[] {
   for (const event of seen) {
     const stands = witness.events[event.position - 1]
     const same =
@@ -62,6 +67,8 @@ export function checkSeen(reader: string, seen: readonly SeenEvent[], witness: W
         },
       ]
     }
+    if (stands.content !== event.content || stands.origin !== event.origin)
+      return [{ kind: 'altered', message: `${reader} saw the event at position ${event.position} with other bytes than the log has` }]
   }
   return []
 }

@@ -20,6 +20,10 @@ export interface SeenEvent {
   /** The type and tags. Absent if the history has no filters. */
   readonly type?: string
   readonly tags?: readonly string[]
+  /** A checksum of the type, tags, data and metadata. Absent if the history does not compare them. */
+  readonly content?: number
+  /** The id, the time and the principal, as text. Absent if the history does not compare them. */
+  readonly origin?: string
 }
 
 /**
@@ -53,6 +57,8 @@ export interface AppendOperation extends Operation {
   readonly expected: Expected
   /** The number of events. */
   readonly count: number
+  /** The `content` of each event, as the client sent it. */
+  readonly contents?: readonly number[] | undefined
   readonly outcome:
     | { readonly kind: 'appended'; readonly revision: number; readonly position: number }
     /**

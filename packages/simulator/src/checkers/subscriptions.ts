@@ -3,6 +3,7 @@
  * event may arrive twice on one connection. An event may be missing only if it is hidden by the end of the run. The
  * subscription's progress reports (caught up, checkpoint) must be true.
  */
+import { checkSeen } from './exactly-once.ts'
 import type { SeenEvent } from './history.ts'
 import type { EventFilter } from '@synod/event-record'
 import { passes } from './matching.ts'
@@ -49,16 +50,12 @@ export function checkSubscription(subscription: SubscriptionHistory, witness: Wi
       while ((wanted[next]?.position ?? Infinity) < event.position && wanted[next]?.hiddenAfter !== undefined) next++
       const expected = wanted[next]
       if (expected === undefined) return accuse(`event at position ${event.position}, after the end of the log`)
-      const same =
-        expected.position === event.position &&
-        expected.stream === event.stream &&
-        expected.identity === event.identity &&
-        expected.ordinal === event.ordinal &&
-        expected.revision === event.revision
-      if (!same)
+      if (expected.position !== event.position)
         return accuse(
           `position ${event.position} (${event.identity} in ${event.stream}) was delivered, but position ${expected.position} (${expected.identity} in ${expected.stream}) was next`,
         )
+      const [wrong] = checkSeen('it', [event], witness)
+      if (wrong !== undefined) return accuse(wrong.message)
       next++
       continue
     }

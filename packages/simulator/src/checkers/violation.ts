@@ -16,6 +16,8 @@ export interface Violation {
     | 'torn'
     /** An event is not at the position or revision that a client was told. */
     | 'misplaced'
+    /** The log or a reader has an event with other bytes than it was given. */
+    | 'altered'
     /** The log contains an append that no client requested. */
     | 'invented'
     /** An answer differs from the answer that the sequential model gives. */

@@ -12,7 +12,7 @@ import { drawCondition, drawExpected, drawFilter, drawLabels, drawWrites } from 
 import type { ClientOptions } from './client.ts'
 import { codeOf, isTemporary, request, type Reply } from './request.ts'
 import { retainedStreams } from './retention-client.ts'
-import { idOf, seen, simEvent, toWrite, type SimWrite } from './sim-event.ts'
+import { contentOf, idOf, seen, simEvent, toWrite, type SimWrite } from './sim-event.ts'
 import { mayTryAgain } from './workload-plan.ts'
 
 export interface BoundaryHistory {
@@ -109,7 +109,7 @@ export class BoundaryClient {
       returned: outcome.kind === 'unknown' ? Infinity : world.stamp(),
       ...(reply.kind === 'none' ? {} : { session: reply.session }),
       identity,
-      writes,
+      writes: writes.map((write, at) => ({ ...write, contents: drawnWrites[at]?.events.map(contentOf) })),
       ...demands,
       outcome,
       mayFollowRefusal: tries > 1 && !(known.hasKey && plan.forgets !== 'keys'),

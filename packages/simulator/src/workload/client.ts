@@ -12,7 +12,7 @@ import type { Trace } from '../world/trace.ts'
 import type { World } from '../world/world.ts'
 import { drawRead, type ReadDrawn } from './reads.ts'
 import { codeOf, isTemporary, request, temporaryCodes, type Reply } from './request.ts'
-import { idOf, simEvent, toWrite, type SimWrite } from './sim-event.ts'
+import { contentOf, idOf, simEvent, toWrite, type SimWrite } from './sim-event.ts'
 import { mayTryAgain, type WorkloadPlan } from './workload-plan.ts'
 
 export interface ClientOptions {
@@ -196,6 +196,7 @@ export class Client {
       stream,
       expected,
       count: events.length,
+      contents: events.map(contentOf),
       outcome,
       ...session,
       ...(mayFollowRefusal ? { mayFollowRefusal } : {}),

@@ -10,7 +10,7 @@ import type { Dice } from '../world/dice.ts'
 import { drawLabels } from './boundaries.ts'
 import type { ClientOptions } from './client.ts'
 import { codeOf, isTemporary, request, type Reply } from './request.ts'
-import { seen, simEvent, toWrite } from './sim-event.ts'
+import { contentOf, seen, simEvent, toWrite } from './sim-event.ts'
 
 export interface RetentionHistory {
   readonly changes: RetentionOperation[]
@@ -114,7 +114,7 @@ export class RetentionClient {
     const reply = await this.#call((store, signal) => store.append(asked, { signal }))
     const told = this.#told(reply, `append ${identity}`)
     trace.add(world.now, name, told === undefined ? 'unknown' : 'appended', `${identity} ${told?.position ?? ''}`)
-    const of = { kind: 'append', client: name, call, identity, stream, expected, count: 1 } as const
+    const of = { kind: 'append', client: name, call, identity, stream, expected, count: 1, contents: events.map(contentOf) } as const
     if (told === undefined || reply.kind === 'none') {
       history.operations.push({ ...of, returned: Infinity, outcome: { kind: 'unknown' } })
       return

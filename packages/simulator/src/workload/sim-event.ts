@@ -2,8 +2,9 @@
  * The events of the workload. Their data is JSON text that identifies the append: `"identity ordinal padding"`. An
  * event with a subject carries this text in its metadata instead, because its data may be forgotten.
  */
+import { crc32 } from 'node:zlib'
 import { bytesEqual, type Bytes } from '@synod/codec'
-import { decodeRecord, encodeRecord, parseUuid, type EventToRecord } from '@synod/event-record'
+import { decodeRecord, encodeRecord, parseUuid, type EventToRecord, type RecordBody } from '@synod/event-record'
 import type { RecordedEvent, StreamWrite } from '@synod/events'
 import type { SeenEvent } from '../checkers/history.ts'
 
@@ -63,11 +64,20 @@ export function toWrite({ events, ...write }: SimWrite): StreamWrite {
 }
 
 export function seen({ record, position, stream, revision }: RecordedEvent): SeenEvent {
-  const { data, metadata: text = data, type, tags } = decodeRecord(record)
+  const event = decodeRecord(record)
+  const { data, metadata: text = data, type, tags, id, recordedAt, principal } = event
   const [identity = '', ordinal = '0'] = Buffer.from(text.buffer, text.byteOffset + 1, Math.min(text.length - 1, 64))
     .toString('latin1')
     .split(' ')
-  return { identity, ordinal: Number(ordinal), position, stream, revision, type, tags }
+  const origin = `${id} ${recordedAt} ${principal}`
+  return { identity, ordinal: Number(ordinal), position, stream, revision, type, tags, content: contentOf(event), origin }
+}
+
+/** Returns a checksum of an event. It leaves out personal data, which `personalDataOf` checks. */
+export function contentOf({ type, subject, tags = [], data, contentType, metadata, metadataContentType }: SimEvent | RecordBody): number {
+  const labels = crc32(`${type} ${subject ?? tags.join()} ${contentType} ${metadataContentType} ${metadata?.length}`)
+  const described = metadata === undefined ? labels : crc32(metadata, labels)
+  return subject === undefined ? crc32(data, described) : described
 }
 
 /** Returns the id of event `at` in the append that has the number `count` at its client. */

@@ -6,7 +6,7 @@
 import type { AppendOperation } from '../checkers/history.ts'
 import type { ClientOptions } from './client.ts'
 import { codeOf, isTemporary, request, type Reply } from './request.ts'
-import { personalDataOf, personalEvent, seen, toWrite } from './sim-event.ts'
+import { contentOf, personalDataOf, personalEvent, seen, toWrite } from './sim-event.ts'
 
 const people = ['ada', 'bob', 'eve']
 const stream = 'people'
@@ -51,7 +51,8 @@ export class SubjectClient {
   async #append(subject: string): Promise<void> {
     const { world, history, tally, trace, name } = this.#options
     const identity = `${name}.${++this.#count}`
-    const asked = { writes: [toWrite({ stream, expected: 'any', events: [personalEvent(identity, subject)] })], principal: name }
+    const events = [personalEvent(identity, subject)]
+    const asked = { writes: [toWrite({ stream, expected: 'any', events })], principal: name }
     const call = world.stamp()
     trace.add(world.now, name, 'append', `${identity} ${subject}`)
     const reply = await this.#call((store, signal) => store.append(asked, { signal }))
@@ -65,7 +66,8 @@ export class SubjectClient {
       this.#position = reply.value.position
     }
     const returned = isAnswered ? { returned: world.stamp(), session: reply.session } : { returned: Infinity }
-    history.push({ kind: 'append', client: name, call, identity, stream, expected: 'any', count: 1, outcome, ...returned })
+    const contents = events.map(contentOf)
+    history.push({ kind: 'append', client: name, call, identity, stream, expected: 'any', count: 1, contents, outcome, ...returned })
   }
 
   async #forget(subject: string): Promise<void> {

@@ -77,6 +77,32 @@ describe('each kind of violation is found', () => {
     expect(kindsAfter(({ operations }) => ({ operations: [...operations, read] }))).toContain('misplaced')
   })
 
+  test('altered: the log has other bytes than the client sent', () => {
+    const events = clean.events.map((event) => ({ ...event, content: event.ordinal }))
+    const sending = (contents: number[]): Set<string> =>
+      kindsAfter(({ operations }) => ({
+        operations: operations.filter(({ kind }) => kind === 'append').map((one) => (one === some ? { ...some, contents } : one)),
+        events,
+      }))
+    expect(sending([0, 1])).toEqual(new Set())
+    expect(sending([0, 7])).toEqual(new Set(['altered']))
+  })
+
+  test.each([{ content: 7 }, { origin: 'another id' }])('altered: a reader saw %j', (change) => {
+    const event = { ...clean.events[0]!, position: 1, ...change }
+    const read = {
+      kind: 'readAll',
+      client: 'r',
+      call: 1e9,
+      returned: 2e9,
+      consistency: 'local',
+      head: { atLeast: 1 },
+      events: [event],
+    } as const
+    expect(kindsAfter(({ operations }) => ({ operations: [...operations, read] }))).toEqual(new Set(['altered']))
+    expect(checkSubscription({ subscriber: 'u', from: 0, messages: [{ kind: 'event', event }] }, new Witness(clean.events))).toHaveLength(1)
+  })
+
   test('invented: no client requested it', () => {
     expect(kindsAfter(({ operations }) => ({ operations: operations.filter((operation) => operation !== some) }))).toContain('invented')
   })
