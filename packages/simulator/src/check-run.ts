@@ -62,22 +62,24 @@ async function check(run: Run): Promise<void> {
   const { agreement, plan } = run
   for (const violation of checkAges(model.events, { appliedAtMs: (slot) => agreement.appliedAtMs(slot), driftMax: plan.driftMax }))
     onViolation(violation)
-  const events = model.events.map((event) => ({ ...seen(event), ...hiddenAs(event, run) }))
+  const events = model.events.map((event) => ({ ...seen(event), ...hiddenAs(event, run, model) }))
   await checkConsumers(run, serving, events)
   const changesOf = (stream: string): readonly StreamChange[] => model.changesOf(stream)
   const operations = [...history, ...retention.operations]
   for (const violation of checkRetention(retention.changes, operations, changesOf)) onViolation(violation)
   const subscriptions = subscribers.flatMap(({ connections }) => connections)
   const { appends: boundary, queries } = boundaries
-  for (const violation of checkHistory({ operations, boundary, queries, subscriptions }, events)) onViolation(violation)
+  const refusals = [...boundaries.refusals, ...retention.refusals]
+  for (const violation of checkHistory({ operations, boundary, queries, refusals, subscriptions }, events)) onViolation(violation)
   await checkKeys(run, model)
   // This must be the last check. It opens the disks itself, and after that, the nodes can no longer use them.
   checkDisks(run, log)
 }
 
-function hiddenAs({ hiddenAfter, hiddenIn = 0, isReborn }: ModelEvent, { agreement }: Run): Partial<WitnessEvent> {
+function hiddenAs({ stream, hiddenAfter, hiddenIn = 0, isReborn }: ModelEvent, { agreement }: Run, model: LogModel): Partial<WitnessEvent> {
   if (hiddenAfter === undefined) return isReborn ? { isReborn } : {}
-  return { hiddenAfter, hiddenSince: agreement.appliedAt(hiddenIn) ?? -Infinity, isReborn }
+  const isTombstoned = model.changesOf(stream).at(-1)?.state === 'tombstoned'
+  return { hiddenAfter, hiddenSince: agreement.appliedAt(hiddenIn) ?? -Infinity, isReborn, isTombstoned }
 }
 
 /** Reads all visible events from each node, at a moment when all nodes have applied the same slots. */

@@ -195,9 +195,9 @@ function begin(options: SeedOptions): Run {
   const injector = new FaultInjector({ world, dice: dice.named('faults'), plan, nodes, network, tally, trace })
   const reconfigurer = new Reconfigurer({ ...around, dice: dice.named('changing'), nodes })
   const history: HistoryOperation[] = []
-  const boundaries: BoundaryHistory = { appends: [], queries: [] }
+  const boundaries: BoundaryHistory = { appends: [], queries: [], refusals: [] }
   const asked = { nodes }
-  const retention: RetentionHistory = { changes: [], operations: [] }
+  const retention: RetentionHistory = { changes: [], operations: [], refusals: [] }
   const histories = { history, boundaries, retention }
   const who = population(around, dice, histories, () => asked.nodes)
   const quorums = quorumsOf(configuration, around)

@@ -6,6 +6,7 @@ import { checkExactlyOnce, checkSeen } from './exactly-once.ts'
 import type { HistoryOperation, WitnessEvents } from './history.ts'
 import { checkLinearizability } from './linearizability.ts'
 import { checkQueries, type QueryOperation } from './queries.ts'
+import { checkRefusals, type Refusal } from './refusals.ts'
 import { checkSessions } from './sessions.ts'
 import { checkSubscription, type SubscriptionHistory } from './subscriptions.ts'
 import { checkVerdicts } from './verdicts.ts'
@@ -17,11 +18,13 @@ export interface ClientHistory {
   /** The multi-stream appends. Each of them writes to its streams atomically. */
   readonly boundary?: readonly BoundaryAppend[]
   readonly queries?: readonly QueryOperation[]
+  /** The refusals of requests other than the appends in `operations`. */
+  readonly refusals?: readonly Refusal[]
   readonly subscriptions: readonly SubscriptionHistory[]
 }
 
 export function checkHistory(history: ClientHistory, events: WitnessEvents): Violation[] {
-  const { boundary = [], queries = [], subscriptions } = history
+  const { boundary = [], queries = [], refusals = [], subscriptions } = history
   const witness = new Witness(events)
   const revealed = revealAmongHidden(history.operations, witness)
   const operations = [...revealed.operations, ...boundary.flatMap(singleAppends)]
@@ -37,6 +40,7 @@ export function checkHistory(history: ClientHistory, events: WitnessEvents): Vio
     ...checkQueries(queries, acknowledged, witness),
     ...checkExactlyOnce(operations, witness),
     ...checkVerdicts(operations, witness),
+    ...checkRefusals(refusals, operations, witness),
     ...checkLinearizability(operations, witness),
     ...checkSessions(operations, witness),
     ...operations.flatMap((operation) =>

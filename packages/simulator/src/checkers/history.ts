@@ -122,6 +122,8 @@ export interface WitnessEvent extends Omit<SeenEvent, 'position'> {
    * revision `noStream` is valid.
    */
   readonly isReborn?: boolean
+  /** True if the event's stream is tombstoned at the end of the run. */
+  readonly isTombstoned?: boolean
 }
 
 /** All events, including hidden ones. The position of an event is its index plus one. */

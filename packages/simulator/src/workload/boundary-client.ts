@@ -6,6 +6,7 @@
 import type { Appended, EventPlace, QueryOptions } from '@synod/events'
 import type { BoundaryAppend } from '../checkers/boundary-appends.ts'
 import type { QueryOperation } from '../checkers/queries.ts'
+import type { Refusal } from '../checkers/refusals.ts'
 import type { Dice } from '../world/dice.ts'
 import type { SimNode } from '../world/sim-node.ts'
 import { drawCondition, drawExpected, drawFilter, drawLabels, drawWrites } from './boundaries.ts'
@@ -18,6 +19,7 @@ import { mayTryAgain } from './workload-plan.ts'
 export interface BoundaryHistory {
   readonly appends: BoundaryAppend[]
   readonly queries: QueryOperation[]
+  readonly refusals: Refusal[]
 }
 
 export interface BoundaryClientOptions extends Omit<ClientOptions, 'history'> {
@@ -103,10 +105,20 @@ export class BoundaryClient {
     }
     tally.add(`boundary appends ${outcome.kind}`)
     trace.add(world.now, name, outcome.kind, identity)
+    const returned = outcome.kind === 'unknown' ? Infinity : world.stamp()
+    if (outcome.kind === 'refused' && reply.kind === 'error')
+      history.refusals.push({
+        what: `append ${identity}`,
+        call,
+        returned,
+        code: codeOf(reply.error),
+        streams: [...writes, ...checks],
+        ...demands,
+      })
     history.appends.push({
       client: name,
       call,
-      returned: outcome.kind === 'unknown' ? Infinity : world.stamp(),
+      returned,
       ...(reply.kind === 'none' ? {} : { session: reply.session }),
       identity,
       writes: writes.map((write, at) => ({ ...write, contents: drawnWrites[at]?.events.map(contentOf) })),

@@ -5,6 +5,7 @@
  */
 import { EventStoreError, type Expected, type StreamMetadata, type StreamMetadataState } from '@synod/events'
 import type { HistoryOperation, PageAsked } from '../checkers/history.ts'
+import type { Refusal } from '../checkers/refusals.ts'
 import type { RetentionOperation } from '../checkers/retention.ts'
 import type { Dice } from '../world/dice.ts'
 import { drawLabels } from './boundaries.ts'
@@ -16,6 +17,7 @@ export interface RetentionHistory {
   readonly changes: RetentionOperation[]
   /** The appends and reads of this client. */
   readonly operations: HistoryOperation[]
+  readonly refusals: Refusal[]
 }
 
 export interface RetentionClientOptions extends Omit<ClientOptions, 'history' | 'number'> {
@@ -64,7 +66,7 @@ export class RetentionClient {
   async #setMetadata(stream: string): Promise<void> {
     const metadata = drawMetadata(this.#options.dice)
     const of = { op: 'setMetadata', stream } as const
-    await this.#change(of, metadata, (store, signal) => store.retention.setMetadata(stream, metadata, { signal }))
+    await this.#change(of, 'any', metadata, (store, signal) => store.retention.setMetadata(stream, metadata, { signal }))
   }
 
   async #delete(stream: string, isHard: boolean): Promise<void> {
@@ -72,11 +74,12 @@ export class RetentionClient {
     const known = this.#revisions.get(stream)
     const expected: Expected = known === undefined || dice.chance(0.6) ? 'any' : known
     const of = { op: isHard ? 'tombstone' : 'delete', stream } as const
-    await this.#change(of, {}, (store, signal) => store.retention.delete(stream, { isHard, expected, signal }))
+    await this.#change(of, expected, {}, (store, signal) => store.retention.delete(stream, { isHard, expected, signal }))
   }
 
   async #change(
     of: Pick<RetentionOperation, 'op' | 'stream'>,
+    expected: Expected,
     metadata: object,
     work: Parameters<typeof request<StreamMetadataState>>[1],
   ): Promise<void> {
@@ -84,7 +87,7 @@ export class RetentionClient {
     const call = world.stamp()
     const reply = await this.#call(work)
     tally.add('changes of retention')
-    const told = this.#told(reply, `${of.op} of ${of.stream}`)
+    const told = this.#told(reply, { what: `${of.op} of ${of.stream}`, call, streams: [{ stream: of.stream, expected }] })
     trace.add(world.now, name, 'retain', `${of.op} ${of.stream} ${JSON.stringify(metadata)} ${told?.version ?? ''}`)
     if (told === undefined) return
     tally.add('changes of retention answered')
@@ -96,13 +99,13 @@ export class RetentionClient {
     const consistency = dice.chance(plan.localShare) ? 'local' : 'linearizable'
     const call = world.stamp()
     const reply = await this.#call((store, signal) => store.retention.metadata(stream, { consistency, signal }))
-    const told = this.#told(reply, `the metadata of ${stream}`)
+    const told = this.#told(reply, { what: `the metadata of ${stream}`, call, streams: [] })
     if (told === undefined) return
     const { metadata, version, state } = told
     history.changes.push({ op: 'metadata', stream, client: name, call, returned: world.stamp(), consistency, metadata, version, state })
   }
 
-  /** Appends one event without retries. The model checks whether a refusal is correct. */
+  /** Appends one event without retries. */
   async #append(stream: string): Promise<void> {
     const { world, dice, history, tally, trace, name } = this.#options
     const identity = `${name}.${++this.#count}`
@@ -112,8 +115,10 @@ export class RetentionClient {
     const call = world.stamp()
     trace.add(world.now, name, 'append', `${identity} ${stream} ${expected}`)
     const reply = await this.#call((store, signal) => store.append(asked, { signal }))
-    const told = this.#told(reply, `append ${identity}`)
+    const told = this.#told(reply, { what: `append ${identity}`, call, streams: [{ stream, expected }] })
     trace.add(world.now, name, told === undefined ? 'unknown' : 'appended', `${identity} ${told?.position ?? ''}`)
+    // A refused append is left out of the operations, so it counts as invented if it is in the log.
+    if (reply.kind === 'error' && !isTemporary(reply.error)) return
     const of = { kind: 'append', client: name, call, identity, stream, expected, count: 1, contents: events.map(contentOf) } as const
     if (told === undefined || reply.kind === 'none') {
       history.operations.push({ ...of, returned: Infinity, outcome: { kind: 'unknown' } })
@@ -136,7 +141,9 @@ export class RetentionClient {
     const call = world.stamp()
     const reply = await this.#call((store, signal) => store.readStream(stream, { ...page, signal }))
     const isMissing = reply.kind === 'error' && reply.error instanceof EventStoreError && reply.error.code === 'stream_not_found'
-    const found = isMissing ? [] : this.#told(reply, `a read of ${stream}`)
+    const found = isMissing
+      ? []
+      : this.#told(reply, { what: `a read of ${stream}`, call, streams: [{ stream, expected: 'any' }], from: page.from })
     if (found === undefined || reply.kind === 'none') return
     tally.add('looks at what is kept')
     const events = found.map(seen)
@@ -157,13 +164,13 @@ export class RetentionClient {
    * Returns the value of a reply, or undefined if there was no answer or the request was refused. Reports a violation
    * if the reply is an error that no node should return.
    */
-  #told<T>(reply: Reply<T>, what: string): T | undefined {
+  #told<T>(reply: Reply<T>, asked: Omit<Refusal, 'code' | 'returned'>): T | undefined {
     if (reply.kind === 'answer') return reply.value
     if (reply.kind === 'none') return undefined
-    if (!refusals.includes(codeOf(reply.error)) && !isTemporary(reply.error)) {
-      const { name, onViolation } = this.#options
-      onViolation({ kind: 'retention', message: `${name}: ${what} failed: ${String(reply.error)}` })
-    }
+    const { name, world, history, onViolation } = this.#options
+    const code = codeOf(reply.error)
+    if (refusals.includes(code)) history.refusals.push({ ...asked, code, returned: world.stamp() })
+    else if (!isTemporary(reply.error)) onViolation({ kind: 'retention', message: `${name}: ${asked.what} failed: ${String(reply.error)}` })
     return undefined
   }
 

@@ -9,6 +9,7 @@ import {
   type GroupEnd,
   type HistoryOperation,
   type QueryOperation,
+  type Refusal,
   type RetentionOperation,
   type SeenEvent,
   type StreamChange,
@@ -126,6 +127,39 @@ describe('an append that is in the log', () => {
   ])('%s', (_, right, wrong) => {
     expect(check(right)).toEqual([])
     expect(check(wrong)).toEqual(['verdict'])
+  })
+})
+
+describe('a refusal', () => {
+  /** By default, the request is made while the log ends at position 8. */
+  function check(code: string, asked: Partial<Refusal>): string[] {
+    const refusal = { what: 'it', call: 82, returned: 83, code, streams: [], ...asked }
+    const log = events.map((event) => ({ ...event, tags: [`at:${event.position}`] }))
+    return checkHistory({ operations: appends, refusals: [refusal], subscriptions: [] }, log).map(({ kind }) => kind)
+  }
+  const of = (stream: string, expected: 'any' | number = 'any'): Partial<Refusal> => ({ streams: [{ stream, expected }] })
+  const without = (position: number, after: number): Partial<Refusal> => ({
+    condition: { failIfEventsMatch: { items: [{ tags: [`at:${position}`] }] }, after },
+  })
+
+  test.each<[string, Partial<Refusal>, Partial<Refusal>]>([
+    ['wrong_expected_revision', of('kept', 2), of('kept', 3)],
+    ['wrong_expected_revision', { ...of('kept', 3), returned: 92 }, { ...of('kept'), returned: 92 }],
+    ['condition_failed', without(8, 7), without(8, 8)],
+    ['condition_failed', without(6, 0), without(4, 0)],
+    ['condition_failed', { ...without(9, 0), returned: 92 }, without(9, 0)],
+    ['condition_too_broad', without(1, 0), {}],
+    ['unknown_position', without(1, 9), without(1, 8)],
+    ['unknown_position', { ...of('kept'), from: 5 }, { ...of('kept'), from: 4 }],
+    ['event_hidden', { visible: at(4) }, { visible: at(6) }],
+    ['stream_not_found', of('other'), of('kept')],
+  ])('with %s needs its reason (%#)', (code, right, wrong) => {
+    expect(check(code, right)).toEqual([])
+    expect(check(code, wrong)).toEqual(['verdict'])
+  })
+
+  test('with stream_tombstoned is wrong if only some events of the stream are hidden', () => {
+    expect(check('stream_tombstoned', of('gone'))).toEqual(['verdict'])
   })
 })
 
