@@ -180,6 +180,7 @@ export class Client {
       tries += isHedged ? 2 : 1
       const calls = [this.#call(at ?? this.#choose(), asked, callMs)]
       if (isHedged) calls.push(this.#call(at ?? dice.pick(this.#options.nodes()), asked))
+      if (isHedged) void Promise.all(calls).then((replies) => this.#compare(replies, append))
       reply = await firstAnswer(calls)
       outcome = this.#outcomeOf(reply, append)
       if (outcome.kind === 'unknown') this.#node = undefined
@@ -203,6 +204,15 @@ export class Client {
     })
     this.#onAppended(asked, outcome, tries, `${identity}${figure(outcome)} ${call} to ${returned}`)
     return outcome.kind !== 'unknown'
+  }
+
+  /** Checks both replies to an append that was sent twice at once, because the history only gets one of them. */
+  #compare(replies: readonly Reply<Appended>[], append: Append): void {
+    const [one, other = one] = replies
+      .map((reply) => this.#outcomeOf(reply, append))
+      .filter(({ kind }) => kind === 'appended' || (kind === 'rejected' && append.remembersRefusals))
+      .map((outcome) => JSON.stringify(outcome))
+    if (one !== other) this.#accuse(`append ${append.identity} was answered with both ${one} and ${other}`)
   }
 
   #onAppended(asked: Asked, outcome: AppendOperation['outcome'], tries: number, text: string): void {
