@@ -71,9 +71,16 @@ export function checkGroup(group: string, history: GroupHistory, end: GroupEnd):
     if (before !== undefined && generation < before.generation) continue
     if (before !== undefined && before.at < at) accuse(`position ${event.position} was settled, but was delivered again to ${consumer}`)
   }
-  for (const { position, reason } of end.parked)
+  // A parked event is no longer listed once it is hidden, but its followers stay parked.
+  const firstParked = new Map<string | undefined, number>()
+  for (const { position, key, isHidden = false } of end.wanted.toReversed())
+    if (parked.has(position) || (isHidden && history.begun.has(position))) firstParked.set(key, position)
+  for (const { position, reason } of end.parked) {
     if (reason !== 'follows' && !history.begun.has(position))
       accuse(`position ${position} was parked (${reason}), but no handler had received it`)
+    if (reason === 'follows' && firstParked.get(keys.get(position)) === position)
+      accuse(`position ${position} was parked as a follower, but no earlier event with its key is parked`)
+  }
   const [before, after] = end.parkedCounts
   if (parked.size > before || parked.size < after)
     accuse(`it lists ${parked.size} parked events, but counted ${before} before and ${after} after`)

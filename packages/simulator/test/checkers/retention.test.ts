@@ -238,6 +238,10 @@ describe('queries, subscriptions, groups', () => {
     const end: GroupEnd = { wanted, settled: 10, parked, parkedCounts: [3, 3] }
     expect(checkGroup('g', history, end)).toEqual([])
     expect(checkGroup('g', { ...history, begun: new Set<number>() }, end)).toHaveLength(1)
+    const withFirst = (change: object): GroupEnd['wanted'] => wanted.with(0, { ...wanted[0]!, ...change })
+    expect(checkGroup('g', history, { ...end, wanted: withFirst({ key: 'other' }) })).toHaveLength(1)
+    const followers: GroupEnd = { ...end, wanted: withFirst({ isHidden: true }), parked: parked.slice(1), parkedCounts: [2, 2] }
+    expect(checkGroup('g', history, followers)).toEqual([])
   })
 })
 
