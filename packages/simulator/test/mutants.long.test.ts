@@ -108,6 +108,15 @@ describe('the harness', () => {
     expect(isSound(result)).toBe(true)
   }, 480_000)
 
+  test.each([
+    ['endless: the seed did not end', true],
+    ['a title: Test timed out in 60000ms.', true],
+    ['lost: c1.1', false],
+  ])('says whether %j is only a time-out', (what, isLate) => {
+    const tried: Tried = { fault: 'some-fault', killer: 'some', seconds: 1, trial: { isKilled: true, count: 1, unit: 'tests', what } }
+    expect(resultText({ tried: [tried], unpatched: [], seconds: 1 }, []).includes('ONLY BY A TIME-OUT  some-fault')).toBe(isLate)
+  })
+
   test('reports a fault that survives, one that cannot be tried, and a violation in the unchanged product', () => {
     const tried = (isKilled: boolean): Tried => ({
       fault: 'some-fault',

@@ -23,10 +23,19 @@ export function resultText(result: MutantsResult, notYet: readonly FaultNotYet[]
     'Not yet, and not counted:',
     ...notYet.map(({ name, breaks, needs }) => `${name.padEnd(nameWidth)} needs ${needs}: ${breaks}`),
     '',
+    ...result.tried.filter(isOnlyLate).map((tried) => `ONLY BY A TIME-OUT  ${triedText(tried)}`),
     ...survivors.map((tried) => `SURVIVOR  ${triedText(tried)}`),
     ...alarms.map((tried) => `FALSE ALARM  ${triedText(tried)}`),
     `${names.size} faults, including the canaries, ${isSound(result) ? 'each noticed by every one of its killers, and none found a fault in the unchanged product' : `${survivors.length} killers noticed nothing, ${alarms.length} false alarms`}: ${result.seconds.toFixed(0)} s`,
   ].join('\n')
+}
+
+/**
+ * True if the killer only ran out of time. That is the right way to notice a fault of liveness. Any other fault may
+ * just have met a busy machine, or have a patch that hangs.
+ */
+function isOnlyLate({ trial }: Tried): boolean {
+  return /^endless: |(?:Test|Hook) timed out in /.test(trial?.what ?? '')
 }
 
 const nameWidth = 42
