@@ -58,6 +58,9 @@ describe('simulation', () => {
         expect(of?.twice).toBe(seeds / 100)
         expect(of?.simulatedMs).toBeGreaterThan(2 * hour)
         if (coreOf(mode).isReplayed) requireReplayed(mode, of?.counts ?? {})
+        // A seed that has lost too many disks or all keys skips the final checks. That must stay rare.
+        const excused = (of?.counts['clusters without a quorum of disks'] ?? 0) + (of?.counts['clusters without keys'] ?? 0)
+        expect(excused).toBeLessThan(seeds / 20)
         // The runs included multi-stream appends, filters and groups.
         for (const what of ['boundary appends appended', 'boundary appends refused', 'queries answered', 'group deliveries'])
           expect(of?.counts[what]).toBeGreaterThan(1_000)
