@@ -1,8 +1,8 @@
 import { once } from 'node:events'
 import { connect } from 'node:net'
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import { decodeRecord } from '@synod/event-record'
-import { EventStoreError, WrongExpectedRevisionError } from '@synod/events'
+import { EventStoreError, WrongExpectedRevisionError, type Appended } from '@synod/events'
 import { appendedAt, ask, post, ScriptedStore, serve, type Served } from './served.ts'
 
 let served: Served
@@ -13,8 +13,8 @@ beforeEach(() => {
   served.store.appends.length = 0
   served.store.onAppend = new ScriptedStore().onAppend
 })
-async function raw(request: string | Buffer): Promise<string> {
-  const socket = connect(served.port, '127.0.0.1')
+async function raw(request: string | Buffer, port = served.port): Promise<string> {
+  const socket = connect(port, '127.0.0.1')
   socket.write(request)
   const [answer] = (await once(socket, 'data')) as [Buffer]
   socket.destroy()
@@ -257,6 +257,28 @@ describe('an append', () => {
     const { status, body, headers } = await append('[{"type":"A","data":1}]')
     expect({ status, code: body.code, retry: headers.get('retry-after') }).toEqual({ status: 503, code: 'unavailable', retry: '1' })
     expect(aborted).toBe(true)
+  })
+
+  test('has more time if it waits behind several MiB, and the node is applying slots', async () => {
+    await using own = await serve({ answerMillisecondsMax: 1000 })
+    const outcome = Promise.withResolvers<Appended>()
+    const answers: Promise<string>[] = []
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+    try {
+      for (const length of [2_100_000, 1]) {
+        const body = JSON.stringify([{ type: 'A', data: 'x'.repeat(length) }])
+        await new Promise<void>((onArrived) => {
+          own.store.onAppend = () => (onArrived(), outcome.promise)
+          answers.push(raw(`POST /streams/s HTTP/1.1\r\nHost: localhost\r\nContent-Length: ${body.length}\r\n\r\n${body}`, own.port))
+        })
+      }
+      own.appliedSlot++
+      vi.advanceTimersByTime(1900)
+    } finally {
+      vi.useRealTimers()
+    }
+    outcome.resolve(appendedAt(2, 1))
+    for (const answer of await Promise.all(answers)) expect(answer).toMatch(/^HTTP\/1.1 201/)
   })
 
   test('says at once that the node is not ready', async () => {

@@ -10,8 +10,8 @@ import type { ClientMessage, RequestNumber } from '@synod/client-protocol'
 import type { Appended, EventStore } from '@synod/events'
 import { tooMuchInFlight } from '../http/bytes-in-flight.ts'
 import { busy, unavailable } from '../http/http-error.ts'
+import { appendPatience } from '../http/routes/append-patience.ts'
 import { servingStore } from '../http/routes/serving.ts'
-import { deadlineFactor } from '../http/routes/with-deadline.ts'
 import { checkJson } from './check-json.ts'
 import type { ConnectionParts } from './connection-parts.ts'
 import type { Deadline } from './deadlines.ts'
@@ -96,22 +96,11 @@ class FrameAppends {
   end(): void {
     if (this.#open.size === 0) return this.#release()
     this.#frames.add(this)
-    const { node, bytes } = this.#parts
-    const ownTimes = deadlineFactor(this.#frameBytes)
-    // The appends wait behind all others at this node. If they were refused while a slow disk or link works through
-    // those, the client would send copies, which would wait even longer. A node that is stuck gets no such extra time.
-    const allTimes = deadlineFactor(bytes.bytes)
-    const appliedBefore = allTimes > ownTimes ? node.status().appliedSlot : Infinity
-    const isWorking = (): boolean => {
-      const { state, appliedSlot } = node.status()
-      return state === 'serving' && appliedSlot > appliedBefore
-    }
-    const wait = (times: number): void => {
-      this.#deadline = this.#parts.answers.begin(() =>
-        times < ownTimes || (times < allTimes && isWorking()) ? wait(times + 1) : this.#onDeadline(),
-      )
-    }
-    wait(1)
+    this.#wait(appendPatience(this.#parts.node, this.#parts.bytes, this.#frameBytes))
+  }
+
+  #wait(waitsAgain: () => boolean): void {
+    this.#deadline = this.#parts.answers.begin(() => (waitsAgain() ? this.#wait(waitsAgain) : this.#onDeadline()))
   }
 
   abort(): void {

@@ -86,7 +86,7 @@ async function register(
     groups: await groupSizes(() => node.store(anyone)),
   }))
   openapiRoute(app)
-  appendRoutes(app, node, limits, bodies)
+  appendRoutes(app, node, limits, bodies, bytes)
   readRoutes(app, node, limits)
   streamRoutes(app, node, limits, bodies)
   subjectRoutes(app, node, limits)

@@ -4,14 +4,16 @@ import type { FastifyReply, FastifyRequest } from 'fastify'
 import { z } from 'zod'
 import type { HttpLimits } from '../../../config/node-config.ts'
 import type { NodeView } from '../../node-view.ts'
+import type { BytesInFlight } from '../bytes-in-flight.ts'
 import { invalidArgument } from '../http-error.ts'
 import type { App } from '../http-listener.ts'
 import { positionShape, revisionShape } from '../json/json-shapes.ts'
+import { appendPatience } from './append-patience.ts'
 import { expectedParameter, streamPath } from './parameters.ts'
 import { appendShape, eventsShape, parseAppend, parseEvents } from '../json/parse-append.ts'
 import type { BodyReader } from '../read-body.ts'
 import { servingStore } from './serving.ts'
-import { deadlineFactor, withDeadline } from './with-deadline.ts'
+import { withDeadline } from './with-deadline.ts'
 
 const appendedShape = z.object({ position: positionShape, revision: revisionShape, revisions: z.array(revisionShape).min(1) }).meta({
   id: 'Appended',
@@ -29,14 +31,14 @@ const common = {
 }
 
 /** `POST /append` takes a whole append. `POST /streams/{stream}` is shorthand for an append with one write. */
-export function appendRoutes(app: App, node: NodeView, limits: HttpLimits, bodies: BodyReader): void {
+export function appendRoutes(app: App, node: NodeView, limits: HttpLimits, bodies: BodyReader, inFlight: BytesInFlight): void {
   const append = async (request: FastifyRequest, reply: FastifyReply, parse: (body: Bytes) => AppendRequest): Promise<FastifyReply> => {
     const key = idempotencyKeyOf(request)
     const store = servingStore({ node, caller: request.caller })
     const appended = await bodies.withBody(request.raw, async (body) => {
       const asked = { ...parse(body), ...(key !== undefined && { idempotencyKey: key }) }
-      const milliseconds = limits.answerMillisecondsMax * deadlineFactor(body.length)
-      return withDeadline(reply.raw, milliseconds, (signal) => store.append(asked, { signal }))
+      const waitsAgain = appendPatience(node, inFlight, body.length)
+      return withDeadline(reply.raw, limits.answerMillisecondsMax, (signal) => store.append(asked, { signal }), { waitsAgain })
     })
     return reply.code(201).send(appended)
   }

@@ -4,20 +4,14 @@ import { unavailable } from '../http-error.ts'
 /** How long an operation may continue after its signal fires, so that it can fail with its own explanation. */
 export const graceMilliseconds = 150
 
-/**
- * Returns the factor by which the deadline is extended for an append of this size. A large append needs more time on a
- * slow disk. If the client gave up and retried at another node, all nodes would have to write the same bytes again.
- */
-export function deadlineFactor(bytes: number): number {
-  return 1 + Math.floor(bytes / (2 * 1024 * 1024))
-}
-
 export interface DeadlineOptions {
   /** The error message if there is no answer in time. */
   readonly message?: string
   readonly graceMilliseconds?: number
   /** If this signal fires, the deadline expires immediately. */
   readonly ending?: AbortSignal
+  /** Called when the time is up. If it returns true, the time begins again. */
+  readonly waitsAgain?: () => boolean
 }
 
 const unknownOutcome = 'no answer in time, so the outcome is unknown: try again with the same Idempotency-Key or the same event ids'
@@ -31,7 +25,7 @@ export async function withDeadline<T>(
   response: ServerResponse,
   milliseconds: number,
   run: (signal: AbortSignal) => Promise<T>,
-  { message = unknownOutcome, graceMilliseconds: grace = graceMilliseconds, ending }: DeadlineOptions = {},
+  { message = unknownOutcome, graceMilliseconds: grace = graceMilliseconds, ending, waitsAgain }: DeadlineOptions = {},
 ): Promise<T> {
   const controller = new AbortController()
   const onClose = (): void => controller.abort(unavailable('the client has gone'))
@@ -42,7 +36,8 @@ export async function withDeadline<T>(
     controller.abort(late)
     timers.push(setTimeout(() => tooLate.reject(late), grace))
   }
-  timers.push(setTimeout(onDeadline, milliseconds))
+  const wait = (): void => void timers.push(setTimeout(() => (waitsAgain?.() === true ? wait() : onDeadline()), milliseconds))
+  wait()
   ending?.addEventListener('abort', onDeadline)
   if (ending?.aborted === true) onDeadline()
   response.once('close', onClose)
