@@ -2,6 +2,12 @@ import type { NodeView } from '../../node-view.ts'
 import type { BytesInFlight } from '../bytes-in-flight.ts'
 
 /**
+ * A node that has applied no slot for this many periods counts as stuck, even if it is serving. By default, that is
+ * enough to write the largest slot at 1 MB/s, and leaves a client time to try another node.
+ */
+const idleTimesMax = 4
+
+/**
  * Decides how long an append that has just arrived may take, over HTTP and on client connections. Returns a function
  * that is called each time that `answerMillisecondsMax` has passed, and tells whether to wait that long again.
  *
@@ -12,12 +18,14 @@ import type { BytesInFlight } from '../bytes-in-flight.ts'
 export function appendPatience(node: Pick<NodeView, 'status'>, inFlight: Pick<BytesInFlight, 'bytes'>, ownBytes: number): () => boolean {
   const ownTimes = timesFor(ownBytes)
   const allTimes = timesFor(inFlight.bytes)
-  const appliedBefore = allTimes > ownTimes ? node.status().appliedSlot : Infinity
+  let applied = allTimes > ownTimes ? node.status().appliedSlot : Infinity
   let times = 0
+  let stuckAt = 0
   return () => {
-    if (++times < ownTimes) return true
+    times++
     const { state, appliedSlot } = node.status()
-    return times < allTimes && state === 'serving' && appliedSlot > appliedBefore
+    if (appliedSlot > applied) [applied, stuckAt] = [appliedSlot, times + idleTimesMax]
+    return times < ownTimes || (times < Math.min(allTimes, stuckAt) && state === 'serving')
   }
 }
 
