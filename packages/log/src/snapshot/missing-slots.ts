@@ -23,6 +23,8 @@ const answerMs = 1_000
  * pause after such a check is at least this many times as long as the check.
  */
 const pauseFactor = 4
+/** A check may also take long because the process was suspended. */
+const pauseMsMax = 120_000
 
 /**
  * Checks whether the peers have reclaimed slots that this node still needs. Calls `onMissing` if no peer can send the
@@ -47,6 +49,6 @@ export function watchMissingSlots({ scheduler, exchange, peers, chain, progress,
     )
     const isAvailable = answers.some((answer) => answer !== undefined && typeof answer !== 'string' && answer.length > 0)
     if (answers.includes('reclaimed') && !isAvailable && progress().applied === applied) onMissing()
-    return isAvailable ? Math.max(checkMs, (scheduler.now() - askedAt) * pauseFactor) : checkMs
+    return isAvailable ? Math.min(Math.max(checkMs, (scheduler.now() - askedAt) * pauseFactor), pauseMsMax) : checkMs
   })
 }
