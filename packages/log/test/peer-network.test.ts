@@ -103,6 +103,20 @@ describe('frames between nodes', () => {
     expect(new Set(harness.heard.map(({ body }) => body))).toEqual(new Set(bodies))
   })
 
+  it('are not mixed with the leftovers of another process that had the same boot number', async () => {
+    const config = configuration(undefined, 0)
+    const transport = harness.memory.transport('n1', members)
+    harness.open('n2', { config })
+    harness.memory.faults.set({}, { lossRate: 0.5 })
+    harness.open('n1', { config, transport }).send('n2', 1, text('x'.repeat(5000)))
+    await harness.scheduler.run(1000)
+    harness.memory.faults.heal()
+    await transport.close()
+    harness.open('n1', { config, nonce: 2 }).send('n2', 1, text('y'.repeat(5000)))
+    await harness.scheduler.run(1000)
+    expect(harness.heard.map(({ body }) => [...new Set(body)])).toEqual([['y']])
+  })
+
   it('are dropped if they belong to the oldest incomplete message and there are too many', async () => {
     harness.memory.faults.set({}, { lossRate: 0.3 })
     const one = harness.open('n1')

@@ -102,12 +102,15 @@ export class PeerNetwork {
   readonly #dismissed = new Set<NodeId>()
   readonly #listeners = new Map<number, Listener>()
   readonly #dropped = new Map<string, number>()
-  #messages = 0
+  /** The number of the last split message. */
+  #messages: number
   /** Called for each part of a split message, before the message is delivered. */
   onPart: (from: NodeId) => void = () => {}
 
   constructor(options: PeerNetworkOptions) {
     this.#options = options
+    // A peer may still hold parts from a process that ran on a copy of this store. Their numbers must not be used again.
+    this.#messages = (options.nonce % 2 ** 30) * 2 ** 22
     for (const { node, incarnation } of options.configuration.voters) this.#add(node, hexToBytes(incarnation))
     options.transport.onFrame((sender, frame) => this.#onFrame(sender, frame))
   }
