@@ -41,6 +41,12 @@ export interface ConnectionOwner {
 
 const pingTicks = 1000 / tickMilliseconds
 const silenceTicksMax = 3000 / tickMilliseconds
+/**
+ * An address that is not a member's own may be a load balancer, and the client's only way into the cluster. If the node
+ * behind it has not been serving for this long, the connection is closed, because the next one may lead to another
+ * node. By then, the node has answered the requests that it took while it was serving.
+ */
+const balancedTicksMax = 5000 / tickMilliseconds
 /** The time limit for the caller's token function to return a token. */
 const tokenTicksMax = 10_000 / tickMilliseconds
 /**
@@ -174,6 +180,8 @@ export class NodeConnection {
     const patience = Math.min(Math.floor(this.#socket.bufferedAmount / slowLineBytesPerTick), slowLineTicksMax)
     if (this.#silentTicks > silenceTicksMax + patience) {
       this.#end(`it was silent for ${(this.#silentTicks * tickMilliseconds) / 1000} s`)
+    } else if (this.notServingTicks > balancedTicksMax && !this.#topology?.members.some(({ url }) => url === this.url)) {
+      this.#end('it is not serving')
     } else if (this.isOpen && this.#silentTicks % pingTicks === 0) this.send({ kind: 'ping' })
   }
 

@@ -1,3 +1,6 @@
+import { once } from 'node:events'
+import { connect, createServer, type AddressInfo } from 'node:net'
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { afterEach, expect, vi } from 'vitest'
 import { it, takeEvents } from './with-client.ts'
 
@@ -27,4 +30,35 @@ it('a request that a node has refused is sent again at once when the node serves
   expect(await appended).toEqual({ position: 2n, revision: 1n, revisions: [1n] })
   expect(client.status().counters.retries).toBe(1)
   expect(await takeEvents(client.subscribe(), 2)).toHaveLength(2)
+})
+
+it('a load balancer is dialled again if it has chosen a node that does not serve', async ({ world, onTestFinished }) => {
+  const nodes = await world.nodes(2)
+  const cutOff = nodes[1]!
+  cutOff.isServing = false
+  // The client cannot reach the nodes at the addresses that they report.
+  for (const node of nodes) node.members = nodes.map(({ id }) => ({ id, url: `http://127.0.0.1:1/${id}` }))
+  let chosen = cutOff
+  const balancer = createServer((outer) => {
+    const inner = connect(Number(new URL(chosen.url).port), '127.0.0.1')
+    chosen = nodes[0]
+    outer.on('error', () => inner.destroy()).pipe(inner)
+    inner.on('error', () => outer.destroy()).pipe(outer)
+  })
+  await once(balancer.listen(0, '127.0.0.1'), 'listening')
+  onTestFinished(() => void balancer.close())
+
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
+  const client = world.client([], { nodes: [`http://127.0.0.1:${(balancer.address() as AddressInfo).port}`] })
+  const appended = client.append('a', { type: 'T', data: 1 })
+  // The node is heard from every second, so the client does not give up on it for being silent.
+  for (let second = 0; second < 6; second++) {
+    expect(client.status().counters.connectionsLost).toBe(0)
+    const { framesReceived } = client.status().counters
+    cutOff.announce()
+    while (client.status().counters.framesReceived === framesReceived) await nextTurn()
+    vi.advanceTimersByTime(1000)
+  }
+  expect(client.status().counters.connectionsLost).toBe(1)
+  expect(await appended).toMatchObject({ position: 1n })
 })
