@@ -3,6 +3,8 @@ import { once } from 'node:events'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { EventStoreError } from '@synod/events'
 import { version } from 'synod'
+import { askNode } from '../../src/node/ask-node.ts'
+import { openProxy } from '../fixtures/small-proxy.ts'
 import { ask, ScriptedStore, serve, type Served } from './served.ts'
 
 let served: Served
@@ -236,4 +238,9 @@ describe('routes', () => {
       ],
     })
   })
+})
+
+test.each(['', '/'])('a member whose URL has a path is asked for its state under that path (ending with "%s")', async (end) => {
+  using proxy = await openProxy(served.port)
+  expect(await askNode({ id: 'n1', url: proxy.url + end }, '0'.repeat(32))).toMatchObject({ state: 'serving' })
 })
