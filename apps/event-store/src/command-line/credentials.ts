@@ -4,10 +4,9 @@
  */
 import { readFile, stat } from 'node:fs/promises'
 import { UnauthenticatedError } from '@synod/client'
-import { z } from 'zod'
 import { exitCodes } from '../exit-codes.ts'
 import { CommandError, InputError } from './command-errors.ts'
-import { askWith } from './describe-cluster.ts'
+import { askWith, refusalIn } from './describe-cluster.ts'
 
 export interface CredentialOptions {
   /** The path of a file that contains a token and nothing else. It takes precedence over SYNOD_TOKEN. */
@@ -16,8 +15,6 @@ export interface CredentialOptions {
 
 /** Sends a request on behalf of the person who runs the command. */
 export type Ask = (url: string, options?: Omit<RequestInit, 'headers'>) => Promise<Response>
-
-const refusal = z.object({ code: z.string(), message: z.string() })
 
 export class Credentials {
   /**
@@ -36,7 +33,7 @@ export class Credentials {
   readonly ask: Ask = async (url, options) => {
     const response = await askWith(await this.token?.())(url, options)
     if (response.status !== 401 && response.status !== 403) return response
-    const { code, message } = refusal.parse(await response.clone().json())
+    const { code, message = '' } = (await refusalIn(response.clone())) ?? {}
     if (code === 'unauthenticated') throw this.#unauthenticated(message)
     if (code === 'forbidden') throw new CommandError(code, exitCodes.noPermission, message)
     return response

@@ -1,3 +1,4 @@
+import { z } from 'zod'
 import { clusterShape, type ClusterAnswer } from '../node/http/json/cluster-json.ts'
 import { CommandError, NoNodeError } from './command-errors.ts'
 import type { Ask } from './credentials.ts'
@@ -7,6 +8,13 @@ import type { Ask } from './credentials.ts'
  * takes two seconds, and the node may wait 1.5 seconds for peers that hang.
  */
 const answerMilliseconds = 5000
+
+const refusal = z.object({ code: z.string(), message: z.string() })
+
+/** Reads why a request was refused. Returns undefined if the answer is not from a node, like the page of a proxy. */
+export async function refusalIn(response: Response): Promise<z.infer<typeof refusal> | undefined> {
+  return refusal.safeParse(await response.json().catch(() => undefined)).data
+}
 
 /** Returns an `Ask` function that sends this token, if there is one, with each request. */
 export function askWith(token: string | undefined): Ask {
@@ -29,6 +37,7 @@ export async function findNode(
 ): Promise<{ readonly url: string; readonly answer: ClusterAnswer }> {
   const asked = urls.map(async (url) => {
     const response = await ask(`${url}/cluster`, { signal: AbortSignal.any([signal, AbortSignal.timeout(answerMilliseconds)]) })
+    if (!response.ok) throw new Error((await refusalIn(response))?.message ?? `the answer has the status ${response.status}`)
     return { url, answer: clusterShape.parse(await response.json()) }
   })
   try {

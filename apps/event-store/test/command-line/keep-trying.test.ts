@@ -2,6 +2,8 @@ import { once } from 'node:events'
 import { connect, createServer, type AddressInfo, type Server } from 'node:net'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { openSoloNode, type SoloNode } from '../connection/solo-node.ts'
+import { openProxy } from '../fixtures/small-proxy.ts'
+import { runSynodHere } from './run-synod-here.ts'
 import { SynodProcess } from './run-synod.ts'
 
 let node: SoloNode
@@ -38,3 +40,16 @@ test.each([['status', '--once'], ['doctor'], ['members', 'list'], ['compare', 't
     expect(code).not.toBe(69)
   },
 )
+
+test.each([401, 502])('a command names the status %i with which a proxy has answered', async (status) => {
+  using proxy = await openProxy(node.port, () => status)
+  const { code, err } = await runSynodHere(['status', '--once'], [proxy.url])
+  expect(code).toBe(69)
+  expect(err).toContain(`(the answer has the status ${status})`)
+})
+
+test('a command says so if the node refuses the host name that a proxy has sent', async () => {
+  using proxy = await openProxy(node.port, ({ headers }) => void (headers.host = 'upstream'))
+  const { err } = await runSynodHere(['status', '--once'], [proxy.url])
+  expect(err).toMatch(/"upstream" is not a host name of this cluster: .*http\.hosts/)
+})
