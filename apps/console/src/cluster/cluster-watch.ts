@@ -32,6 +32,21 @@ const samplesMax = 300
 const changesMax = 100
 const answerMillisecondsMax = 5000
 
+/**
+ * Whether requests carry the browser's cookies and passwords. Normally they must not, because the browser would ask for
+ * a name and a password before the page could ask for a token. But a proxy that authenticates users needs them. A node
+ * serves this page to anybody, so if the page cannot be loaded without them, there is such a proxy.
+ */
+const credentials: Promise<RequestCredentials> = fetch(nodeUrl, {
+  method: 'HEAD',
+  credentials: 'omit',
+  cache: 'no-store',
+  signal: AbortSignal.timeout(answerMillisecondsMax),
+}).then(
+  ({ ok }) => (ok ? 'omit' : 'same-origin'),
+  () => 'same-origin',
+)
+
 class ClusterWatch {
   readonly #listeners = new Set<() => void>()
   readonly #reads = new ReadTimer()
@@ -78,8 +93,7 @@ class ClusterWatch {
   async #ask(): Promise<ClusterAnswer | undefined> {
     try {
       const response = await fetch(`${nodeUrl}cluster`, {
-        // Without this, the browser would ask for a name and a password before the page could ask for a token.
-        credentials: 'omit',
+        credentials: await credentials,
         headers: token === undefined ? {} : { authorization: `Bearer ${token}` },
         signal: AbortSignal.timeout(answerMillisecondsMax),
       })

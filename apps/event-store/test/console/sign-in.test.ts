@@ -6,6 +6,7 @@ import { connect } from '@synod/client'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { hashOfToken } from '../../src/node/access/token.ts'
 import { openSoloNode, type SoloNode } from '../connection/solo-node.ts'
+import { openProxy } from '../fixtures/small-proxy.ts'
 import { ConsoleBrowser } from './open-console.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-sign-in-'))
@@ -57,5 +58,17 @@ test('the page asks for a token, shows what it allows, and forgets it', async ()
 
   allow({ orders: {} })
   await page.getByText('does not accept this token').waitFor()
+  await page.close()
+})
+
+test('the page asks for no token if a proxy has authenticated the user', async () => {
+  await using open = await openSoloNode()
+  using proxy = await openProxy(open.port, ({ headers }) => (headers.cookie === 'user=ada' ? undefined : 401))
+  const page = await browser.open('about:blank')
+  await page.context().addCookies([{ name: 'user', value: 'ada', url: proxy.url }])
+  const asked = page.waitForResponse(`${proxy.url}/cluster`)
+  await page.goto(`${proxy.url}/#/cluster`)
+  expect((await asked).status()).toBe(200)
+  await page.getByRole('link', { name: 'See consensus work' }).waitFor()
   await page.close()
 })
