@@ -23,6 +23,8 @@ const hex32 = z
   .string({ error: ({ input }) => (input === undefined ? missingId : undefined) })
   .regex(/^[0-9a-f]{32}$/, 'must be 32 hexadecimal digits in lower case')
 export const nodeId = z.string().regex(/^[a-z0-9-]{1,64}$/, 'must be 1 to 64 characters of a-z, 0-9 and -')
+/** Slashes at the end are removed, because paths are appended to the URL. */
+export const memberUrl = z.url({ protocol: /^https?$/ }).overwrite((url) => url.replace(/(?<!\/)\/+$/, ''))
 const port = z.int().min(1).max(65_535)
 const timerMilliseconds = z.int().min(10).max(timerMsMax)
 const hostName = z.string().regex(/^[a-z0-9_.-]{1,253}$/, 'must be a host name in lower case, without a port')
@@ -32,7 +34,7 @@ const peer = z.strictObject({
   /** The address at which the node's transport listens, in the transport's own form (`host:port` for TCP). */
   address: z.string().min(1).max(256),
   /** The URL of the node's HTTP API. */
-  url: z.url({ protocol: /^https?$/ }),
+  url: memberUrl,
   /** The incarnation of the node's store. `init` writes it into the store. */
   incarnation: hex32.optional(),
 })
