@@ -71,6 +71,28 @@ test('all stores were restored from the same moment, and continue when an operat
   expect(cluster.node('n3').list).toEqual(numbers(12))
 })
 
+test('an operator can vouch for a store that has got its vote back once before', async () => {
+  cluster = await LogCluster.open()
+  await append('n1', 1, 2)
+  const setBack = async (id: string): Promise<void> => {
+    await cluster.crash(id)
+    cluster.disks(id).log.setBack(cluster.disks(id).log.copy(), 'its journal is gone')
+    await cluster.wait(cluster.start(id))
+  }
+  await setBack('n2')
+  await cluster.until(() => cluster.node('n2').log.status().state === 'serving' && cluster.node('n2').log.status().epoch === 2)
+  await cluster.crash('n3')
+  await setBack('n2')
+  // The operator's decision outlasts the start for which it is given.
+  for (const keepsHistory of [true, false]) {
+    await cluster.crash('n2')
+    await cluster.wait(cluster.start('n2', cluster.members, keepsHistory))
+  }
+  await cluster.until(() => cluster.node('n2').log.status().state === 'serving')
+  await append('n2', 3, 3)
+  expect(cluster.node('n2').list).toEqual(numbers(3))
+})
+
 test('if nothing on the node reveals it, the members know of later starts', async () => {
   cluster = await LogCluster.open()
   await append('n1', 1, 10)

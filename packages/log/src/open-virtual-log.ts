@@ -41,13 +41,14 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
     if (options.cluster !== undefined) absent.awaitJoining(options.cluster, boot, found.setBack)
     return absent
   }
+  const voters = savedChain(found)?.current.configuration.voters ?? []
   const { genesis, setBack } = await presentIncarnation(
     self,
     options.store,
     founding,
     found,
     () => drawIncarnation(self, founding.incarnation, boot, options.nonce),
-    options.keepsHistory === true,
+    options.keepsHistory === true ? (voters.find(({ node }) => node === self) ?? founding).incarnation : undefined,
   )
   const diverged = await divergence(options.store, found, options.keepsHistory === true)
   const peers = openLogPeers(options, clusterIdentity(genesis.configuration), genesis.incarnation, boot)
@@ -55,7 +56,7 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
   answerPrepare(peers.exchange, options.loadLoglet)
   // This node may need a snapshot, and only members of the cluster send snapshots. The nodes listed in the config may
   // all have left the cluster by now. So also connect to the members that are recorded in this node's store.
-  connectNodes(options, peers.network, savedChain(found)?.current.configuration.voters ?? [])
+  connectNodes(options, peers.network, voters)
   const recovered = await fetchSnapshot(options, genesis, found, peers)
   const chain = savedChain(recovered) ?? EpochChain.begin(genesis.configuration)
   const store = new RepairingLogStore({

@@ -23,8 +23,8 @@ const savedShape = record<{ readonly incarnation: string; readonly why: string }
 
 /**
  * Resolves with the current incarnation once it is durable. A store that was set back begins a new incarnation, which
- * `draw` generates. However, if `isTrusted` is set, an operator has vouched for the store, and the store continues in
- * its first incarnation.
+ * `draw` generates. However, if an operator has vouched for the store, it continues in the incarnation `trusted`, which
+ * is the one that has the vote.
  */
 export async function presentIncarnation(
   self: NodeId,
@@ -32,13 +32,14 @@ export async function presentIncarnation(
   genesis: Genesis,
   recovered: Recovered,
   draw: () => string,
-  isTrusted: boolean,
+  trusted: string | undefined,
 ): Promise<PresentIncarnation> {
   const { setBack } = recovered
   const saved = logValue(recovered, incarnationKey)
-  if (isTrusted && (setBack !== undefined || saved !== undefined)) {
-    await writeLogValue(store, incarnationKey, new Uint8Array(0))
-    return { genesis }
+  if (trusted !== undefined && (setBack !== undefined || saved !== undefined)) {
+    if (trusted === genesis.incarnation) await writeLogValue(store, incarnationKey, new Uint8Array(0))
+    else await beginIncarnation(store, trusted, 'an operator has vouched for it')
+    return { genesis: { ...genesis, incarnation: trusted } }
   }
   if (setBack !== undefined) {
     const incarnation = draw()
