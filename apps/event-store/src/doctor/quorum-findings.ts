@@ -6,6 +6,7 @@ import { listed, type Site } from './site.ts'
 
 /** States in which a node has no valid store, so that starting it does not help. */
 const lostStates = new Set(['wiped', 'foreign', 'diverged'])
+const askAgain = 'Then run the doctor again.'
 
 export function quorumFindings({ nodes, mode }: ObservedCluster, site: Site): readonly Finding[] {
   const down = nodes.filter(isDown)
@@ -48,9 +49,17 @@ function noQuorum(nodes: readonly ObservedNode[], down: readonly ObservedNode[],
   ]
   const common = { name: 'noQuorum', what: `No node accepts appends: ${listed(reasons)}.` } as const
   const needed = `At least ${quorum} of the ${nodes.length} members have to take part.`
+  const missing = quorum - (nodes.length - lost.length - setBack.length)
+  const foreign = nodes.filter(({ state }) => state === 'foreign')
+  // The steps below give up data, but both the foreign store and the node's own store are probably intact.
+  if (down.length === 0 && foreign.length > 0)
+    return {
+      ...common,
+      meaning: `${needed} A wrong connection string or volume has not changed any store.`,
+      steps: [{ what: `First solve the problem foreignStore of ${namesOf(foreign)}. ${askAgain}`, commands: [] }],
+    }
   if (down.length === 0 && nodes.length - lost.length < quorum)
     return { ...common, meaning: `${needed} Too many of them have no valid store.`, steps: withoutLost(nodes, lost, site) }
-  const missing = quorum - (nodes.length - lost.length - setBack.length)
   if (down.length === 0 && missing > 0)
     return {
       ...common,

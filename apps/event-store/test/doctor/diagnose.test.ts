@@ -192,6 +192,12 @@ describe('the doctor finds', () => {
     expect(commands(diagnose(observed)[0]!)).toContain(command)
   })
 
+  test.for(['foreign', 'wiped', 'recovering'])('no reason to give up anything while one store is foreign, and another is %s', (state) => {
+    const observed = cluster({ n1: node('n1', unavailable), n2: node('n2', { state: 'foreign' }), n3: node('n3', { state }) })
+    expect(found(observed)).toEqual(expect.arrayContaining(['noQuorum all', 'foreignStore n2']))
+    expect(diagnose(observed).flatMap(commands).join('\n')).not.toMatch(/force|dropdb|rm -rf|keep-history/)
+  })
+
   test.for([
     ['1.9.0-rc.1', '1.9.0'],
     ['1.9.0-rc.9', '1.9.0-rc.10'],
