@@ -58,15 +58,25 @@ function noQuorum(nodes: readonly ObservedNode[], down: readonly ObservedNode[],
       meaning: `${needed} A wrong connection string or volume has not changed any store.`,
       steps: [{ what: `First solve the problem foreignStore of ${namesOf(foreign)}. ${askAgain}`, commands: [] }],
     }
+  const reconnect = nodes
+    .filter(({ state }) => state === 'wiped')
+    .map(({ id }) => ({
+      what: `If the store of ${id} still exists, connect the node to it, and restart the node. ${askAgain}`,
+      commands: [],
+    }))
   if (down.length === 0 && nodes.length - lost.length < quorum)
-    return { ...common, meaning: `${needed} Too many of them have no valid store.`, steps: withoutLost(nodes, lost, site) }
+    return {
+      ...common,
+      meaning: `${needed} Too many of them have no valid store.`,
+      steps: [...reconnect, ...withoutLost(nodes, lost, site)],
+    }
   if (down.length === 0 && missing > 0)
     return {
       ...common,
       meaning: `${needed} Too many of them have lost acknowledged writes at the same time, so they cannot recover those writes from the others.`,
       // Tell just enough nodes to keep their history, so that they complete a quorum. The remaining nodes then recover
       // their lost writes from that quorum.
-      steps: site.keepHistory(setBack.slice(0, missing).map(({ id }) => id)),
+      steps: [...reconnect, ...site.keepHistory(setBack.slice(0, missing).map(({ id }) => id))],
     }
   return {
     ...common,
@@ -94,7 +104,8 @@ function withoutLost(nodes: readonly ObservedNode[], lost: readonly ObservedNode
       site.synod(force, survivor),
     ),
     ...lost.flatMap((node) => [
-      ...site.empty(node),
+      // A wiped node may merely use the wrong database. Its real one and its journal may still hold events and keys.
+      ...(node.state === 'wiped' ? [] : site.empty(node)),
       site.on(
         survivor.id,
         `add ${node.id} again:`,

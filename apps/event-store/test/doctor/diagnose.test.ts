@@ -198,6 +198,15 @@ describe('the doctor finds', () => {
     expect(diagnose(observed).flatMap(commands).join('\n')).not.toMatch(/force|dropdb|rm -rf|keep-history/)
   })
 
+  test('that empty stores may be the wrong ones, so that their databases and journals must not be deleted', () => {
+    const [n2, n3] = [node('n2', { state: 'wiped' }), node('n3', { state: 'wiped' })]
+    for (const n1 of [node('n1', unavailable), node('n1', { state: 'wiped' }), node('n1', { state: 'recovering' })]) {
+      const [finding] = diagnose(cluster({ n1, n2, n3 }))
+      expect(finding!.steps[0]?.what).toMatch(/still exists, connect/)
+      expect(commands(finding!).join('\n')).not.toMatch(/dropdb|rm -rf/)
+    }
+  })
+
   test.for([
     ['1.9.0-rc.1', '1.9.0'],
     ['1.9.0-rc.9', '1.9.0-rc.10'],
