@@ -7,9 +7,9 @@ import { quorumFindings } from './quorum-findings.ts'
 import { Site } from './site.ts'
 import { storeFindings } from './store-findings.ts'
 
-/** Returns everything that is wrong with a cluster, errors first. */
-export function diagnose(cluster: ObservedCluster): readonly Finding[] {
-  const site = new Site(cluster)
+/** Returns everything that is wrong with a cluster, errors first. `configFile` is the doctor's option `--config`. */
+export function diagnose(cluster: ObservedCluster, configFile?: string): readonly Finding[] {
+  const site = new Site(cluster, configFile)
   const links = linkFindings(cluster, site)
   // If a node is not serving because it cannot reach its peers, a restart would not help. So report only the connection
   // problem.

@@ -102,11 +102,11 @@ function disks({ id, checkup }: ObservedNode, site: Site): readonly Finding[] {
   ]
 }
 
-function backups({ id, url, checkup }: ObservedNode, site: Site): readonly Finding[] {
+function backups(node: ObservedNode, site: Site): readonly Finding[] {
+  const { id, checkup } = node
   if (checkup?.backup === undefined) return []
   const { folder, everyMinutes, ageSeconds, failure } = checkup.backup
-  const takeNow = (what: string): Step =>
-    site.on(id, what, `sudo -u synod synod backup ${quoteForShell(folder)} --nodes ${quoteForShell(url)}`)
+  const takeNow = (what: string): Step => site.on(id, what, `sudo -u synod ${site.synod(`backup ${quoteForShell(folder)}`, node)}`)
   if (failure !== undefined)
     return [
       {

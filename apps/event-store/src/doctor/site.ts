@@ -7,7 +7,6 @@ import { quoteForShell } from '../quote-for-shell.ts'
 import type { Step } from './finding.ts'
 import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'
 
-const defaultPorts = ['2113', '2114', '2115']
 /** A shell prefix that runs a command as the service's user and with the service's environment. */
 const serviceRun = 'set -a; . /etc/synod/synod.env; set +a; setpriv --reuid synod --regid synod --init-groups '
 const list = new Intl.ListFormat('en')
@@ -16,9 +15,12 @@ export class Site {
   readonly #cluster: ObservedCluster
   /** The data folder of `synod start`. Undefined if something else runs the nodes. */
   readonly #data: string | undefined
+  /** The option with which a command trusts the same certificate authority as the doctor. */
+  readonly #trust: string
 
-  constructor(cluster: ObservedCluster) {
+  constructor(cluster: ObservedCluster, configFile: string | undefined) {
     this.#cluster = cluster
+    this.#trust = configFile === undefined ? '' : ` --config ${quoteForShell(configFile)}`
     const supervised = cluster.nodes.find(({ checkup }) => checkup?.isSupervised)
     const journal = supervised && journalOf(supervised)
     this.#data = journal && dirname(dirname(journal))
@@ -71,11 +73,14 @@ export class Site {
     return this.on(serving?.id ?? '', what, this.synod(command, serving))
   }
 
-  /** Returns a `synod` command line. It includes `--nodes` unless the cluster is at the default address. */
+  /** Returns a `synod` command line. It always includes `--nodes`, because SYNOD_NODES may name another cluster. */
   synod(command: string, at = this.#cluster.nodes.find(({ state }) => state === 'serving') ?? this.#cluster.nodes[0]): string {
-    const { hostname = '', port = '' } = URL.parse(at?.url ?? '') ?? {}
-    const isFound = hostname === '127.0.0.1' && defaultPorts.includes(port)
-    return isFound ? `synod ${command}` : `synod ${command} --nodes ${quoteForShell(at?.url ?? '')}`
+    return `synod ${command} --nodes ${quoteForShell(at?.url ?? '')}${this.#trust}`
+  }
+
+  /** The command that finds the first event at which two nodes differ. */
+  compare(one: ObservedNode, other: ObservedNode): string {
+    return `synod compare ${quoteForShell(one.url)} ${quoteForShell(other.url)}${this.#trust}`
   }
 
   renewCertificate(id: string): Step {

@@ -1,5 +1,4 @@
 /** Uses the state that a node reports to find out what is wrong with its store. */
-import { quoteForShell } from '../quote-for-shell.ts'
 import type { Finding, FindingName, Step } from './finding.ts'
 import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'
 import type { Site } from './site.ts'
@@ -38,14 +37,7 @@ const explained: Readonly<Record<string, Explained>> = {
     meaning:
       'A disk lost writes that it had confirmed, or an old copy was restored without the node noticing. Until the node is replaced, the others cannot afford to lose a node.',
     steps: (node, site, other) => [
-      ...(other === undefined
-        ? []
-        : [
-            {
-              what: 'Find the first event that differs:',
-              commands: [`synod compare ${quoteForShell(node.url)} ${quoteForShell(other.url)}`],
-            },
-          ]),
+      ...(other === undefined ? [] : [{ what: 'Find the first event that differs:', commands: [site.compare(node, other)] }]),
       ...site.learnAgain(node),
     ],
   },

@@ -207,6 +207,13 @@ describe('the doctor finds', () => {
     }
   })
 
+  test('commands that name the cluster, because SYNOD_NODES may name another one, and that trust its authority', () => {
+    const observed = cluster({ n1: node('n1', { url: 'https://127.0.0.1:2113' }), n3: node('n3', { state: 'wiped' }) })
+    const command = 'synod members replace n3 --nodes https://127.0.0.1:2113'
+    expect(diagnose(observed).flatMap(commands)).toEqual([command])
+    expect(diagnose(observed, '/etc/synod/node.json').flatMap(commands)).toEqual([`${command} --config /etc/synod/node.json`])
+  })
+
   test.for([
     ['1.9.0-rc.1', '1.9.0'],
     ['1.9.0-rc.9', '1.9.0-rc.10'],

@@ -1,3 +1,4 @@
+import { resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { styleText } from 'node:util'
 import { exitCodes } from '../../exit-codes.ts'
@@ -9,6 +10,10 @@ import { keepTrying } from '../keep-trying.ts'
 import { printable } from '../terminal/printable.ts'
 import { runCommand, type ClusterOptions, type CommandRun } from '../run-command.ts'
 
+interface DoctorOptions extends ClusterOptions {
+  readonly config?: string
+}
+
 interface Looked {
   readonly cluster: ObservedCluster
   readonly findings: readonly Finding[]
@@ -19,7 +24,7 @@ const looksMax = 5
 const pauseMilliseconds = 1500
 
 /** The command `doctor`. Says what is wrong with a cluster, what that means, and which commands fix it. */
-export function doctor(options: ClusterOptions): Promise<number> {
+export function doctor(options: DoctorOptions): Promise<number> {
   return runCommand(options, async (run) => {
     const { cluster, findings } = await lookUntilSettled(options, run)
     const { output } = run
@@ -34,12 +39,12 @@ export function doctor(options: ClusterOptions): Promise<number> {
  * Checks the cluster until it finds the same problems twice in a row, because some problems, such as an election, go
  * away on their own.
  */
-async function lookUntilSettled({ nodes, timeout }: ClusterOptions, run: CommandRun): Promise<Looked> {
+async function lookUntilSettled({ nodes, timeout, config }: DoctorOptions, run: CommandRun): Promise<Looked> {
   const { ask, signal } = run
   for (let looks = 1, before: string | undefined; ; looks++) {
     const first = await keepTrying(timeout, run, () => describeCluster(nodes, signal, ask))
     const cluster = await observeCluster(first, signal, ask)
-    const findings = diagnose(cluster)
+    const findings = diagnose(cluster, config && resolve(config))
     const found = findings.map(({ name, about }) => `${name} ${about}`).join('\n')
     if (found === '' || found === before || looks === looksMax) return { cluster, findings }
     before = found
