@@ -6,7 +6,7 @@ import { counted } from '../counted.ts'
 import { quoteForShell } from '../quote-for-shell.ts'
 import type { Finding, Step } from './finding.ts'
 import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'
-import type { Site } from './site.ts'
+import { asServiceUser, type Site } from './site.ts'
 
 /** A node that is more than this many slots behind is really lagging, and not just waiting for its next batch. */
 const slotsBehindMax = 1_000
@@ -106,7 +106,7 @@ function backups(node: ObservedNode, site: Site): readonly Finding[] {
   const { id, checkup } = node
   if (checkup?.backup === undefined) return []
   const { folder, everyMinutes, ageSeconds, failure } = checkup.backup
-  const takeNow = (what: string): Step => site.on(id, what, `sudo -u synod ${site.synod(`backup ${quoteForShell(folder)}`, node)}`)
+  const takeNow = (what: string): Step => site.on(id, what, `${asServiceUser}${site.synod(`backup ${quoteForShell(folder)}`, node)}`)
   if (failure !== undefined)
     return [
       {

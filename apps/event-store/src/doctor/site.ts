@@ -7,8 +7,10 @@ import { quoteForShell } from '../quote-for-shell.ts'
 import type { Step } from './finding.ts'
 import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'
 
+/** A shell prefix that runs a command as the service's user. Unlike sudo, it keeps variables such as SYNOD_TOKEN. */
+export const asServiceUser = 'setpriv --reuid synod --regid synod --init-groups '
 /** A shell prefix that runs a command as the service's user and with the service's environment. */
-const serviceRun = 'set -a; . /etc/synod/synod.env; set +a; setpriv --reuid synod --regid synod --init-groups '
+const serviceRun = `set -a; . /etc/synod/synod.env; set +a; ${asServiceUser}`
 const list = new Intl.ListFormat('en')
 
 export class Site {

@@ -161,13 +161,13 @@ describe('the doctor finds', () => {
       'a backup that failed',
       cluster({ n2: node('n2', { checkup: checkup('n2', { backup: { folder: '/my backups', everyMinutes: 60, failure: 'EROFS' } }) }) }),
       ['backupFailed n2'],
-      "sudo -u synod synod backup '/my backups' --nodes http://10.0.0.2:2113",
+      "setpriv --reuid synod --regid synod --init-groups synod backup '/my backups' --nodes http://10.0.0.2:2113",
     ],
     [
       'a backup that is too old',
       cluster({ n2: node('n2', { checkup: checkup('n2', { backup: { folder: '/b', everyMinutes: 60, ageSeconds: 7200 } }) }) }),
       ['backupOld n2'],
-      'sudo -u synod synod backup /b --nodes http://10.0.0.2:2113',
+      'setpriv --reuid synod --regid synod --init-groups synod backup /b --nodes http://10.0.0.2:2113',
     ],
     [
       'a certificate that expires soon',
