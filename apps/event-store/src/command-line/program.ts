@@ -277,6 +277,7 @@ function addStart(program: Command): void {
     .option('--allow-host <name...>', 'host names that clients may use, in addition to IP addresses and localhost')
     .addOption(wordOption('--paxos <mode>', 'mode of Paxos: basic or multi', ['basic', 'multi']).env('SYNOD_PAXOS'))
     .option('--no-restart', 'do not restart nodes that exit')
+    .option('--keep-history <id...>', 'nodes that join consensus even if their stores may have lost writes or have diverged')
     .addHelpText(
       'after',
       examples(

@@ -126,25 +126,19 @@ export class Site {
 
   /** The steps that make these nodes keep their stored histories as they are, and take part in consensus again. */
   keepHistory(ids: readonly string[]): readonly Step[] {
-    const kept = ids.map((id) =>
-      this.on(
-        id,
-        `accept the history of ${id} as it is, but only if no newer copy of its store exists. Events that were only in the newer copy will be lost. Leave this running in a terminal of its own:`,
-        this.#data === undefined
-          ? 'systemctl stop synod'
-          : `${this.restart(id)}; while [ -e ${this.#fileOf(id, 'node.lock')} ]; do sleep 1; done`,
-        `${this.#data === undefined ? serviceRun : ''}synod node --config ${this.#configFile(id)} --keep-history`,
-      ),
-    )
-    const stop = `When all nodes are ready, stop ${listed(ids)} with Ctrl-C`
-    if (this.#data === undefined)
-      return [...kept, { what: `${stop}, and start the service there again:`, commands: ['systemctl start synod'] }]
-    // The databases run only as long as `synod start` does.
-    return [
-      { what: 'Stop `synod start` with Ctrl-C, and start it again with the additional option --no-restart.', commands: [] },
-      ...kept,
-      startAgain(`${stop}, and \`synod start\` too.`),
-    ]
+    const accept = (id: string): string =>
+      `accept the history of ${id} as it is, but only if no newer copy of its store exists. Events that were only in the newer copy will be lost.`
+    if (this.#data !== undefined)
+      return [
+        this.on(
+          '',
+          `${accept(listed(ids))} To do so, stop \`synod start\` with Ctrl-C, and start it once with the additional option --keep-history ${ids.join(' ')}.`,
+        ),
+      ]
+    return ids.flatMap((id) => [
+      this.on(id, `${accept(id)} Run:`, 'systemctl stop synod', `${serviceRun}synod node --config ${this.#configFile(id)} --keep-history`),
+      { what: 'When the node has logged `opened`, stop it with Ctrl-C, and start the service again:', commands: ['systemctl start synod'] },
+    ])
   }
 
   #fileOf(id: string, name: string): string {

@@ -25,6 +25,7 @@ export interface StartCommandOptions {
   readonly allowConsensus?: readonly string[] | undefined
   readonly paxos?: 'basic' | 'multi' | undefined
   readonly restart: boolean
+  readonly keepHistory?: readonly string[] | undefined
 }
 
 const transports: Readonly<Record<string, string>> = { tcp: '@synod/transport-tcp', nats: '@synod/transport-nats' }
@@ -57,6 +58,7 @@ export async function start(options: StartCommandOptions): Promise<number> {
     origins: options.allowOrigin,
     hosts: options.allowHost,
     restarts: options.restart,
+    keepHistory: options.keepHistory,
     report,
   })
   const ended = untilSignal(() => void supervisor.stop())

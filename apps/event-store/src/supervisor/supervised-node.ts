@@ -27,6 +27,8 @@ export interface SupervisedNodeOptions {
    */
   readonly optionsOf: (name: string) => Promise<Readonly<Record<string, unknown>> | undefined>
   readonly restarts: boolean
+  /** Whether the first process gets the option `--keep-history`. The operator has not vouched for any later one. */
+  readonly keepsHistory?: boolean
   readonly report: (message: string) => void
   /** Ends a download of Postgres. */
   readonly signal: AbortSignal
@@ -190,9 +192,10 @@ export class SupervisedNode {
     // Environment variables that configure a single node must not be passed on to all nodes.
     const isForAll = (name: string): boolean => sameForAll.has(name) || configVariables[name] === undefined
     const environment = Object.fromEntries(Object.entries(process.env).filter(([name]) => isForAll(name)))
+    const kept = this.#options.keepsHistory === true && this.#child === undefined ? ['--keep-history'] : []
     const child = spawn(
       process.execPath,
-      [...nodeFlags, main, 'node', '--config', config, '--lock', join(this.#options.folder, 'node.lock')],
+      [...nodeFlags, main, 'node', '--config', config, '--lock', join(this.#options.folder, 'node.lock'), ...kept],
       {
         env: environment,
         stdio: ['ignore', log, log, 'ipc'],

@@ -39,6 +39,8 @@ export interface SupervisorOptions extends WantedCluster {
   /** Consensus packages that the cluster may be switched to from now on, in addition to those that come with Synod. */
   readonly allowed?: readonly string[]
   readonly restarts: boolean
+  /** The nodes whose first process gets the option `--keep-history`. */
+  readonly keepHistory?: readonly string[] | undefined
   /** Reports progress to the user. */
   readonly report: (message: string) => void
 }
@@ -166,13 +168,14 @@ export class Supervisor {
   }
 
   #node(file: ClusterFile, places: TransportPlaces, id: string, index: number): SupervisedNode {
-    const { data, report, restarts } = this.#options
+    const { data, report, restarts, keepHistory = [] } = this.#options
     return new SupervisedNode({
       id,
       folder: join(data, id),
       configure: (postgres) => this.#writeConfig(file, places, id, index, postgres),
       optionsOf: (name) => this.#optionsOf(name),
       restarts,
+      keepsHistory: keepHistory.includes(id),
       report,
       signal: this.#stopping.signal,
     })

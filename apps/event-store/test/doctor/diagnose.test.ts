@@ -267,18 +267,11 @@ describe('for a cluster of `synod start`, the doctor', () => {
     expect(commands(finding!).at(-1)).toBe(`kill "$(cut -d' ' -f1 /data/n2/node.lock)"`)
   })
 
-  test('frees the port of a node that is to keep its history, but keeps its database running', () => {
+  test('lets `synod start` run the nodes that are to keep their history, because it also runs their databases', () => {
     const recovering = { state: 'recovering' }
     const [finding] = diagnose(cluster({ n1: { ...n1, ...recovering }, n2: node('n2', recovering), n3: node('n3', recovering) }))
-    expect(finding!.steps[0]?.what).toContain('--no-restart')
-    expect(commands(finding!)).toEqual(
-      ['n1', 'n2'].flatMap((id) => [
-        `kill "$(cut -d' ' -f1 /data/${id}/node.lock)"; while [ -e /data/${id}/node.lock ]; do sleep 1; done`,
-        `synod node --config /data/${id}/config.json --keep-history`,
-      ]),
-    )
-    // The first node does not become ready until the second one runs too.
-    expect(finding!.steps.map(({ what }) => what.includes('ready'))).toEqual([false, false, false, true])
+    expect(finding!.steps[0]?.what).toContain('--keep-history n1 n2')
+    expect(commands(finding!)).toEqual([])
   })
 
   test('does not advise editing a config file that every start overwrites', () => {

@@ -119,3 +119,11 @@ describe('three nodes, some of which are dead, wiped or foreign', { timeout: 120
     requireAcknowledged(await readEverywhere(cluster, ['n1', 'n2']), acknowledged)
   })
 })
+
+test('the only node has lost its journal, and serves again after `start --keep-history`', { timeout: 120_000 }, async () => {
+  await using single = await startCluster({ nodes: 1 })
+  await single.stop()
+  rmSync(join(single.data, 'n1', 'journal-n1'), { recursive: true })
+  await single.start(['--keep-history', 'n1'])
+  expect(await single.isReady('n1')).toBe(true)
+})
