@@ -40,7 +40,10 @@ function nodeDown({ id, url }: ObservedNode, nodes: readonly ObservedNode[], quo
 function noQuorum(nodes: readonly ObservedNode[], down: readonly ObservedNode[], site: Site): Finding {
   const quorum = quorumOf(nodes)
   const lost = nodes.filter(({ state }) => lostStates.has(state))
-  const setBack = nodes.filter(({ state }) => state === 'recovering')
+  // The newest stores come first, because events are discarded if only a node outside the new quorum has them.
+  const setBack = nodes
+    .filter(({ state }) => state === 'recovering')
+    .toSorted((a, b) => (b.position ?? 0) - (a.position ?? 0) || (b.decidedSlot ?? 0) - (a.decidedSlot ?? 0))
   const reasons = [
     ...(down.length > 0 ? [`${namesOf(down)} ${down.length === 1 ? 'does' : 'do'} not answer`] : []),
     ...nodes

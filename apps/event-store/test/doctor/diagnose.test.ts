@@ -214,6 +214,12 @@ describe('the doctor finds', () => {
     expect(diagnose(observed, '/etc/synod/node.json').flatMap(commands)).toEqual([`${command} --config /etc/synod/node.json`])
   })
 
+  test('the nodes with the most events, if some have to keep their history', () => {
+    const older = { state: 'recovering', position: 7 }
+    const [finding] = diagnose(cluster({ n1: node('n1', unavailable), n2: node('n2', older), n3: node('n3', { ...older, position: 9 }) }))
+    expect(finding!.steps[0]?.what).toContain('accept the history of n3')
+  })
+
   test.for([
     ['1.9.0-rc.1', '1.9.0'],
     ['1.9.0-rc.9', '1.9.0-rc.10'],
