@@ -96,9 +96,12 @@ function noQuorum(nodes: readonly ObservedNode[], down: readonly ObservedNode[],
  * members back.
  */
 function withoutLost(nodes: readonly ObservedNode[], lost: readonly ObservedNode[], site: Site): readonly Step[] {
-  const survivor = nodes.find((node) => !lost.includes(node))
-  if (survivor === undefined)
-    return [{ what: 'Restore a backup into a new cluster (docs/backups.md). This finds the newest:', commands: ['synod verify /backups'] }]
+  const left = nodes.filter((node) => !lost.includes(node))
+  // Only nodes with a vote can end an epoch by force.
+  const setBack = left.filter(({ state }) => state === 'recovering')
+  if (setBack.length > 0) return giveVotes(setBack, site)
+  const [survivor] = left
+  if (survivor === undefined) return withoutSurvivor(nodes, site)
   const force = `members force ${survivor.id} --without ${lost.map(({ id }) => id).join(' ')}`
   return [
     site.on(
@@ -119,6 +122,26 @@ function withoutLost(nodes: readonly ObservedNode[], lost: readonly ObservedNode
       ),
     ]),
   ]
+}
+
+/** Returns the steps for a cluster in which every member is wiped or has diverged. */
+function withoutSurvivor(nodes: readonly ObservedNode[], site: Site): readonly Step[] {
+  const [first, ...others] = nodes.filter(({ state }) => state === 'diverged')
+  if (first === undefined)
+    return [{ what: 'Restore a backup into a new cluster (docs/backups.md). This finds the newest:', commands: ['synod verify /backups'] }]
+  if (others.length === 0) return giveVotes([first], site)
+  // A node that keeps its history diverges again if it meets the other histories.
+  return [
+    { what: 'Find out which node has the right history:', commands: others.map((other) => site.compare(first, other)) },
+    {
+      what: `Save the events that you need from the other nodes (GET /events?consistency=local), and give those nodes empty databases. ${askAgain}`,
+      commands: [],
+    },
+  ]
+}
+
+function giveVotes(nodes: readonly ObservedNode[], site: Site): readonly Step[] {
+  return [...site.keepHistory(nodes.map(({ id }) => id)), { what: askAgain, commands: [] }]
 }
 
 function quorumOf(nodes: readonly ObservedNode[]): number {

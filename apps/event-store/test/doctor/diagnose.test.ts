@@ -221,6 +221,16 @@ describe('the doctor finds', () => {
   })
 
   test.for([
+    ['recovering', 'wiped', '--keep-history'],
+    ['diverged', 'wiped', '--keep-history'],
+    ['diverged', 'diverged', 'synod compare http://10.0.0.1:2113 http://10.0.0.3:2113'],
+  ] as const)('a way to keep the events of a node that is %s while the others are %s', ([own, state, command]) => {
+    const [finding] = diagnose(cluster({ n1: node('n1', { state: own }), n2: node('n2', { state }), n3: node('n3', { state }) }))
+    expect(commands(finding!).join('\n')).toContain(command)
+    expect(commands(finding!).join('\n')).not.toMatch(/force|dropdb|verify/)
+  })
+
+  test.for([
     ['1.9.0-rc.1', '1.9.0'],
     ['1.9.0-rc.9', '1.9.0-rc.10'],
     ['1.9.0', '1.9.1-rc.1'],

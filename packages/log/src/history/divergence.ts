@@ -27,5 +27,5 @@ export async function divergence(store: LogStore, recovered: Recovered, isSettle
     await markDiverged(store, '')
     return undefined
   }
-  return `${new TextDecoder().decode(saved)}. Compare them with "synod compare". Then empty the store of the wrong node and replace that node. If this node is the right one, start it once with --keep-history`
+  return `${new TextDecoder().decode(saved)}. Compare them with "synod compare". Then empty the store of the wrong node and replace that node. If this node is the right one, stop the nodes that differ from it, and start it once with --keep-history`
 }
