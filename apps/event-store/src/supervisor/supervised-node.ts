@@ -197,7 +197,7 @@ export class SupervisedNode {
       process.execPath,
       [...nodeFlags, main, 'node', '--config', config, '--lock', join(this.#options.folder, 'node.lock'), ...kept],
       {
-        env: environment,
+        env: { ...environment, SYNOD_SUPERVISED: 'true' },
         stdio: ['ignore', log, log, 'ipc'],
       },
     )

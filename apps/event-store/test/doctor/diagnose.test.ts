@@ -3,9 +3,11 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { nodeEventLevels } from 'synod'
 import { describe, expect, test } from 'vitest'
+import type { NodeConfig } from '../../src/config/node-config.ts'
 import { diagnose } from '../../src/doctor/diagnose.ts'
 import { findingSeverities, type Finding } from '../../src/doctor/finding.ts'
 import type { ObservedCluster, ObservedNode } from '../../src/doctor/observe-cluster.ts'
+import { checkUp } from '../../src/node/check-up.ts'
 import { nodeStates } from '../../src/node/node-view.ts'
 
 type Checkup = NonNullable<ObservedNode['checkup']>
@@ -293,6 +295,14 @@ describe('for a cluster of `synod start`, the doctor', () => {
   test('does not advise editing a config file that every start overwrites', () => {
     expect(diagnose(cluster({ n1, n2: node('n2', { state: 'foreign' }) })).flatMap(commands)).toEqual([])
   })
+})
+
+test('a node does not mistake another parent with an IPC channel, such as pm2, for `synod start`', ({ onTestFinished }) => {
+  const { send } = process as { readonly send?: unknown }
+  onTestFinished(() => void Object.assign(process, { send }))
+  Object.assign(process, { send: send ?? (() => true) })
+  const config = { id: 'n1', peers: {} } as NodeConfig
+  expect(checkUp({ config, node: undefined, backup: undefined }).isSupervised).toBe(false)
 })
 
 describe('docs/troubleshooting.md explains', () => {

@@ -126,4 +126,5 @@ test('the only node has lost its journal, and serves again after `start --keep-h
   rmSync(join(single.data, 'n1', 'journal-n1'), { recursive: true })
   await single.start(['--keep-history', 'n1'])
   expect(await single.isReady('n1')).toBe(true)
+  expect(await (await fetch(`${single.url('n1')}/node/checkup`)).json()).toMatchObject({ isSupervised: true })
 })
