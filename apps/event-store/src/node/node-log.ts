@@ -7,7 +7,7 @@ import type { Formats } from '@synod/log'
 import { SeldomWarning } from '@synod/transport'
 import type { Asked } from './access/audit.ts'
 import type { BackedUp } from './back-up.ts'
-import { destination, pino, stdTimeFunctions, type Logger } from 'pino'
+import { destination, pino, stdTimeFunctions, type DestinationStream, type Logger } from 'pino'
 
 type Level = 'info' | 'warn' | 'error' | 'fatal'
 
@@ -107,13 +107,23 @@ export function openLogger(): Logger {
       timestamp: stdTimeFunctions.isoTime,
       formatters: { level: (level) => ({ level }) },
     },
-    destination({ fd: 2, sync: true }),
+    standardError(),
   )
   if (!known && wanted !== '')
     logger.warn(
       `SYNOD_LOG is ${wanted}, which is not a level: using info. The levels are trace, debug, info, warn, error, fatal and silent`,
     )
   return logger
+}
+
+/**
+ * Drops a line that cannot be written, for example because the disk is full. A stream that has failed is replaced,
+ * because it would keep all further lines in memory.
+ */
+function standardError(): DestinationStream {
+  const open = (): DestinationStream => destination({ fd: 2, sync: true }).on('error', () => (stream = open()))
+  let stream = open()
+  return { write: (line) => stream.write(line) }
 }
 
 /** A commit that takes longer than this points to a disk problem, not just to load. */

@@ -184,6 +184,11 @@ test.skipIf(!existsSync('/dev/full'))('a command that needs no cluster fails if 
   expect({ status, stderr }).toEqual({ status: 1, stderr: expect.stringMatching(/^error: the output cannot be written: ENOSPC.*\n$/) })
 })
 
+test.skipIf(!existsSync('/dev/full'))('a node whose log cannot be written keeps its exit code', () => {
+  const { status } = spawnSync('bash', ['-c', '"$0" "$1" node --config /nowhere 2> /dev/full', process.execPath, main])
+  expect(status).toBe(78)
+})
+
 test.for([
   { given: ['verify', '/nowhere'], code: 'invalid_input', message: /there is no backup in \/nowhere/ },
   { given: ['access', 'list', '--config', '/nowhere/node.json'], code: 'failure', message: /cannot be read/ },
