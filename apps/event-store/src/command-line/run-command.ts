@@ -6,6 +6,7 @@ import { constants } from 'node:os'
 import { styleText } from 'node:util'
 import { ClientError, connect, type Client, type EventType } from '@synod/client'
 import { exitCodes } from '../exit-codes.ts'
+import { isSystemError } from '../is-system-error.ts'
 import { stopSignals } from '../stop-signals.ts'
 import { CommandError, InputError, InterruptedError, OutputClosedError } from './command-errors.ts'
 import { Credentials, type Ask, type CredentialOptions } from './credentials.ts'
@@ -107,7 +108,7 @@ export function reportError(error: unknown, isJson: boolean): void {
   if (isJson) {
     process.stderr.write(`${toJsonText({ kind: 'error', ...describeError(error), exitCode: exitCodeOf(error) })}\n`)
   } else {
-    const isKnown = error instanceof ClientError || error instanceof CommandError
+    const isKnown = error instanceof ClientError || error instanceof CommandError || isSystemError(error)
     const text = isKnown ? (error as Error).message : ((error as Error).stack ?? String(error))
     process.stderr.write(`${styleText('red', 'error:', { stream: process.stderr })} ${text}\n`)
   }

@@ -1,6 +1,7 @@
 import { ServerError } from '@synod/local-servers'
 import { StoreError } from '@synod/log'
 import { ConfigError } from '../config/config-error.ts'
+import { isSystemError } from '../is-system-error.ts'
 import { StartError } from './start-error.ts'
 
 const selfExplanatory = [StartError, ServerError, ConfigError, StoreError]
@@ -11,5 +12,5 @@ const selfExplanatory = [StartError, ServerError, ConfigError, StoreError]
  */
 export function describeFailure(error: unknown): string {
   const { message, stack } = error as Error
-  return selfExplanatory.some((kind) => error instanceof kind) ? message : (stack ?? String(error))
+  return isSystemError(error) || selfExplanatory.some((kind) => error instanceof kind) ? message : (stack ?? String(error))
 }

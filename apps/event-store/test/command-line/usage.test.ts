@@ -198,6 +198,11 @@ test.for([
   expect(rest).toEqual({ code: 1, out: '' })
 })
 
+test('an error of the file system is printed without a stack trace', async () => {
+  const { code, err } = await runSynodHere(['backup', join(main, 'backups')], nowhere)
+  expect({ code, err }).toEqual({ code: 1, err: expect.stringMatching(/^error: ENOTDIR.*backups'\n$/) })
+})
+
 test('a command that waits says why', async () => {
   const { err } = await runSynod(['read', '--timeout', '4'], nowhere)
   expect(err).toMatch(/no answer yet from http:\/\/127\.0\.0\.1:9.*still trying/)

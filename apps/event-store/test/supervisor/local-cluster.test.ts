@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
 import { isAlive, reservePortBlock } from '@synod/local-servers'
 import { openClusterFile, writeClusterFile } from '../../src/supervisor/cluster-file.ts'
+import { describeFailure } from '../../src/supervisor/describe-failure.ts'
 import { SupervisedNode } from '../../src/supervisor/supervised-node.ts'
 import { Supervisor } from '../../src/supervisor/supervisor.ts'
 import { startCluster } from '../fixtures/local-cluster.ts'
@@ -84,4 +85,9 @@ test.for([
   await expect.poll(() => existsSync(calls) && readFileSync(calls, 'utf8')).toBe(`${installer}\n`)
   await Promise.all([started, supervisor.stop()])
   expect(readFileSync(calls, 'utf8')).toBe(`${installer}\n`)
+})
+
+test('`start` describes an error of the file system without a stack trace', async () => {
+  const failed = writeClusterFile('/nowhere', openClusterFile('/nowhere', { nodes: 1, consensus: {} }))
+  expect(await failed.catch(describeFailure)).toMatch(/^ENOENT.*cluster.json.new'$/)
 })
