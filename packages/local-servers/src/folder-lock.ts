@@ -11,10 +11,10 @@ export function lockFolder(file: string): { release(): void } {
   const mine = `${process.pid} ${startedAt(process.pid)}\n`
   const aside = `${file}.${process.pid}`
   for (let attempt = 0; attempt < 10; attempt++) {
-    writeFileSync(aside, mine)
     try {
+      writeFileSync(aside, mine)
       linkSync(aside, file) // the file appears complete or not at all, so no process reads one without an owner
-      return { release: () => readOwner(file) === mine && rmSync(file, { force: true }) }
+      return { release: () => release(file, mine) }
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error
     } finally {
@@ -48,10 +48,21 @@ function takeAway(file: string, held: string, aside: string): void {
   }
 }
 
+function release(file: string, mine: string): void {
+  try {
+    if (readOwner(file) !== mine) return
+  } catch {
+    // Nobody takes the lock of a running process. If the file stayed, not even this process could lock it again.
+  }
+  rmSync(file, { force: true })
+}
+
+/** Returns '' if the file does not exist. A file that cannot be read may have a live owner, so that is an error. */
 function readOwner(file: string): string {
   try {
     return readFileSync(file, 'utf8')
-  } catch {
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error
     return ''
   }
 }

@@ -82,7 +82,9 @@ function statFields(pid: number): string[] {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8')
     return stat.slice(stat.lastIndexOf(')') + 2).split(' ')
-  } catch {
+  } catch (error) {
+    // Only these codes mean that the process has ended, or is hidden from this user.
+    if (!['ENOENT', 'ESRCH', 'EACCES', 'EPERM'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error
     return []
   }
 }

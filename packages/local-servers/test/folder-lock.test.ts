@@ -1,8 +1,9 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import fs, { mkdtempDisposableSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { syncBuiltinESMExports } from 'node:module'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { lockFolder } from '@synod/local-servers'
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 
 it.runIf(process.platform === 'linux')('respects the lock of process 1, which is the node in a container', ({ onTestFinished }) => {
   const folder = mkdtempSync(join(tmpdir(), 'synod-lock-'))
@@ -14,4 +15,31 @@ it.runIf(process.platform === 'linux')('respects the lock of process 1, which is
   // After a restart of the container, process 1 has another start time.
   writeFileSync(file, `1 ${started - 1}\n`)
   expect(() => lockFolder(file).release()).not.toThrow()
+})
+
+/** Makes reading a file fail, as if the process had no descriptor left. */
+function unreadable(path: string): Disposable {
+  const read = fs.readFileSync
+  const spy = vi.spyOn(fs, 'readFileSync').mockImplementation((file, options) => {
+    if (file === path) throw Object.assign(new Error('EMFILE'), { code: 'EMFILE' })
+    return read(file, options)
+  })
+  syncBuiltinESMExports()
+  return { [Symbol.dispose]: () => (spy.mockRestore(), syncBuiltinESMExports()) }
+}
+
+it.runIf(process.platform === 'linux').for(['lock', '/proc/1/stat'])('does not take a lock away if %s cannot be read', (path) => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-lock-'))
+  const file = join(folder.path, 'lock')
+  writeFileSync(file, `1 ${readFileSync('/proc/1/stat', 'utf8').split(') ').at(-1)?.split(' ')[19]}\n`)
+  using _failing = unreadable(resolve(folder.path, path))
+  expect(() => lockFolder(file)).toThrow('EMFILE')
+})
+
+it('releases a lock that cannot be read', () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-lock-'))
+  const lock = lockFolder(join(folder.path, 'lock'))
+  using _failing = unreadable(join(folder.path, 'lock'))
+  lock.release()
+  expect(readdirSync(folder.path)).toEqual([])
 })
