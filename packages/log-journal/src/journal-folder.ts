@@ -90,15 +90,19 @@ export class JournalFolder {
   async begin(header: Omit<SegmentHeader, 'bytes'>, demand: () => Demand, recordBytes = 0): Promise<OpenSegment> {
     const ordinary = header.number === 1 ? Math.min(firstBytesMax, this.#segmentBytes) : this.#segmentBytes
     const bytes = Math.max(ordinary, headerBytes + recordBytes + endBytes)
-    const ready = await this.#ready(bytes, demand)
-    const file = this.#open(ready)
+    // The name is unique, because the process that owned the folder before may still be running and taking spare files.
+    const ready = join(this.path, `${randomBytes(6).toString('hex')}.new`)
     const path = join(this.path, `${header.boot}-${header.number}.segment`)
+    let file: SegmentFile | undefined
     try {
+      if (!this.#takeSpare(ready, bytes)) await fill(ready, bytes, demand)
+      file = this.#open(ready)
       await file.write(encodeHeader({ ...header, bytes }), 0)
       renameSync(ready, path)
       await syncFolder(this.path)
     } catch (error) {
-      file.close()
+      file?.close()
+      rmSync(ready, { force: true })
       throw error
     }
     return { path, file, salt: saltOf(header), bytes }
@@ -121,23 +125,18 @@ export class JournalFolder {
       .map((name) => join(this.path, name))
   }
 
-  /**
-   * Takes a spare file of this size, or creates one. Gives the file a unique name, because the process that owned the
-   * folder before may still be running and taking spare files, too.
-   */
-  async #ready(bytes: number, demand: () => Demand): Promise<string> {
-    const own = join(this.path, `${randomBytes(6).toString('hex')}.new`)
+  /** Renames a spare file of this size to `own`. Returns false if there is none. */
+  #takeSpare(own: string, bytes: number): boolean {
     for (const spare of this.#files('.spare')) {
       try {
         if (statSync(spare).size !== bytes) continue
         renameSync(spare, own)
-        return own
+        return true
       } catch (error) {
         if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error
       }
     }
-    await fill(own, bytes, demand)
-    return own
+    return false
   }
 }
 

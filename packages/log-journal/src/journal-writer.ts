@@ -32,7 +32,7 @@ export class JournalWriter {
     this.#options = options
     this.#segment = segment
     this.#sequence = options.startsAfter
-    this.#next = this.#begin()
+    this.#next = this.#begin(++this.#number)
   }
 
   static async begin(options: JournalWriterOptions): Promise<JournalWriter> {
@@ -83,9 +83,10 @@ export class JournalWriter {
   async #turn(recordBytes: number): Promise<void> {
     const { file, path, salt } = this.#segment
     this.#demand = 'now'
-    const prepared = await this.#next
+    // The segment may have been prepared hours ago, so the cause of a failure, such as a full disk, may be gone by now.
+    const prepared = await this.#next.catch(() => (this.#next = this.#begin(this.#number)))
     const isTooSmall = headerBytes + recordBytes + endBytes > prepared.bytes
-    const next = isTooSmall ? await this.#begin(recordBytes) : prepared
+    const next = isTooSmall ? await this.#begin(++this.#number, recordBytes) : prepared
     this.#demand = 'later'
     await file.write(encodeEnd(salt), this.#at)
     file.close()
@@ -96,13 +97,12 @@ export class JournalWriter {
     }
     this.#segment = next
     this.#at = headerBytes
-    this.#next = this.#begin()
+    this.#next = this.#begin(++this.#number)
   }
 
-  #begin(recordBytes?: number): Promise<OpenSegment> {
-    this.#number++
-    const begun = this.#options.folder.begin({ ...headerOf(this.#options), number: this.#number }, () => this.#demand, recordBytes)
-    // Ignore a failure here. The write that needs this segment will report it.
+  #begin(number: number, recordBytes?: number): Promise<OpenSegment> {
+    const begun = this.#options.folder.begin({ ...headerOf(this.#options), number }, () => this.#demand, recordBytes)
+    // Ignore a failure here. The write that needs this segment tries again, and reports it.
     begun.catch(() => {})
     return begun
   }

@@ -88,6 +88,29 @@ it('a disk that fills up during the last write of a new file does not make the j
   expect((await again.open('n1')).setBack).toBeUndefined()
 })
 
+it('a disk that was full only while the next segment was prepared does not fail a later write', async () => {
+  const failed = Promise.withResolvers<void>()
+  let files = 0
+  const store = journaledLogStore(database.store(), {
+    folder,
+    segmentBytes: 8 * 1024,
+    openFile(path) {
+      if (++files !== 2) return openSegment(path)
+      failed.resolve()
+      throw Object.assign(new Error('ENOSPC: open'), { code: 'ENOSPC', syscall: 'open' })
+    },
+  })
+  stores.push(store)
+  await store.open('n1')
+  await failed.promise
+  for (let index = 1; index <= 12; index++) await store.write([slot(index)])
+  await store.close()
+  expect((await readdir(folder)).filter((name) => name.endsWith('.new'))).toEqual([])
+  const again = journaledLogStore(database.store(), { folder, segmentBytes: 8 * 1024 })
+  stores.push(again)
+  expect((await again.open('n1')).setBack).toBeUndefined()
+})
+
 it('a stalled disk delays acknowledgements, but no reads', async () => {
   const { promise, resolve } = Promise.withResolvers<void>()
   const store = await open(recordsAfterTheFirst(() => promise))
