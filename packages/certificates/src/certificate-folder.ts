@@ -3,10 +3,10 @@
  * but never the key of the authority, because anybody who has that key can pretend to be any node.
  */
 import { createPrivateKey, X509Certificate } from 'node:crypto'
-import { existsSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { NodeId } from '@synod/codec'
-import { makeFolder, writeWhole } from '@synod/durable-files'
+import { isMissing, makeFolder, writeWhole } from '@synod/durable-files'
 import { CertificateError } from './certificate-error.ts'
 import type { CertificateRequest } from './issue-certificate.ts'
 import { authorityName, clientName, nodeName } from './names.ts'
@@ -28,7 +28,7 @@ export class CertificateFolder {
   }
 
   get hasAuthority(): boolean {
-    return existsSync(this.authority)
+    return !isMissing(this.authority)
   }
 
   /** Returns the path of the file that holds a node's certificate and key. */

@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto'
-import { chmodSync, mkdtempSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { chmodSync, mkdtempSync, readFileSync, renameSync, rmSync, symlinkSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { CertificateError, CertificateFiles, CertificateFolder, clientIn } from '@synod/certificates'
@@ -62,6 +62,12 @@ test('an existing authority is not replaced, and the authority of another cluste
   await expect(certificates.createAuthority(100)).rejects.toThrow(/authority.pem already exists/)
   const other = new CertificateFolder({ folder, cluster: 'ab'.repeat(16) })
   await expect(other.issue('n1', 1)).rejects.toThrow(/authority.pem is the authority of URI:synod:\/\/5e5e/)
+})
+
+test('an authority that cannot be reached at the moment is not replaced', async () => {
+  rmSync(certificates.authority)
+  symlinkSync(join(folder, 'not-mounted', 'authority.pem'), certificates.authority)
+  await expect(certificates.createAuthority(100)).rejects.toThrow(/authority.pem already exists/)
 })
 
 test('files that cannot be used are refused, and the error names them and a remedy', async () => {

@@ -1,4 +1,5 @@
 /** Makes changes to files survive a power failure. */
+import { lstatSync } from 'node:fs'
 import { mkdir, open, realpath, rename, rm, stat, type FileHandle } from 'node:fs/promises'
 import { dirname } from 'node:path'
 
@@ -31,6 +32,14 @@ export async function makeFolder(folder: string, mode?: number): Promise<void> {
       // A folder above may be on a read-only file system. For the folder itself, this code means that the disk failed.
       if (error.code !== 'EROFS') throw error
     })
+}
+
+/**
+ * Whether it is certain that there is nothing at `path`. Ask this before creating something in its place, because
+ * `existsSync` also returns false if the disk fails, or if a link points to a disk that is not mounted.
+ */
+export function isMissing(path: string): boolean {
+  return lstatSync(path, { throwIfNoEntry: false }) === undefined
 }
 
 export interface WriteOptions {

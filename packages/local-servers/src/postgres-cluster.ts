@@ -15,7 +15,7 @@ import {
 } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { promisify } from 'node:util'
-import { syncFolder, writeWhole } from '@synod/durable-files'
+import { isMissing, syncFolder, writeWhole } from '@synod/durable-files'
 import type { PostgresPrograms } from './find-postgres.ts'
 import { freePort } from './free-port.ts'
 import { ServerError } from './server-error.ts'
@@ -65,8 +65,8 @@ export function serverEnvironment({ environment }: PostgresPrograms): NodeJS.Pro
  * @throws ServerError `data_folder_foreign` if the folder contains something else
  */
 export async function ensureCluster(folder: string, programs: PostgresPrograms, durable: boolean): Promise<ClusterRecord> {
-  if (existsSync(join(folder, recordName))) return readRecord(folder)
-  if (existsSync(folder) && readdirSync(folder).length > 0) {
+  if (!isMissing(join(folder, recordName))) return readRecord(folder)
+  if (!isMissing(folder) && readdirSync(folder).length > 0) {
     throw new ServerError('data_folder_foreign', `${folder} has files that Synod did not create: choose an empty folder`)
   }
   const parent = dirname(folder)

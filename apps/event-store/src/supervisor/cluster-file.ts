@@ -3,9 +3,9 @@
  * genesis record, and no node runs before it is `founded`. After that, no store in this folder is ever founded again. A
  * wiped store therefore stays wiped, and a node that has forgotten its promises never votes.
  */
-import { existsSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { writeWhole } from '@synod/durable-files'
+import { isMissing, writeWhole } from '@synod/durable-files'
 import { z } from 'zod'
 import { counted } from '../counted.ts'
 import { drawId } from '../config/drawn-id.ts'
@@ -55,14 +55,14 @@ export const paxosPackage = '@synod/consensus-paxos'
  */
 export function openClusterFile(data: string, wanted: WantedCluster): ClusterFile {
   const path = join(data, 'cluster.json')
-  if (existsSync(path)) {
+  if (!isMissing(path)) {
     const found = parse(path)
     refuseOther(data, found, wanted)
     return found
   }
   // Refuse to start if there is a database but no cluster.json. Founding a new cluster on top of that database could
   // make the node forget what it has promised.
-  const orphan = Array.from({ length: 15 }, (_, index) => join(data, `n${index + 1}`, 'postgres')).find((folder) => existsSync(folder))
+  const orphan = Array.from({ length: 15 }, (_, index) => join(data, `n${index + 1}`, 'postgres')).find((folder) => !isMissing(folder))
   if (orphan !== undefined) {
     throw new StartError(`${orphan} exists but ${path} does not: restore that file, or choose another folder with SYNOD_DATA`)
   }
@@ -78,8 +78,9 @@ export function writeClusterFile(data: string, file: ClusterFile): Promise<void>
 }
 
 function parse(path: string): ClusterFile {
+  const text = readFileSync(path, 'utf8')
   try {
-    return clusterSchema.parse(JSON.parse(readFileSync(path, 'utf8')))
+    return clusterSchema.parse(JSON.parse(text))
   } catch (cause) {
     throw new StartError(`${path} is damaged or belongs to another version: restore it, or choose another folder with SYNOD_DATA`, {
       cause,

@@ -2,11 +2,11 @@
  * Protects a cluster that `start` runs: creates certificates for its nodes, and an access file with an administrator's
  * token. `start` only needs these files if other machines can reach the nodes.
  */
-import { existsSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { networkInterfaces } from 'node:os'
 import { join } from 'node:path'
 import { CertificateFolder } from '@synod/certificates'
-import { writeWhole } from '@synod/durable-files'
+import { isMissing, writeWhole } from '@synod/durable-files'
 import { openCertificates } from '../config/open-certificates.ts'
 import type { NodeConfig } from '../config/node-config.ts'
 import { trustAuthority } from '../config/trust-authority.ts'
@@ -55,7 +55,7 @@ export async function createOwnCertificates(
 /** Creates the access file if it does not exist yet. */
 export async function createOwnAccess(data: string): Promise<OwnAccess> {
   const access = { file: join(data, 'access.json'), tokenFile: join(data, 'admin-token') }
-  if (existsSync(access.file)) return access
+  if (!isMissing(access.file)) return access
   const token = createToken()
   await writeWhole(access.tokenFile, token, { mode: 0o600 })
   const admin = { tokens: [hashOfToken(token)], ...everything }

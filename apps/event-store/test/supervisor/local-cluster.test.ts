@@ -1,10 +1,11 @@
-import { chmodSync, existsSync, mkdirSync, mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs'
+import { chmodSync, existsSync, mkdirSync, mkdtempDisposableSync, readFileSync, readlinkSync, symlinkSync, writeFileSync } from 'node:fs'
 import { getPriority, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
-import { isAlive, reservePortBlock } from '@synod/local-servers'
+import { isAlive, reservePortBlock, startPostgres } from '@synod/local-servers'
 import { openClusterFile, writeClusterFile } from '../../src/supervisor/cluster-file.ts'
 import { describeFailure } from '../../src/supervisor/describe-failure.ts'
+import { createOwnAccess } from '../../src/supervisor/own-locks.ts'
 import { SupervisedNode } from '../../src/supervisor/supervised-node.ts'
 import { Supervisor } from '../../src/supervisor/supervisor.ts'
 import { startCluster } from '../fixtures/local-cluster.ts'
@@ -90,4 +91,15 @@ test.for([
 test('`start` describes an error of the file system without a stack trace', async () => {
   const failed = writeClusterFile('/nowhere', openClusterFile('/nowhere', { nodes: 1, consensus: {} }))
   expect(await failed.catch(describeFailure)).toMatch(/^ENOENT.*cluster.json.new'$/)
+})
+
+test('`start` does not take files that it cannot reach at the moment for missing ones', async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-unreachable-'))
+  const data = folder.path
+  for (const name of ['access.json', 'cluster.json', 'postgres']) symlinkSync('/not-mounted', join(data, name))
+  await createOwnAccess(data)
+  expect.soft(existsSync(join(data, 'admin-token'))).toBe(false)
+  expect.soft(() => openClusterFile(data, { nodes: 1, consensus: {} })).toThrow(/^ENOENT/)
+  await expect(startPostgres({ dataDir: join(data, 'postgres') }).then((server) => server.stop())).rejects.toThrow(/^ENOENT/)
+  expect(readlinkSync(join(data, 'postgres'))).toBe('/not-mounted')
 })
