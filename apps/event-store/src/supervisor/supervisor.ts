@@ -125,6 +125,8 @@ export class Supervisor {
     // Check the packages before anything is written, so that a mistyped package name does not end up in a new cluster.
     await checkPackages(file.state === 'founding' ? file : undefined, transport, allowed, join(data, 'cluster.json'))
     const ids = file.nodes.map(({ id }) => id)
+    const unknown = this.#options.keepHistory?.find((id) => !ids.includes(id))
+    if (unknown !== undefined) throw new StartError(`--keep-history names ${unknown}, but the nodes of this cluster are: ${ids.join(', ')}`)
     await this.#waitForLeftovers(ids)
     this.#ports = await reserveNodePorts(host, port, ids)
     report(`data in ${data}`)
