@@ -35,3 +35,25 @@ test.each([
   expect(new Set(asked)).toEqual(new Set([5]))
   await node.store.close()
 })
+
+// A log of a terabyte has 4,000 pieces. Listing them again for each one blocked the node for seconds, in every pass.
+test('a pass does not list the pieces again for each piece that it skips', async () => {
+  const node = await openNode()
+  await node.store.retention.setMetadata('s', { maxCount: 1 })
+  const pieces = Array.from({ length: 100 }, (_, at) => ({ from: at + 1, to: at + 1, keptBytes: 0 }))
+  let lists = 0
+  const space: LogSpace = {
+    reclaimableThrough: () => 100,
+    pieces: () => {
+      lists++
+      return pieces
+    },
+    reclaim: () => Promise.reject(new Error('there is nothing to reclaim')),
+  }
+  const machine = { index: node.machine.index, ticks: { time: 0, reclaimable: () => 100 }, flushed: () => 100 }
+  const reclaiming = startReclaiming({ log: { space }, machine, passMs: 0, workShareMax: 1 })
+  await expect.poll(() => lists).toBeGreaterThan(0)
+  await reclaiming.stop()
+  expect(lists).toBe(reclaiming.counters()['reclaimPasses'])
+  await node.store.close()
+})

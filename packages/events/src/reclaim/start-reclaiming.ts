@@ -141,10 +141,11 @@ class Reclaimer implements Reclaiming {
     const through = Math.min(machine.ticks.reclaimable(), log.space.reclaimableThrough(), machine.flushed())
     this.#counters.reclaimBoundSlot = through
     for (let after = 0; ;) {
-      const piece = log.space.pieces(through).find(({ from }) => from > after)
+      // The pieces may have changed during the last check, so they are listed again.
+      const piece = log.space.pieces(through).find((each) => each.from > after && each.keptBytes !== 0 && this.#isDue(each))
       if (piece === undefined) break
       after = piece.to
-      if (piece.keptBytes !== 0 && this.#isDue(piece)) await this.#tryPiece(piece)
+      await this.#tryPiece(piece)
     }
     this.#counters.reclaimPasses++
   }
