@@ -7,6 +7,8 @@ import { hash } from 'node:crypto'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { setFlagsFromString } from 'node:v8'
+import { runInNewContext } from 'node:vm'
 import {
   BackupFolder,
   EpochChain,
@@ -26,6 +28,7 @@ import {
 import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
 import { systemScheduler } from '@synod/scheduler'
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
+import { LogPageHashes } from '../src/snapshot/log-page-hashes.ts'
 import { ListMachine } from './support/list-machine.ts'
 import { emptyDisks, genesis, openNode, type NodeDisks, type TestNode } from './support/open-node.ts'
 import { Sequencer } from './support/sequencer.ts'
@@ -549,4 +552,21 @@ it('reclaiming continues as soon as a backup has ended, unless a node has recent
   slow.add = (...backup) => install(disks(), asking(source)).then(() => add(...backup))
   await takeBackup({ folder: slow, node: 'n1', ask })
   expect(source.isHeld).toBe(true)
+})
+
+it('the hashes of a piece are not kept after it has been merged with the next one', async () => {
+  const node = await start(new Sequencer(), disks())
+  for (let round = 0; round < 3; round++) await propose(node, 30)
+  const { space } = node.log
+  const [first, second] = space.pieces(space.reclaimableThrough())
+  const hashes = new LogPageHashes(node.store)
+  const firstPage = async () => new WeakRef((await hashes.of(1, second!.to, async () => {}))[0]!)
+  const before = await firstPage()
+  for (const piece of [first!, second!]) await space.reclaim(piece, (async function* () {})())
+  const after = await firstPage()
+  await new Promise((resolve) => setImmediate(resolve))
+  setFlagsFromString('--expose-gc')
+  ;(runInNewContext('gc') as () => void)()
+  expect(before.deref()).toBeUndefined()
+  expect((await firstPage()).deref()).toBe(after.deref())
 })

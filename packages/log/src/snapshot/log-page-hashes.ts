@@ -19,7 +19,7 @@ interface HashedPiece {
 export class LogPageHashes {
   readonly #store: ReadableStore
   /** The hashed pieces, by epoch and last index. */
-  readonly #pieces = new Map<string, HashedPiece>()
+  readonly #epochs = new Map<Epoch, Map<Index, HashedPiece>>()
 
   constructor(store: ReadableStore) {
     this.#store = store
@@ -31,13 +31,17 @@ export class LogPageHashes {
    */
   async of(epoch: Epoch, through: Index, onHashed: () => Promise<void>): Promise<readonly LogPageDigest[]> {
     const parts: (readonly LogPageDigest[])[] = []
+    const pieces = this.#store.pieces(epoch, through)
+    // Reclaiming merges pieces, so the hashes of those that no longer exist are dropped.
+    const ends = new Set(pieces.map(({ to }) => to))
+    const hashed = new Map(Array.from(this.#epochs.get(epoch) ?? []).filter(([to]) => ends.has(to)))
+    this.#epochs.set(epoch, hashed)
     let next = 1
-    for (const { to, keptBytes } of this.#store.pieces(epoch, through)) {
-      const name = `${epoch}/${to}`
-      let piece = this.#pieces.get(name)
+    for (const { to, keptBytes } of pieces) {
+      let piece = hashed.get(to)
       if (piece === undefined || piece.keptBytes !== keptBytes) {
         piece = { keptBytes, pages: await this.#hash(epoch, next, to, onHashed) }
-        this.#pieces.set(name, piece)
+        hashed.set(to, piece)
       }
       parts.push(piece.pages)
       next = to + 1
@@ -51,7 +55,7 @@ export class LogPageHashes {
    * repaired.
    */
   forget(): void {
-    this.#pieces.clear()
+    this.#epochs.clear()
   }
 
   async #hash(epoch: Epoch, from: Index, to: Index, onHashed: () => Promise<void>): Promise<readonly LogPageDigest[]> {
