@@ -409,3 +409,16 @@ test.each([
   await appendEvents(store, write('old'))
   await expect(appendEvents(store, write(stream, { expected }))).rejects.toThrow(`${said}: read it again and decide again`)
 })
+
+// If the append were applied, no node could flush it to Postgres, and none could start again.
+test('an append that would create more than 2^31 - 1 streams is refused, and existing streams still take events', async () => {
+  const storage = memoryReadSideStorage()
+  storage.mark = { ...storage.mark, streams: 2 ** 31 - 2 }
+  const { store } = await openNode({ storage })
+  const appendTo = (...streams: string[]) => store.append(toRequest({ writes: streams.map((stream) => write(stream)) }))
+  await expect(appendTo('a', 'b')).rejects.toMatchObject({ code: 'too_large' })
+  expect(await appendTo('a')).toMatchObject({ position: 1 })
+  await expect(appendTo('a', 'b')).rejects.toMatchObject({ code: 'too_large' })
+  expect(await appendTo('a')).toMatchObject({ position: 2 })
+  await store.close()
+})

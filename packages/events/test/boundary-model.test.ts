@@ -295,6 +295,7 @@ function textOf(verdict: Verdict): string {
     case 'conditionOutdated':
     case 'conditionTooBroad':
     case 'keyReused':
+    case 'tooManyStreams':
       return verdict.kind
     case 'retention':
       return ''

@@ -2,6 +2,7 @@
 import { formatUuid } from '@synod/event-record'
 import type { Appended, AppendRequest, AppendViolation } from '../event-store.ts'
 import { ConditionFailedError, EventStoreError, unknownPosition, WrongExpectedRevisionError } from '../event-store-error.ts'
+import { streamsMax } from '../machine/stream-table.ts'
 import type { Verdict } from '../machine/verdict.ts'
 
 /** Converts the verdict into the result of the append. Throws an EventStoreError if the append was refused. */
@@ -29,6 +30,11 @@ export function appendAnswer(verdict: Verdict, request: AppendRequest): Appended
       throw new EventStoreError(
         'stream_tombstoned',
         `stream ${JSON.stringify(request.writes[verdict.write]?.stream)} was permanently deleted (tombstoned): nothing was written; use another stream`,
+      )
+    case 'tooManyStreams':
+      throw new EventStoreError(
+        'too_large',
+        `a cluster can have at most ${streamsMax} streams, including deleted ones: nothing was written; append to streams that already exist`,
       )
     case 'eventIdConflict':
       throw new EventStoreError(

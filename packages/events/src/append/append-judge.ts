@@ -13,6 +13,7 @@
  * 7. Is an expected revision, a check or the condition violated? All violations are reported at once.
  * 8. Has an event that must be visible been hidden?
  * 9. Did the lookup of the condition hit its limit without reaching a definite result?
+ * 10. Would the cluster have too many streams?
  */
 import { unlessMalformed, type ByteReader, type Bytes } from '@synod/codec'
 import { hasSubject, recordIdOffset, recordTagsAt, sealedData, type SealedData } from '@synod/event-record'
@@ -172,7 +173,8 @@ export class AppendJudge implements CommandPart<AppendCommand> {
     if (revisions.length > 0 || match > 0) return { kind: 'violated', revisions, position: match }
     const hidden = visible === undefined || this.#visibility.hidesNothing ? -1 : visible.findIndex((place) => this.#isHidden(place))
     if (hidden >= 0) return { kind: 'eventHidden', place: hidden }
-    return condition?.found === 'tooBroad' ? { kind: 'conditionTooBroad' } : undefined
+    if (condition?.found === 'tooBroad') return { kind: 'conditionTooBroad' }
+    return this.#streams.hasRoomFor(states) ? undefined : { kind: 'tooManyStreams' }
   }
 
   /** Returns true if the result of the condition's lookup may be outdated. */

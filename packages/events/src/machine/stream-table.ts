@@ -17,6 +17,9 @@ import { StreamState } from './stream-state.ts'
 /** How many stream names `learnNames` requests from the read side at a time. */
 const namesMax = 4096
 
+/** The maximum number of streams in a cluster. The read side stores a stream's number as a signed 32-bit integer. */
+export const streamsMax = 2 ** 31 - 1
+
 export class StreamTable {
   readonly #readSide: ReadSide
   readonly #cacheMax: number
@@ -225,6 +228,13 @@ export class StreamTable {
   flushed({ slot, streams }: ReadSideMark): void {
     this.#flushedCount = streams
     for (const [name, pinned] of this.#pinned) if (pinned.slot <= slot) this.#pinned.delete(name)
+  }
+
+  /** Whether the streams in `states` that do not exist yet can all be created. */
+  hasRoomFor(states: readonly StreamState[]): boolean {
+    let count = this.#count
+    for (const { number } of states) if (number === 0) count++
+    return count <= streamsMax
   }
 
   /** Registers a new stream and assigns its number. Called at the stream's first append. */

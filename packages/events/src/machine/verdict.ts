@@ -40,6 +40,8 @@ export type AppendVerdict =
   | { readonly kind: 'eventHidden'; readonly place: number }
   /** `write` is the index of the first write whose stream is tombstoned. */
   | { readonly kind: 'streamTombstoned'; readonly write: number }
+  /** The append would create more streams than a cluster can have (`streamsMax`). */
+  | { readonly kind: 'tooManyStreams' }
 
 export type Verdict =
   | AppendVerdict
@@ -71,4 +73,5 @@ export const appendVerdicts = messages<AppendVerdict>('verdict', {
   unknownPosition: { position: u53, head: u53 },
   eventHidden: { place: u53 },
   streamTombstoned: { write: u53 },
+  tooManyStreams: {},
 })

@@ -289,6 +289,7 @@ export function verdictText(verdict: Verdict): ModelAnswer {
     case 'conditionOutdated':
     case 'limitsSet':
     case 'keyOutdated':
+    case 'tooManyStreams':
       return verdict.kind
     case 'subjects':
       return `subjects ${verdict.position}`
