@@ -27,7 +27,7 @@ import { isDamage, isPassing, storeErrorOf } from './postgres-failure.ts'
 import type { CheckedOptions } from './postgres-log-store-options.ts'
 import { PieceFiller, type PieceFill } from './piece-filler.ts'
 import type { KnownPiece, PieceDirectory } from './piece-directory.ts'
-import { addPiece, beginOwned } from './piece-tables.ts'
+import { addPiece, beginOwned, readPieces } from './piece-tables.ts'
 import { connectForWriting, type WriteConnection } from './write-connection.ts'
 import { writeStatements, type WriteStatement } from './write-statement.ts'
 
@@ -94,6 +94,23 @@ export class FencedWriter {
    */
   onPieceAdded(epoch: Epoch, through: Index): void {
     this.#filler.onBegun(epoch, through)
+  }
+
+  /**
+   * Reads the pieces again, after a change whose outcome is unknown. The lock on the fence row waits until that change
+   * has ended. If the pieces cannot be read, the store fails. Must be called in `commits.alone`.
+   */
+  async reloadPieces(): Promise<void> {
+    const { settings, boot, directory } = this.#options
+    try {
+      await this.#onNewConnection(async ({ client }) => {
+        await beginOwned(client, settings.schema, boot, 'update')
+        directory.load(await readPieces(client, settings.schema))
+        await client.query('rollback')
+      })
+    } catch (error) {
+      throw this.commits.fail(storeErrorOf(error))
+    }
   }
 
   counters(): Readonly<Record<string, number>> {

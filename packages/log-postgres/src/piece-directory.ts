@@ -6,7 +6,8 @@
  * docs/decisions/0028-space-is-reclaimed-in-pieces.md explains why they are not partitions of one table.
  *
  * The directory is always an exact copy of the table `pieces`, because only the owner of the store can change that
- * table. Every change first checks the owner in the fence row (fenced-writer.ts).
+ * table. Every change first checks the owner in the fence row (fenced-writer.ts). If the commit of a change is not
+ * answered, the table is read again before anything that depends on the outcome happens, or else the store fails.
  */
 import { firstWhere } from '@synod/codec'
 import type { Epoch, Index, Piece } from '@synod/log'
@@ -69,9 +70,10 @@ export class PieceDirectory {
    * same slots, and possibly more at the end.
    */
   replace(former: readonly PieceRow[], now: readonly PieceRow[]): void {
-    const [epoch] = [...now, ...former].map((row) => row.epoch)
+    const replaced = [...now, ...former] // a reload may have found the new pieces already
+    const epoch = replaced[0]?.epoch
     if (epoch === undefined) return
-    const left = this.of(epoch).filter(({ from }) => !former.some((row) => row.from === from))
+    const left = this.of(epoch).filter(({ from }) => !replaced.some((row) => row.from === from))
     this.#epochs.set(epoch, withEnds([...left, ...now]))
   }
 }

@@ -14,16 +14,7 @@ import type { Bytes } from '@synod/codec'
 import { dropUnlessLocked } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
 import type { KnownPiece, PieceDirectory, PieceRow } from './piece-directory.ts'
-import {
-  beginOwned,
-  createKeptTable,
-  insertParts,
-  nextNumber,
-  pieceColumns,
-  pieceRow,
-  replacePieces,
-  type PieceColumns,
-} from './piece-tables.ts'
+import { beginOwned, createKeptTable, insertParts, nextNumber, replacePieces } from './piece-tables.ts'
 import type { CheckedOptions } from './postgres-log-store-options.ts'
 import { withConnection } from './write-connection.ts'
 
@@ -45,17 +36,24 @@ export class PieceReclaimer {
   readonly #directory: PieceDirectory
   /** The tables that belong to no piece, but could not be dropped yet. The newest one comes first. */
   readonly #unused: string[]
-  /** The attempt whose commit was not answered. Until its outcome is known, the directory may be out of date. */
-  #unanswered: { readonly piece: KnownPiece; readonly below: KnownPiece | undefined } | undefined
+  /** Brings the directory up to date after a commit that was not answered. */
+  readonly #reloadPieces: () => Promise<void>
   #running: Promise<void> = Promise.resolve()
   #closed = false
   readonly #counters = { pieces_reclaimed: 0, parts_kept: 0, bytes_kept: 0 }
 
-  constructor(settings: CheckedOptions, boot: number, directory: PieceDirectory, unused: readonly string[]) {
+  constructor(
+    settings: CheckedOptions,
+    boot: number,
+    directory: PieceDirectory,
+    unused: readonly string[],
+    reloadPieces: () => Promise<void>,
+  ) {
     this.#settings = settings
     this.#boot = boot
     this.#directory = directory
     this.#unused = [...unused]
+    this.#reloadPieces = reloadPieces
   }
 
   /** Reclaims a piece. Concurrent calls run one after another. Rejects with a StoreError or a RangeError. */
@@ -86,25 +84,38 @@ export class PieceReclaimer {
     const at = pieces.findIndex((piece) => piece.from === from && piece.to === to)
     const piece = pieces[at]
     if (piece === undefined) throw new RangeError(`there is no piece from ${from} to ${to} in epoch ${epoch}`)
-    await withConnection(this.#settings, async (client) => {
-      await client.query(`set synchronous_commit = off; set lock_timeout = '2s'`)
-      await this.#reclaimOn(client, piece, pieces[at - 1], keep)
-    })
+    let isCommitSent = false
+    try {
+      await withConnection(this.#settings, async (client) => {
+        await client.query(`set synchronous_commit = off; set lock_timeout = '2s'`)
+        const { former, now } = await this.#prepare(client, piece, pieces[at - 1], keep)
+        isCommitSent = true
+        await client.query('commit')
+        this.#directory.replace(former, [now])
+        this.#onReclaimed(piece)
+        await this.#dropUnused(client)
+      })
+    } catch (error) {
+      if (!isCommitSent) throw error
+      await this.#reloadPieces()
+      const { slots, kept } = this.#directory.holding(epoch, from) ?? piece
+      if (slots === piece.slots && kept === piece.kept) throw error
+      this.#onReclaimed(piece)
+    }
   }
 
-  async #reclaimOn(
+  #onReclaimed({ slots, kept }: PieceRow): void {
+    this.#counters.pieces_reclaimed++
+    this.#unused.unshift(slots === undefined ? `kept_${kept}` : `slots_${slots}`)
+  }
+
+  /** Copies the parts to be kept, and then replaces the piece in a transaction that the caller must commit. */
+  async #prepare(
     client: ClientBase,
     piece: KnownPiece,
     below: KnownPiece | undefined,
     keep: AsyncIterable<readonly KeptSlot[]>,
-  ): Promise<void> {
-    const earlier = this.#unanswered ?? { piece, below }
-    const isAdopted = await this.#adoptChange(client, earlier.piece, earlier.below)
-    this.#unanswered = undefined
-    if (isAdopted) {
-      if (earlier.piece.epoch === piece.epoch && earlier.piece.from === piece.from) return
-      throw new StoreError('unavailable', 'an earlier reclaim has changed the pieces of the log: try again')
-    }
+  ): Promise<{ readonly former: readonly PieceRow[]; readonly now: PieceRow }> {
     const isWhole = piece.slots !== undefined
     const joined =
       below !== undefined && below.slots === undefined && isWhole && below.keptBytes < this.#settings.pieceBytes ? below : undefined
@@ -121,12 +132,7 @@ export class PieceReclaimer {
     const former = joined === undefined ? [piece] : [joined, piece]
     await beginOwned(client, schema, this.#boot, 'key share')
     await replacePieces(client, schema, former, [now])
-    this.#unanswered = { piece, below }
-    await client.query('commit')
-    this.#unanswered = undefined
-    this.#directory.replace(former, [now])
-    this.#counters.pieces_reclaimed++
-    await this.#dropUnused(client, piece)
+    return { former, now }
   }
 
   /**
@@ -188,32 +194,8 @@ export class PieceReclaimer {
     if (rowCount !== parts.length && first !== undefined) throw reclaimedError(epoch, first.index)
   }
 
-  /**
-   * Checks whether an earlier attempt to reclaim the piece succeeded, even though this node never received the answer
-   * from Postgres. If so, updates the directory and returns true.
-   */
-  async #adoptChange(client: ClientBase, piece: KnownPiece, below: KnownPiece | undefined): Promise<boolean> {
-    const text = `select ${pieceColumns} from "${this.#settings.schema}".pieces where epoch = $1::bigint and from_index between $2::bigint and $3::bigint order by from_index`
-    const values = [piece.epoch, below?.from ?? piece.from, piece.from]
-    await client.query(`${text} for share`, values) // waits for a commit that is still running
-    const { rows } = await client.query<PieceColumns>(text, values)
-    const found = rows.map(pieceRow)
-    // A repair may have moved the slots to another table in the meantime, so only the tables of kept parts are compared.
-    const isUnchanged = found.some(
-      ({ from, slots, kept }) => from === piece.from && kept === piece.kept && (slots === undefined) === (piece.slots === undefined),
-    )
-    if (isUnchanged) return false
-    this.#directory.replace(below === undefined ? [piece] : [below, piece], found)
-    await this.#dropUnused(client, piece)
-    return true
-  }
-
-  /**
-   * Drops the old table of a piece, and the tables that could not be dropped earlier. It gives up if a reader or
-   * `pg_dump` is still using one of them after two seconds.
-   */
-  async #dropUnused(client: ClientBase, { slots, kept }: PieceRow): Promise<void> {
-    this.#unused.unshift(slots === undefined ? `kept_${kept}` : `slots_${slots}`)
+  /** Drops the tables that belong to no piece. Gives up if a reader or `pg_dump` still uses one after two seconds. */
+  async #dropUnused(client: ClientBase): Promise<void> {
     try {
       while (this.#unused.length > 0) {
         await client.query(`drop table if exists "${this.#settings.schema}".${this.#unused[0]}`)

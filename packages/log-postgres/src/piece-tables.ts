@@ -27,10 +27,10 @@ export function createKeptTable(schema: string, number: number): string {
     alter table "${schema}".kept_${number} alter column bytes set storage external`
 }
 
-export const pieceColumns = 'epoch, from_index, slots, kept, kept_bytes'
+const pieceColumns = 'epoch, from_index, slots, kept, kept_bytes'
 
 /** A row as pg returns it, with bigints as text. */
-export interface PieceColumns {
+interface PieceColumns {
   readonly epoch: string
   readonly from_index: string
   readonly slots: string | null
@@ -38,7 +38,7 @@ export interface PieceColumns {
   readonly kept_bytes: string
 }
 
-export function pieceRow({ epoch, from_index: from, slots, kept, kept_bytes: keptBytes }: PieceColumns): PieceRow {
+function pieceRow({ epoch, from_index: from, slots, kept, kept_bytes: keptBytes }: PieceColumns): PieceRow {
   return {
     epoch: Number(epoch),
     from: Number(from),
@@ -46,6 +46,11 @@ export function pieceRow({ epoch, from_index: from, slots, kept, kept_bytes: kep
     ...(kept !== null && { kept: Number(kept) }),
     keptBytes: Number(keptBytes),
   }
+}
+
+export async function readPieces(client: ClientBase, schema: string): Promise<readonly PieceRow[]> {
+  const { rows } = await client.query<PieceColumns>(`select ${pieceColumns} from "${schema}".pieces`)
+  return rows.map(pieceRow)
 }
 
 /**

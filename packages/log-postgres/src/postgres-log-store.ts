@@ -183,7 +183,15 @@ class PostgresLogStore implements LogStore {
   async repair(epoch: Epoch, slots: readonly StoredSlot[]): Promise<void> {
     const { writer, reclaimer, repairer, checker } = this.#usable()
     checker.checkRepair(epoch, slots, this.pieces(epoch, Number.MAX_SAFE_INTEGER))
-    await reclaimer.alone(() => writer.commits.alone(() => repairer.repair(epoch, slots)))
+    const repair = async (): Promise<void> => {
+      try {
+        await repairer.repair(epoch, slots)
+      } catch (error) {
+        await writer.reloadPieces() // the repair may have moved a piece to another table all the same
+        throw error
+      }
+    }
+    await reclaimer.alone(() => writer.commits.alone(repair))
   }
 
   async ownJournal(): Promise<{ readonly writtenTo: number; readonly neededFrom: number }> {
@@ -249,7 +257,9 @@ class PostgresLogStore implements LogStore {
       this.#opened = {
         writer,
         repairer,
-        reclaimer: new PieceReclaimer(this.#settings, recovered.boot, this.#directory, unused),
+        reclaimer: new PieceReclaimer(this.#settings, recovered.boot, this.#directory, unused, () =>
+          writer.commits.alone(() => writer.reloadPieces()),
+        ),
         keptWriter: new KeptWriter(this.#settings, recovered.boot, this.#directory),
         checker: new StoreOperationChecker(recovered.epochs),
       }

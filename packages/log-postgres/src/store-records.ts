@@ -15,7 +15,7 @@ import type { ClientBase, Pool } from 'pg'
 import { genesisChecksum, metaChecksum } from './checksum.ts'
 import { lostKey } from './lost-votes.ts'
 import type { PieceDirectory } from './piece-directory.ts'
-import { pieceColumns, pieceRow, type PieceColumns } from './piece-tables.ts'
+import { readPieces } from './piece-tables.ts'
 
 /**
  * Ensures that the commit is durable. Also limits how long the transaction waits for the fence row, which a hanging
@@ -65,8 +65,7 @@ export async function takeOver(
     requireOwner(genesis, self, cluster)
     const boot = fence.boot + 1
     await client.query(`update "${schema}".fence set boot = $1`, [boot])
-    const pieces = await client.query<PieceColumns>(`select ${pieceColumns} from "${schema}".pieces`)
-    directory.load(pieces.rows.map(pieceRow))
+    directory.load(await readPieces(client, schema))
     const epochs: RecoveredEpoch[] = []
     const decided = await readDecided(client, schema)
     for (const epoch of await readEpochs(client, schema, directory, decided)) {

@@ -228,8 +228,8 @@ describe('an interrupted reclaim', () => {
 
   it.each([
     ['previous', 0],
-    ['next', 2],
-  ])('loses nothing if the answer to its commit was lost, and the %s piece is reclaimed first', async (_, other) => {
+    ['next', 1],
+  ])('loses nothing if the answer to its commit was lost, and the %s piece is reclaimed next', async (_, other) => {
     await using database = await testDatabase()
     const proxy = await postgresProxy(database.port)
     using _proxy = { [Symbol.dispose]: () => proxy.close() }
@@ -240,10 +240,11 @@ describe('an interrupted reclaim', () => {
     const isKept = (event: number): boolean => event % slotEvents === 0
     const [first, second] = store.pieces(epoch, 31)
     await store.reclaim(epoch, first!, keep(first!, isKept))
-    const piece = store.pieces(epoch, 31)[other]!
     proxy.arm({ fault: 'lostAnswer', text: 'commit\0' })
-    await expect(store.reclaim(epoch, second!, keep(second!, isKept))).rejects.toMatchObject({ code: 'unavailable' })
-    await store.reclaim(epoch, piece, keep(piece, isKept)).catch((error: unknown) => expect(error).toMatchObject({ code: 'unavailable' }))
+    await store.reclaim(epoch, second!, keep(second!, isKept))
+    expect(proxy.armed()).toBe(0)
+    const piece = store.pieces(epoch, 31)[other]!
+    await store.reclaim(epoch, piece, keep(piece, isKept))
     await store.close()
     const again = postgresLogStore(options)
     await again.open('n1')
@@ -254,23 +255,20 @@ describe('an interrupted reclaim', () => {
 
   it('is complete if its change was committed but the answer was lost', async () => {
     await using database = await testDatabase()
-    const { connectionString } = database
+    const proxy = await postgresProxy(database.port)
+    using _proxy = { [Symbol.dispose]: () => proxy.close() }
+    const connectionString = database.connectionString.replace(`:${database.port}/`, `:${proxy.port}/`)
     const store = postgresLogStore({ connectionString, pieceBytes: MiB / 2 })
     await store.open('n1')
     await fill(store, 256)
     const [first, second] = store.pieces(epoch, 256)
-    // Simulate that the answer to the commit was lost: the database has the change, but the store does not know about
-    // it.
-    await run(
-      connectionString,
-      `update synod_log.pieces set slots = null where from_index = ${first!.from};
-      delete from synod_log.pieces where from_index = ${second!.from}`,
-    )
-    await store.reclaim(
-      epoch,
-      second!,
-      keep(second!, () => true),
-    )
+    const isKept = (): boolean => false
+    await store.reclaim(epoch, first!, keep(first!, isKept))
+    proxy.arm({ fault: 'lostStatement', text: 'commit\0' }, { fault: 'lostAnswer', text: 'commit\0' })
+    await expect(store.reclaim(epoch, second!, keep(second!, isKept))).rejects.toMatchObject({ code: 'unavailable' })
+    expect(store.pieces(epoch, 256)[1]).toEqual(second)
+    await store.reclaim(epoch, second!, keep(second!, isKept))
+    expect(proxy.armed()).toBe(0)
     expect(store.pieces(epoch, 256)[0]).toEqual({ from: 1, to: second!.to, keptBytes: 0 })
     const [part] = await store.slices([{ epoch, index: second!.to, offset: 0, length: 10 }])
     expect(part).toBeUndefined()

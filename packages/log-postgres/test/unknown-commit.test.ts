@@ -51,6 +51,24 @@ describe('a write whose answer was lost', () => {
     expect(await contents(store)).toEqual(entries(4))
   })
 
+  it('was a repair that moved the piece to another table: later writes go to that table', async () => {
+    await openStore()
+    await store.write([{ op: 'decidedThrough', epoch: 1, index: 1 }])
+    await run(
+      database.connectionString,
+      `create function damaged() returns trigger language plpgsql as $$ begin raise data_corrupted; end $$;
+      create trigger damaged before update on synod_log.slots_1 for each row execute function damaged()`,
+    )
+    proxy.arm({ fault: 'lostAnswer', text: 'commit\0' })
+    const copy = { index: 1, header: new Uint8Array(0), entry: Buffer.from('entry 1') }
+    await expect(store.repair(1, [copy])).rejects.toMatchObject({ code: 'unavailable' })
+    await store.write([slot(2)])
+    await store.close()
+    store = postgresLogStore({ connectionString: database.connectionString })
+    await store.open('n1')
+    expect(await contents(store)).toEqual(entries(2))
+  })
+
   it('has no effect if it reaches the server after it was written again', async () => {
     await openStore()
     proxy.arm({ fault: 'lateStatement', ...write })
