@@ -9,7 +9,7 @@
  * indexes past the end of the previous piece. These rows are never read, and are deleted before the next copy. Tables
  * that do not belong to any piece are dropped the next time the store is opened.
  */
-import { checkKept, reclaimedError, StoreError, type Epoch, type KeptSlot, type Piece } from '@synod/log'
+import { checkKept, fencedError, reclaimedError, StoreError, type Epoch, type KeptSlot, type Piece } from '@synod/log'
 import type { Bytes } from '@synod/codec'
 import { dropUnlessLocked } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
@@ -149,7 +149,12 @@ export class PieceReclaimer {
     let table = joined?.kept
     let bytes = 0
     let last = 0
-    if (joined?.kept !== undefined) await client.query(`delete from "${schema}".kept_${joined.kept} where index > $1::bigint`, [joined.to])
+    const shared = joined?.kept === undefined ? undefined : joined
+    if (shared !== undefined) {
+      await this.#beginCopy(client, shared)
+      await client.query(`delete from "${schema}".kept_${shared.kept} where index > $1::bigint`, [shared.to])
+      await client.query('commit')
+    }
     for await (const batch of keep) {
       this.#refuseClosed()
       last = checkKept(piece, batch, last)
@@ -158,16 +163,31 @@ export class PieceReclaimer {
           table = await nextNumber(client, schema)
           await client.query(createKeptTable(schema, table))
         }
+        if (shared !== undefined) await this.#beginCopy(client, shared)
         const given = parts.flatMap(({ index, offset, bytes: own }) => (own === undefined ? [] : [{ index, offset, bytes: own }]))
         if (given.length > 0) await insertParts(client, `"${schema}".kept_${table}`, given)
         const own = given.length === 0 ? parts : parts.filter((part) => part.bytes === undefined)
         if (own.length > 0) await this.#copyParts(client, piece, table, own)
+        if (shared !== undefined) await client.query('commit')
         this.#counters.parts_kept += parts.length
         bytes += parts.reduce((sum, { length }) => sum + length, 0)
       }
     }
     this.#counters.bytes_kept += bytes
     return { table, bytes }
+  }
+
+  /**
+   * Begins a transaction that changes the table of the previous piece. A statement of an interrupted attempt may reach
+   * Postgres after a later attempt has succeeded. In a transaction, it is never committed. If it is the commit that is
+   * late, the later attempt waits for the lock on the piece's row.
+   */
+  async #beginCopy(client: ClientBase, { epoch, from }: KnownPiece): Promise<void> {
+    const { schema } = this.#settings
+    await client.query(`begin; select from "${schema}".pieces where epoch = ${epoch} and from_index = ${from} for update`)
+    const { rows } = await client.query<{ boot: string }>(`select boot from "${schema}".fence`)
+    const present = Number(rows[0]?.boot)
+    if (present !== this.#boot) throw fencedError(this.#boot, present)
   }
 
   async #copyParts(client: ClientBase, { epoch, slots, kept }: KnownPiece, table: number, parts: readonly PartRow[]): Promise<void> {

@@ -240,8 +240,11 @@ describe('an interrupted reclaim', () => {
     const isKept = (event: number): boolean => event % slotEvents === 0
     const [first, second] = store.pieces(epoch, 31)
     await store.reclaim(epoch, first!, keep(first!, isKept))
-    proxy.arm({ fault: 'lostAnswer', text: 'commit\0' })
-    await store.reclaim(epoch, second!, keep(second!, isKept))
+    async function* arming(): AsyncIterable<readonly KeptSlot[]> {
+      yield* keep(second!, isKept)
+      proxy.arm({ fault: 'lostAnswer', text: 'commit\0' }) // only now, because the copy has commits of its own
+    }
+    await store.reclaim(epoch, second!, arming())
     expect(proxy.armed()).toBe(0)
     const piece = store.pieces(epoch, 31)[other]!
     await store.reclaim(epoch, piece, keep(piece, isKept))
@@ -251,6 +254,38 @@ describe('an interrupted reclaim', () => {
     const firstEvents = Array.from({ length: 32 }, (_none, at) => ({ epoch, index: at + 1, offset: 0, length: eventBytes }))
     expect(await again.slices(firstEvents)).not.toContain(undefined)
     await again.close()
+  })
+
+  it('has no effect if a statement reaches the server after the piece was reclaimed again', async () => {
+    await using database = await testDatabase()
+    const proxy = await postgresProxy(database.port)
+    using _proxy = { [Symbol.dispose]: () => proxy.close() }
+    const store = postgresLogStore({
+      connectionString: database.connectionString.replace(`:${database.port}/`, `:${proxy.port}/`),
+      pieceBytes: 100_000,
+    })
+    await store.open('n1')
+    await fill(store, 16)
+    const [first, second] = store.pieces(epoch, 15)
+    const isKept = (event: number): boolean => event % slotEvents === 0
+    await store.reclaim(epoch, first!, keep(first!, isKept))
+    proxy.arm({ fault: 'lateStatement', text: 'delete from "synod_log".kept_' })
+    const isOther = (event: number): boolean => event % slotEvents === 1
+    await expect(store.reclaim(epoch, second!, keep(second!, isOther))).rejects.toMatchObject({ code: 'unavailable' })
+    // The retry has to wait if the interrupted attempt still holds a lock.
+    const isWaiting = async (): Promise<boolean> =>
+      (await run(database.connectionString, `select from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'`))
+        .length > 0
+    let isDone = false
+    const retry = store.reclaim(epoch, second!, keep(second!, isKept)).finally(() => (isDone = true))
+    await expect.poll(async () => isDone || (await isWaiting())).toBe(true)
+    await proxy.deliverLate()
+    await retry
+    const [hidden, visible] = await store.slices(
+      [eventBytes, 0].map((offset) => ({ epoch, index: second!.from, offset, length: eventBytes })),
+    )
+    expect([hidden?.length, visible?.length]).toEqual([undefined, eventBytes])
+    await store.close()
   })
 
   it('is complete if its change was committed but the answer was lost', async () => {
