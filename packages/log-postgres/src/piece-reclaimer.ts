@@ -233,15 +233,22 @@ export class PieceReclaimer {
 
 /**
  * Drops the tables that do not belong to any piece. An interrupted reclaim may have left them. Returns the names of the
- * tables that remain, because another session has locked them.
+ * tables that remain, because another session has locked them. Drops nothing if another process has taken the store
+ * over, because the directory does not know the tables of that process.
  */
-export async function dropUnnamedTables(client: ClientBase, schema: string, directory: PieceDirectory): Promise<readonly string[]> {
+export async function dropUnnamedTables(
+  client: ClientBase,
+  schema: string,
+  boot: number,
+  directory: PieceDirectory,
+): Promise<readonly string[]> {
   const pieces = directory.epochs.flatMap((epoch) => directory.of(epoch))
   const named = new Set(pieces.flatMap(({ slots, kept }) => [`slots_${slots}`, `kept_${kept}`]))
   const { rows } = await client.query<{ name: string }>(
     `select c.relname as name from pg_class c join pg_namespace n on n.oid = c.relnamespace
-      where n.nspname = $1 and c.relkind = 'r' and c.relname ~ '^(slots|kept)_[0-9]+$'`,
-    [schema],
+      where n.nspname = $1 and c.relkind = 'r' and c.relname ~ '^(slots|kept)_[0-9]+$'
+        and (select boot from "${schema}".fence) = $2::bigint`,
+    [schema, boot],
   )
   const locked: string[] = []
   for (const { name } of rows) if (!named.has(name) && !(await dropUnlessLocked(client, `"${schema}".${name}`))) locked.push(name)

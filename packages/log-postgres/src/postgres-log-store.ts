@@ -240,7 +240,7 @@ class PostgresLogStore implements LogStore {
             this.#readAll(epoch, first, last),
           ),
       )
-      const unused = await dropUnnamedTables(connection.client, this.#settings.schema, this.#directory)
+      const unused = await dropUnnamedTables(connection.client, this.#settings.schema, recovered.boot, this.#directory)
       const repairer = new SlotRepairer(this.#settings, recovered.boot, this.#directory)
       const writer = new FencedWriter({
         settings: this.#settings,

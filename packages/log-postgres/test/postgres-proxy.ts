@@ -5,9 +5,10 @@ import { connect, createServer, type AddressInfo, type Socket } from 'node:net'
  * - `lostAnswer`: the server executes it, and the connection is cut before the answer arrives;
  * - `lostStatement`: the connection is cut before the server gets it;
  * - `lateStatement`: the connection of the client is cut, and the server gets the statement at `deliverLate`;
+ * - `slowStatement`: the connection remains, and the server gets the statement at `deliverLate`;
  * - `noAnswer`: the server executes it, but the answer never arrives.
  */
-type Fault = 'lostAnswer' | 'lostStatement' | 'lateStatement' | 'noAnswer'
+type Fault = 'lostAnswer' | 'lostStatement' | 'lateStatement' | 'slowStatement' | 'noAnswer'
 
 export interface PostgresProxy {
   readonly port: number
@@ -18,7 +19,7 @@ export interface PostgresProxy {
   arm(...faults: readonly { readonly fault: Fault; readonly text: string }[]): void
   /** Returns how many faults have not happened yet. */
   armed(): number
-  /** Sends the late statements, and resolves after the server has executed them and closed the connection. */
+  /** Sends the late statements, and resolves after the server has executed those whose connection was cut. */
   deliverLate(): Promise<void>
   close(): void
 }
@@ -44,6 +45,7 @@ export async function postgresProxy(serverPort: number): Promise<PostgresProxy> 
         server.destroy()
         return void client.destroy()
       }
+      if (next.fault === 'slowStatement') return void late.push(async () => void server.write(chunk))
       swallowing = next.fault
       if (next.fault === 'lateStatement') {
         const gone = new Promise<void>((resolve) => server.once('close', () => resolve()))

@@ -147,6 +147,23 @@ it('tables that a dump has kept from being dropped are dropped after the next re
   await store.close()
 })
 
+it('a slow `open` does not drop the tables of a process that has taken the store over', async () => {
+  await using database = await testDatabase()
+  const proxy = await postgresProxy(database.port)
+  using _proxy = { [Symbol.dispose]: () => proxy.close() }
+  const slow = postgresLogStore({ connectionString: database.connectionString.replace(`:${database.port}/`, `:${proxy.port}/`) })
+  proxy.arm({ fault: 'slowStatement', text: 'c.relname as name' })
+  const opening = slow.open('n1')
+  await expect.poll(() => proxy.armed()).toBe(0)
+  const store = postgresLogStore({ connectionString: database.connectionString })
+  await store.open('n1')
+  await store.write([slot(1)])
+  await proxy.deliverLate()
+  await opening
+  expect(await store.slices([{ epoch, index: 1, offset: 0, length: 1 }])).not.toContain(undefined)
+  await Promise.all([slow.close(), store.close()])
+})
+
 describe('an interrupted reclaim', () => {
   it('leaves the piece either unchanged or reclaimed; the next one completes it and leaves no unused table', async () => {
     await using database = await testDatabase()
