@@ -19,6 +19,7 @@ export const findingSeverities = {
   behind: 'warning',
   wrongAddress: 'warning',
   notConnected: 'warning',
+  notChecked: 'warning',
   damagedSlots: 'warning',
   certificateExpires: 'warning',
   clockOff: 'warning',

@@ -21,6 +21,7 @@ export function nodeFindings(cluster: ObservedCluster, site: Site): readonly Fin
   return [
     ...behind(cluster, site),
     ...cluster.nodes.flatMap((node) => [...damage(node, site), ...disks(node, site), ...backups(node, site), ...certificate(node, site)]),
+    ...cluster.nodes.flatMap(unchecked),
     ...clocks(cluster, site),
     ...versions(cluster, site),
   ]
@@ -49,6 +50,24 @@ function behind({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
       } as const,
     ]
   })
+}
+
+function unchecked({ id, url, state, checkup, stranger }: ObservedNode): readonly Finding[] {
+  if (state !== 'serving' || checkup !== undefined || stranger !== undefined) return []
+  return [
+    {
+      name: 'notChecked',
+      about: id,
+      what: `${id} is serving, but the doctor did not get its checkup from ${url}.`,
+      meaning: 'Its disks, clock, certificate, backups and connections were not checked.',
+      steps: [
+        {
+          what: 'Run the doctor on a machine that reaches all nodes. This shows whether a machine reaches the node:',
+          commands: [`curl -sS --max-time 5 ${quoteForShell(`${url}/node/checkup`)}`],
+        },
+      ],
+    },
+  ]
 }
 
 function damage({ id, checkup }: ObservedNode, site: Site): readonly Finding[] {

@@ -128,6 +128,12 @@ describe('the doctor finds', () => {
       'synod members replace n3 --nodes http://10.0.0.1:2113',
     ],
     ['a node that does not serve', cluster({ n3: node('n3', unavailable) }), ['notServing n3'], 'systemctl restart synod'],
+    [
+      'a serving node that it could not check',
+      cluster({ n3: { ...down('n3'), state: 'serving' } }),
+      ['notChecked n3'],
+      'curl -sS --max-time 5 http://10.0.0.3:2113/node/checkup',
+    ],
     ['a node that lags', cluster({ n3: node('n3', { appliedSlot: 3999 }) }), ['behind n3'], 'synod status --nodes http://10.0.0.1:2113'],
     [
       'two branches of the log, and a damaged disk',
