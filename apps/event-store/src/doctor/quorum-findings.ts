@@ -83,7 +83,10 @@ function noQuorum(nodes: readonly ObservedNode[], down: readonly ObservedNode[],
     }
   return {
     ...common,
-    meaning: `${needed} Nothing that was acknowledged is lost, and the nodes continue on their own as soon as enough of them can reach each other.`,
+    meaning:
+      down.length > 0 && lost.length + setBack.length > 0
+        ? `${needed} Some acknowledged events may now exist only on ${namesOf(down)}, so do not delete or replace any store there.`
+        : `${needed} Nothing that was acknowledged is lost, and the nodes continue on their own as soon as enough of them can reach each other.`,
     steps:
       down.length > 0
         ? site.start(...down.map(({ id }) => id))

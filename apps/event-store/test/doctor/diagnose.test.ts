@@ -215,6 +215,12 @@ describe('the doctor finds', () => {
     }
   })
 
+  test.for(['wiped', 'recovering'])('that a node that is down may have the only copy of an event, if another is %s', (state) => {
+    const meaningWith = (n3: ObservedNode): string => diagnose(cluster({ n1: node('n1', unavailable), n2: down('n2'), n3 }))[0]!.meaning
+    expect(meaningWith(node('n3', { state }))).toMatch(/may now exist only on n2/)
+    expect(meaningWith(down('n3'))).toMatch(/Nothing that was acknowledged is lost/)
+  })
+
   test('commands that name the cluster, because SYNOD_NODES may name another one, and that trust its authority', () => {
     const observed = cluster({ n1: node('n1', { url: 'https://127.0.0.1:2113' }), n3: node('n3', { state: 'wiped' }) })
     const command = 'synod members replace n3 --nodes https://127.0.0.1:2113'
