@@ -23,6 +23,7 @@ export function watchdog(options: {
     detached: true, // runs in its own session, so that Ctrl-C at the terminal does not end it before it has cleaned up
     stdio: ['pipe', 'ignore', 'ignore'],
   })
+  child.on('error', () => {}) // the server also works without a watchdog, and its owner still stops it
   child.unref()
   child.stdin.on('error', () => {}) // the shell has already ended
   ;(child.stdin as unknown as { unref?(): void }).unref?.()
