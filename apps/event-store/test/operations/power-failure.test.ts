@@ -99,6 +99,18 @@ describe('a command', () => {
 
   test('writes the ids of a new cluster durably', () => expectDurable('init', '--new'))
 
+  test('prints the ids of a new cluster if the store has them, but the config file cannot be replaced', async () => {
+    let written = ''
+    wrap(promises, 'rename', (_call, [temporary]: [string]) => {
+      written = readFileSync(temporary, 'utf8')
+      throw new Error('EBUSY: resource busy or locked')
+    })
+    const { code, err } = await runSynodHere(['init', '--new', '--config', disk.path('node.json')], [])
+    expect({ code, err }).toEqual({ code: 1, err: expect.stringContaining('EBUSY') as string })
+    expect(written.match(/[0-9a-f]{32}/g)).toHaveLength(4)
+    expect(err.match(/[0-9a-f]{32}/g)?.toSorted()).toEqual(written.match(/[0-9a-f]{32}/g)?.toSorted())
+  })
+
   test('saves a checkpoint durably', async () => {
     await (await CheckpointFile.open(disk.path('checkpoint'), undefined, undefined)).save('17')
     expect(disk.atRisk()).toEqual([])

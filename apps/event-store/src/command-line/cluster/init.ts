@@ -5,6 +5,7 @@ import { initStore } from '../../node/found-store.ts'
 import type { NodeConfig } from '../../config/node-config.ts'
 import { drawId } from '../../config/drawn-id.ts'
 import { readNodeConfig } from '../../config/read-node-config.ts'
+import { InputError } from '../command-errors.ts'
 import { runLocalCommand } from '../run-command.ts'
 
 export interface InitOptions {
@@ -63,6 +64,13 @@ async function foundNewCluster(configFile: string, cluster: string, write: Found
   await writeWhole(configFile, withNewIds(readFileSync(configFile, 'utf8'), cluster), {
     mode: statSync(configFile).mode,
     beforeRename: async (temporary) => (config = await foundFrom(temporary, configFile, write)),
+  }).catch((cause: Error) => {
+    if (config === undefined) throw cause
+    // For example, a file that is mounted into a container cannot be replaced. The store needs these ids.
+    const ids = JSON.stringify({ cluster: config.cluster, peers: config.peers }, undefined, 2)
+    throw new InputError(
+      `the store is founded, but ${configFile} cannot be written (${cause.message}). Copy "cluster" and "peers" to the config of every node:\n${ids}`,
+    )
   })
   return config!
 }
