@@ -52,6 +52,7 @@ export interface WriteOptions {
   /**
    * Set this option if another user has to read the file. If a file is replaced, the new file then keeps its owner, its
    * group, and the group's permissions. So root can replace a secret without locking out the service that reads it.
+   * The other permissions come from `mode`, without the umask.
    */
   readonly keepsReaders?: boolean
   /** Called when the temporary file is complete. If this function throws, the file at `path` does not change. */
@@ -70,7 +71,7 @@ export async function writeWhole(path: string, content: Uint8Array | string, opt
   try {
     await file.writeFile(content)
     if (owner !== undefined) await file.chown(owner.uid, owner.gid)
-    if (keepsReaders) await copyReaders(path, file)
+    if (keepsReaders) await copyReaders(path, file, mode)
     await file.sync()
     await file.close()
     await beforeRename?.(temporary)
@@ -82,12 +83,12 @@ export async function writeWhole(path: string, content: Uint8Array | string, opt
   await syncFolder(dirname(path))
 }
 
-async function copyReaders(from: string, to: FileHandle): Promise<void> {
+async function copyReaders(from: string, to: FileHandle, mode: number): Promise<void> {
   const former = await stat(from).catch((error: NodeJS.ErrnoException) => {
     if (error.code !== 'ENOENT') throw error
   })
   if (former === undefined) return
-  const { uid, gid, mode } = await to.stat()
+  const { uid, gid } = await to.stat()
   const groupMode = former.mode & 0o070
   // Changing the group may be forbidden, so it is only tried if the group has any permissions.
   if (former.uid !== uid || (groupMode !== 0 && former.gid !== gid)) await to.chown(former.uid, former.gid)

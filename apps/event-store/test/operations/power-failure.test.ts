@@ -1,5 +1,5 @@
 /** Whatever is reported as done must survive a power failure that comes immediately afterwards. */
-import fs, { chmodSync, mkdirSync, promises, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import fs, { chmodSync, chownSync, mkdirSync, promises, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { CertificateFolder } from '@synod/certificates'
 import { encodeRecord, parseUuid } from '@synod/event-record'
@@ -109,6 +109,16 @@ describe('a command', () => {
     expect({ code, err }).toEqual({ code: 1, err: expect.stringContaining('EBUSY') as string })
     expect(written.match(/[0-9a-f]{32}/g)).toHaveLength(4)
     expect(err.match(/[0-9a-f]{32}/g)?.toSorted()).toEqual(written.match(/[0-9a-f]{32}/g)?.toSorted())
+  })
+
+  test.runIf(process.getuid?.() === 0)('of root keeps the config file readable for the service', async () => {
+    const umask = process.umask(0o077)
+    onTestFinished(() => void process.umask(umask))
+    chownSync(disk.path('node.json'), 1234, 5678)
+    chmodSync(disk.path('node.json'), 0o644)
+    disk.settle()
+    await expectDurable('init', '--new')
+    expect(statSync(disk.path('node.json'))).toMatchObject({ uid: 1234, gid: 5678, mode: 0o100644 })
   })
 
   test('saves a checkpoint durably', async () => {

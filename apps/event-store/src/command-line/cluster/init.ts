@@ -61,8 +61,11 @@ async function foundFrom(file: string, configFile: string, write: Found): Promis
  */
 async function foundNewCluster(configFile: string, cluster: string, write: Found): Promise<NodeConfig> {
   let config: NodeConfig | undefined
+  const { mode, uid } = statSync(configFile)
   await writeWhole(configFile, withNewIds(readFileSync(configFile, 'utf8'), cluster), {
-    mode: statSync(configFile).mode,
+    mode,
+    // Only root may give a file to another user.
+    keepsReaders: [0, uid].includes(process.getuid?.() ?? 0),
     beforeRename: async (temporary) => (config = await foundFrom(temporary, configFile, write)),
   }).catch((cause: Error) => {
     if (config === undefined) throw cause
