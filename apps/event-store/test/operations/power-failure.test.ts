@@ -1,5 +1,16 @@
 /** Whatever is reported as done must survive a power failure that comes immediately afterwards. */
-import fs, { chmodSync, chownSync, mkdirSync, promises, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import fs, {
+  chmodSync,
+  chownSync,
+  mkdirSync,
+  promises,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { dirname, join } from 'node:path'
 import { CertificateFolder } from '@synod/certificates'
 import { encodeRecord, parseUuid } from '@synod/event-record'
@@ -119,6 +130,22 @@ describe('a command', () => {
     disk.settle()
     await expectDurable('init', '--new')
     expect(statSync(disk.path('node.json'))).toMatchObject({ uid: 1234, gid: 5678, mode: 0o100644 })
+  })
+
+  test('changes the file that a link points to, because other nodes may read that file', async () => {
+    await expectDurable('access', 'grant', 'orders', '--all')
+    mkdirSync(disk.path('shared'))
+    for (const name of ['node.json', 'access.json']) {
+      renameSync(disk.path(name), disk.path(`shared/${name}`))
+      symlinkSync(`shared/${name}`, disk.path(name))
+    }
+    for (const given of [
+      ['access', 'revoke', 'orders'],
+      ['init', '--new'],
+    ])
+      expect(await runSynodHere([...given, '--config', disk.path('node.json')], [])).toMatchObject({ code: 0 })
+    expect.soft(readFileSync(disk.path('shared/access.json'), 'utf8')).not.toContain('orders')
+    expect.soft(readFileSync(disk.path('shared/node.json'), 'utf8')).not.toContain(cluster)
   })
 
   test('saves a checkpoint durably', async () => {

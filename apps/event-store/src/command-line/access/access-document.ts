@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync, realpathSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { lockFolder, ServerError } from '@synod/local-servers'
@@ -31,7 +31,9 @@ interface AccessFilePlace {
 export function findAccessFile(configFile: string): AccessFilePlace {
   const { access, id, peers } = readClusterConfig(configFile, { environment: process.env })
   const others = Object.keys(peers).filter((peer) => peer !== id)
-  return { path: resolve(dirname(configFile), access ?? usualName), isUsed: access !== undefined, others }
+  const path = resolve(dirname(configFile), access ?? usualName)
+  // If a link were replaced, a revoked token would stay valid on the other nodes that read its target.
+  return { path: existsSync(path) ? realpathSync(path) : path, isUsed: access !== undefined, others }
 }
 
 /** The access file, which says who may do what, in the form in which the commands edit it. */

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto'
-import { readFileSync, statSync } from 'node:fs'
+import { readFileSync, realpathSync, statSync } from 'node:fs'
 import { writeWhole } from '@synod/durable-files'
 import { initStore } from '../../node/found-store.ts'
 import type { NodeConfig } from '../../config/node-config.ts'
@@ -62,7 +62,7 @@ async function foundFrom(file: string, configFile: string, write: Found): Promis
 async function foundNewCluster(configFile: string, cluster: string, write: Found): Promise<NodeConfig> {
   let config: NodeConfig | undefined
   const { mode, uid } = statSync(configFile)
-  await writeWhole(configFile, withNewIds(readFileSync(configFile, 'utf8'), cluster), {
+  await writeWhole(realpathSync(configFile), withNewIds(readFileSync(configFile, 'utf8'), cluster), {
     mode,
     // Only root may give a file to another user.
     keepsReaders: [0, uid].includes(process.getuid?.() ?? 0),
