@@ -115,7 +115,7 @@ function refuseReclaimed(self: string, { epochs }: Recovered, chain: EpochChain,
   const reclaimed = epochs.map(({ epoch, reclaimedThrough = 0 }) =>
     reclaimedThrough > 0 ? (chain.of(epoch)?.base ?? 0) + reclaimedThrough : 0,
   )
-  const through = Math.max(0, ...reclaimed)
+  const through = reclaimed.reduce((highest, slot) => Math.max(highest, slot), 0)
   if (saved >= through) return
   throw new StoreError(
     'reclaimed',

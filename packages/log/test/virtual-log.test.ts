@@ -208,6 +208,25 @@ describe('the log', () => {
     expect(timers.size).toBe(0)
   })
 
+  it('starts with more epochs in its store than a function can take as arguments', async () => {
+    const store = memoryLogStore()
+    await store.writeGenesis(genesis)
+    const openStore = store.open.bind(store)
+    const empty = { epoch: 2, decidedThrough: 0, meta: new Map(), window: [] }
+    const epochs = Array.from({ length: 200_000 }, () => empty)
+    store.open = async (...names) => ({ ...(await openStore(...names)), epochs })
+    const log = await openVirtualLog({
+      self: 'n1',
+      store,
+      machine: new ListMachine(emptyDisks().list),
+      transport: memoryNetwork().transport('n1', ['n1']),
+      scheduler: systemScheduler,
+      loadLoglet: async () => new Sequencer().factory(),
+      onFailure: () => {},
+    })
+    await log.close()
+  })
+
   it('refuses a saved state with another version', async () => {
     const disks = emptyDisks()
     const { log } = await openNode(new Sequencer(), disks)
