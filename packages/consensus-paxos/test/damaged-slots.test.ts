@@ -152,6 +152,17 @@ test('the scrub finds damage in slots that nobody reads', async () => {
   expect(cluster.node('n2').log.counters()).toMatchObject({ scrubPasses: 1, scrubbedBytes })
 })
 
+test('a pass of the scrub ends although the log keeps growing', async () => {
+  await filled({ scrubBytesPerSecond: 1024 * 1024 })
+  const { log } = cluster.node('n2')
+  await cluster.until(() => log.counters()['scrubbedThrough'] !== 0)
+  for (let sequence = 1; sequence <= 40; sequence++) {
+    await cluster.propose('n1', `more ${sequence}`)
+    await cluster.scheduler.run(20)
+  }
+  expect(log.counters()['scrubPasses']).toBe(1)
+})
+
 test('the scrub reports no failure where a reclaimed piece follows a whole one', async () => {
   await filled({ scrubBytesPerSecond: 1024, pieceBytes: 512 })
   const { log } = cluster.node('n2')

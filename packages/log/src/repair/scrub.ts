@@ -22,7 +22,7 @@ interface ScrubOptions {
   readonly bytesPerSecond: number
 }
 
-/** The key under which the scrub saves its progress: the last slot that the current pass has read, as a u53. */
+/** The key under which the scrub saves its progress: `#last` and, optionally, `#through`, each as a u53. */
 const scrubbedKey = 'scrubbed'
 /** The scrub begins this long after the node starts, because the node has more important things to do first. */
 const firstPauseMs = 10_000
@@ -38,7 +38,13 @@ const saveBytes = 256 * 1024 * 1024
 export class Scrub {
   readonly #options: ScrubOptions
   readonly #counters = { scrubbedBytes: 0, scrubPasses: 0, scrubFailures: 0 }
+  /** The last slot that the current pass has read. */
   #last: Slot
+  /**
+   * The slot at which the current pass ends, or 0 between passes. It is fixed when the pass begins, because a pass that
+   * followed a growing log would never end.
+   */
+  #through: Slot
   /** The number of slots in the next read. */
   #slots = 16
   #unsavedBytes = 0
@@ -48,8 +54,9 @@ export class Scrub {
 
   constructor(options: ScrubOptions) {
     this.#options = options
-    const saved = logValue(options.recovered, scrubbedKey)
-    this.#last = saved === undefined ? 0 : new ByteReader(saved).u53()
+    const saved = new ByteReader(logValue(options.recovered, scrubbedKey) ?? new Uint8Array(0))
+    this.#last = saved.remaining > 0 ? saved.u53() : 0
+    this.#through = saved.remaining > 0 ? saved.u53() : 0
     this.#passBeganAt = options.scheduler.now()
     this.#end = options.bytesPerSecond > 0 ? repeat(options.scheduler, firstPauseMs, () => this.#stepOver()) : () => {}
   }
@@ -80,10 +87,12 @@ export class Scrub {
   /** Reads the next slots. Resolves with the pause before the next call, in milliseconds. */
   async #step(): Promise<number> {
     const { chain, applied, bytesPerSecond, scheduler } = this.#options
-    const [range] = chain().ranges(this.#last + 1, Math.min(applied(), this.#last + this.#slots))
+    this.#through ||= applied()
+    const [range] = chain().ranges(this.#last + 1, Math.min(applied(), this.#through, this.#last + this.#slots))
     if (range === undefined) {
       this.#counters.scrubPasses++
       this.#last = 0
+      this.#through = 0
       await this.#save()
       const next = this.#passBeganAt + passMsMin
       this.#passBeganAt = Math.max(next, scheduler.now())
@@ -122,6 +131,6 @@ export class Scrub {
   async #save(): Promise<void> {
     this.#unsavedBytes = 0
     if (this.#closed) return
-    await writeLogValue(this.#options.store, scrubbedKey, new ByteWriter(8).u53(this.#last).finish())
+    await writeLogValue(this.#options.store, scrubbedKey, new ByteWriter(16).u53(this.#last).u53(this.#through).finish())
   }
 }
