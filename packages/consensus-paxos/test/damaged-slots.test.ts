@@ -163,6 +163,14 @@ test('a pass of the scrub ends although the log keeps growing', async () => {
   expect(log.counters()['scrubPasses']).toBe(1)
 })
 
+test('the scrub reads faster than ten times a second if its rate asks for that', async () => {
+  await filled({ scrubBytesPerSecond: 100 * 1024 * 1024 })
+  const { log } = cluster.node('n2')
+  await cluster.until(() => log.counters()['scrubbedBytes'] !== 0)
+  await cluster.scheduler.run(50)
+  expect(log.counters()['scrubPasses']).toBe(1)
+})
+
 test('the scrub reports no failure where a reclaimed piece follows a whole one', async () => {
   await filled({ scrubBytesPerSecond: 1024, pieceBytes: 512 })
   const { log } = cluster.node('n2')
