@@ -39,9 +39,9 @@ const queueMax = 500
 /** The longest single wait for the next follow-up to become due. A newly scheduled follow-up ends the wait early. */
 const waitMsMax = 60_000
 /**
- * The events that track a follow-up are hidden once they are at least this old and the follow-up has been appended.
- * While they are visible, they prevent the follow-up from being scheduled twice if the handler runs again for the same
- * event.
+ * When a reactor starts, it hides the events that track a follow-up if they are at least this old and the follow-up has
+ * been appended. While they are visible, they prevent the follow-up from being scheduled twice if the handler runs
+ * again for the same event.
  */
 const keptMs = 30 * 24 * 60 * 60 * 1000
 /**
