@@ -93,6 +93,28 @@ test('an operator can vouch for a store that has got its vote back once before',
   expect(cluster.node('n2').list).toEqual(numbers(3))
 })
 
+test('an operator who vouches for a new store does not give it the vote of the store that it is to replace', async () => {
+  cluster = await LogCluster.open()
+  await append('n1', 1, 1)
+  await cluster.converge()
+  await cluster.crash('n2')
+  await cluster.wipe('n3')
+  // Without a quorum, the replacement cannot finish, so the new store of n3 only learns.
+  cluster
+    .node('n1')
+    .log.reconfigure({ kind: 'replace', node: 'n3' })
+    .catch(() => {})
+  await cluster.scheduler.run(10_000)
+  await cluster.crash('n1')
+  await cluster.crash('n3')
+  cluster.disks('n3').log.setBack(cluster.disks('n3').log.copy(), 'its journal is gone')
+  await cluster.wait(cluster.start('n3', cluster.members, true))
+  await cluster.wait(cluster.start('n2'))
+  await cluster.scheduler.run(20_000)
+  expect(cluster.node('n3').log.status().role).toBe('learner')
+  expect(cluster.node('n2').log.status().state).toBe('unavailable')
+})
+
 test('if nothing on the node reveals it, the members know of later starts', async () => {
   cluster = await LogCluster.open()
   await append('n1', 1, 10)

@@ -4,7 +4,7 @@ import { clusterIdentity } from './members/configuration.ts'
 import { EpochChain } from './epochs/epoch-chain.ts'
 import { knownFormats } from './formats.ts'
 import { fetchSnapshot } from './snapshot/fetch-snapshot.ts'
-import { presentIncarnation, drawIncarnation } from './members/incarnation.ts'
+import { nextIncarnation, presentIncarnation, trustedIncarnation } from './members/incarnation.ts'
 import { connectNodes, openLogPeers } from './peers/log-peers.ts'
 import { StoreError, type LogStore, type Recovered } from './log-store.ts'
 import { chainKey, installAtNextStart, logValue } from './store/log-values.ts'
@@ -47,8 +47,8 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
     options.store,
     founding,
     found,
-    () => drawIncarnation(self, founding.incarnation, boot, options.nonce),
-    options.keepsHistory === true ? (voters.find(({ node }) => node === self) ?? founding).incarnation : undefined,
+    () => nextIncarnation(self, founding.incarnation, boot, options.nonce),
+    options.keepsHistory === true ? trustedIncarnation(founding, voters) : undefined,
   )
   const diverged = await divergence(options.store, found, options.keepsHistory === true)
   const peers = openLogPeers(options, clusterIdentity(genesis.configuration), genesis.incarnation, boot)

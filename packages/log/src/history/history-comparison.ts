@@ -27,7 +27,7 @@ import { LogError } from '../ordered-log.ts'
 import type { Opening } from '../peers/peer-network.ts'
 import { fixed } from '../shapes.ts'
 import type { Slot } from '../slot.ts'
-import { beginIncarnation, drawIncarnation } from '../members/incarnation.ts'
+import { beginIncarnation, nextIncarnation } from '../members/incarnation.ts'
 
 interface HistoryComparisonOptions {
   readonly self: NodeId
@@ -285,7 +285,7 @@ export class HistoryComparison {
     const { self, store, opening, onFailure } = this.#options
     const why = `${peer} knows of a later start of ${self}, so the disk of ${self} is an older copy`
     const { incarnation, boot, nonce } = opening
-    await this.#restart(() => beginIncarnation(store, drawIncarnation(self, bytesToHex(incarnation), boot, nonce), why), why, onFailure)
+    await this.#restart(() => beginIncarnation(store, nextIncarnation(self, bytesToHex(incarnation), boot, nonce), why), why, onFailure)
   }
 
   async #onDifference(peer: NodeId, members: readonly Member[]): Promise<void> {

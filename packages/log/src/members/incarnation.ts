@@ -5,7 +5,7 @@
  */
 import { hash } from 'node:crypto'
 import { record, type NodeId, decode, encode, hex } from '@synod/codec'
-import type { Genesis } from './configuration.ts'
+import type { Genesis, Voter } from './configuration.ts'
 import type { LogStore, Recovered } from '../log-store.ts'
 import { logValue, writeLogValue } from '../store/log-values.ts'
 import { text } from '../shapes.ts'
@@ -17,14 +17,15 @@ interface PresentIncarnation {
   readonly setBack?: string
 }
 
+/** All incarnations of the same store begin with the same digits. */
+const storeDigits = 16
 /** The key of the current incarnation. It has no value while the store is in its first incarnation. */
 const incarnationKey = 'life'
 const savedShape = record<{ readonly incarnation: string; readonly why: string }>({ incarnation: hex(16), why: text })
 
 /**
  * Resolves with the current incarnation once it is durable. A store that was set back begins a new incarnation, which
- * `draw` generates. However, if an operator has vouched for the store, it continues in the incarnation `trusted`, which
- * is the one that has the vote.
+ * `draw` generates. However, if an operator has vouched for the store, it continues in the incarnation `trusted`.
  */
 export async function presentIncarnation(
   self: NodeId,
@@ -56,7 +57,24 @@ export function beginIncarnation(store: LogStore, incarnation: string, setBack: 
   return writeLogValue(store, incarnationKey, encode(savedShape, { incarnation, why: setBack }))
 }
 
-/** Returns a new incarnation: 32 hexadecimal digits that are unique to this opening of this store. */
-export function drawIncarnation(self: NodeId, incarnation: string, boot: number, nonce: number): string {
-  return hash('sha256', `${self} ${incarnation} ${boot} ${nonce}`).slice(0, 32)
+/** Returns 32 hexadecimal digits that are unique to this opening of this store. */
+export function drawIncarnation(self: NodeId, salt: string, boot: number, nonce: number): string {
+  return hash('sha256', `${self} ${salt} ${boot} ${nonce}`).slice(0, 32)
+}
+
+/** Returns a new incarnation for the store that has or had the incarnation `former`. */
+export function nextIncarnation(self: NodeId, former: string, boot: number, nonce: number): string {
+  return storeOf(former) + drawIncarnation(self, former, boot, nonce).slice(storeDigits)
+}
+
+/**
+ * Returns the incarnation in which a store continues if an operator vouches for it. That is the one among the `voters`,
+ * unless it belongs to another store of this node. Two stores must never share a vote.
+ */
+export function trustedIncarnation({ node, incarnation: first }: Genesis, voters: readonly Voter[]): string {
+  return voters.find((voter) => voter.node === node && storeOf(voter.incarnation) === storeOf(first))?.incarnation ?? first
+}
+
+function storeOf(incarnation: string): string {
+  return incarnation.slice(0, storeDigits)
 }
