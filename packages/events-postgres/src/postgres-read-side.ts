@@ -21,7 +21,7 @@ import {
   type StreamRow,
 } from '@synod/events'
 import type { MachineRestoration, MachineSnapshot, Slot } from '@synod/log'
-import { migrate } from '@synod/postgres-schema'
+import { inTransaction, migrate } from '@synod/postgres-schema'
 import { endOfPrefix } from './cell-rows.ts'
 import { findPostings } from './find-postings.ts'
 import { form, slotsIn } from './copy-pages.ts'
@@ -69,9 +69,12 @@ class PostgresReadSide implements ReadSide {
     try {
       await this.#migrate()
       await this.#refuseIncomplete()
-      const { rows } = await this.#reads.pool.query(
-        `update "${schema}".mark set boot = boot + 1, settings = coalesce(settings, $1) where settings is null or settings = $1 returning ${markColumns}`,
-        [settings],
+      // Without the transaction, this update could reach Postgres after the next process has started, and fence it.
+      const { rows } = await inTransaction(this.#reads.pool, (client) =>
+        client.query(
+          `update "${schema}".mark set boot = boot + 1, settings = coalesce(settings, $1) where settings is null or settings = $1 returning ${markColumns}`,
+          [settings],
+        ),
       )
       if (rows.length === 0) throw await this.#otherSettings(settings)
       this.#reads.lastMark = markOf(rows[0])

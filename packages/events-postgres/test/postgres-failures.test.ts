@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { createServer, connect, type AddressInfo } from 'node:net'
 import { termOf, type Flush, type ReadSide } from '@synod/events'
 import { positionsOf } from '@synod/events/conformance'
@@ -87,16 +88,23 @@ async function query(connectionString: string, statement: string): Promise<reado
 
 /**
  * A proxy between a client and Postgres. On request, it forwards one more statement and then closes the connection
- * instead of returning the answer.
+ * instead of returning the answer. It can also hold a statement back and close only the client's side.
  */
 async function answerEatingProxy(target: string) {
   const url = new URL(target)
   const [port, host] = [Number(url.port), url.hostname]
   let [awaited, eaten] = [undefined as string | undefined, 0]
+  let toHold: string | undefined
+  let deliverHeld: (() => Promise<unknown>) | undefined
   const server = createServer((client) => {
     const upstream = connect(port, host)
-    let eating = false
+    let [eating, holding] = [false, false]
     client.on('data', (data) => {
+      if (toHold !== undefined && data.includes(toHold)) {
+        ;[holding, toHold] = [true, undefined]
+        deliverHeld = () => once(upstream.end(data), 'close')
+        return void client.destroy()
+      }
       if (awaited !== undefined && data.includes(awaited)) [eating, awaited] = [true, undefined]
       upstream.write(data)
     })
@@ -110,7 +118,7 @@ async function answerEatingProxy(target: string) {
       [upstream, client],
     ] as const) {
       socket.on('error', () => {}) // 'close' follows
-      socket.on('close', () => other.destroy())
+      socket.on('close', () => holding || other.destroy())
     }
   })
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
@@ -119,6 +127,8 @@ async function answerEatingProxy(target: string) {
     connectionString: url.href,
     eatAnswerTo: (statement: string) => void (awaited = statement),
     eaten: () => eaten,
+    holdBack: (statement: string) => void (toHold = statement),
+    deliverHeld: () => deliverHeld!(),
     [Symbol.asyncDispose]: async () => void server.close(),
   }
 }
@@ -167,6 +177,21 @@ describe('a Postgres read side', () => {
     await side.flush(flush(3))
     expect(await query(connectionString, 'select sum(count)::int as events from synod_events.runs')).toEqual([{ events: 9 }])
     await expectFlushes(side, 3)
+  })
+
+  test('is not fenced by a late statement of an earlier attempt to open it', async () => {
+    const { side, another, connectionString } = await opening()
+    await side.close()
+    await using proxy = await answerEatingProxy(connectionString)
+    const abandoned = postgresReadSide({ connectionString: proxy.connectionString })
+    opened.push(abandoned)
+    proxy.holdBack('boot + 1')
+    await expect(abandoned.open('s')).rejects.toMatchObject({ code: 'unavailable' })
+    const next = another()
+    await next.open('s')
+    await proxy.deliverHeld()
+    await next.flush(flush(1))
+    await expectFlushes(next, 1)
   })
 
   test('refuses to read and to flush if Postgres has lost unsynced flushes', async () => {
