@@ -32,13 +32,14 @@ export class FlushConnection {
 
   /** Writes a flush. On failure, rejects with a ReadSideError. */
   async flush(flush: Flush): Promise<void> {
-    const deadline = performance.now() + this.#settings.reconnectTimeoutMs
+    let deadline: number | undefined
     for (let pauseMs = 20; ; pauseMs = Math.min(500, pauseMs * 2)) {
       try {
         await this.#attempt(await this.#connected(), flush)
         return
       } catch (error) {
         await this.#drop()
+        deadline ??= performance.now() + this.#settings.reconnectTimeoutMs
         if (this.#closed || !isPassing(error) || performance.now() + pauseMs > deadline) throw readSideErrorOf(error)
         this.retries++
         await sleep(pauseMs)

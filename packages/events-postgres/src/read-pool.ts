@@ -56,7 +56,7 @@ export class ReadPool {
   }
 
   async #retried<T>(read: () => Promise<T>): Promise<T> {
-    const deadline = performance.now() + this.#settings.reconnectTimeoutMs
+    let deadline: number | undefined
     for (let pauseMs = 20; ; pauseMs = Math.min(500, pauseMs * 2)) {
       this.refuseClosed()
       this.#counters.read_side_queries++
@@ -64,6 +64,7 @@ export class ReadPool {
         return await read()
       } catch (error) {
         if (error instanceof ReadSideError && error.code === 'fenced') this.failed(error)
+        deadline ??= performance.now() + this.#settings.reconnectTimeoutMs
         if (!isPassing(error) || performance.now() + pauseMs > deadline) throw readSideErrorOf(error)
         this.#counters.read_side_retries++
         await sleep(pauseMs)

@@ -5,7 +5,7 @@ import { positionsOf } from '@synod/events/conformance'
 import { postgresReadSide, readSide } from '@synod/events-postgres'
 import { temporaryPostgres, testDatabase } from '@synod/local-servers'
 import pg from 'pg'
-import { afterEach, describe, expect, test } from 'vitest'
+import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 
 const opened: ReadSide[] = []
 afterEach(async () => {
@@ -192,6 +192,24 @@ describe('a Postgres read side', () => {
     await proxy.deliverHeld()
     await next.flush(flush(1))
     await expectFlushes(next, 1)
+  })
+
+  test.each([
+    ['a flush', 'commit', (side: ReadSide) => side.flush(flush(1))],
+    ['a read', 'cells', (side: ReadSide) => side.cells('', '', 1)],
+  ])('repeats %s whose connection is only found to be lost after the statement timeout', async (_, statement, run) => {
+    const { connectionString } = await testDatabase()
+    await using proxy = await answerEatingProxy(connectionString)
+    const side = postgresReadSide({ connectionString: proxy.connectionString })
+    opened.push(side)
+    await side.open('s')
+    vi.useFakeTimers({ toFake: ['performance'] })
+    onTestFinished(() => void vi.useRealTimers())
+    proxy.eatAnswerTo(statement)
+    const running = run(side)
+    vi.advanceTimersByTime(30_000)
+    await running
+    expect(proxy.eaten()).toBe(1)
   })
 
   test('refuses to read and to flush if Postgres has lost unsynced flushes', async () => {

@@ -264,11 +264,12 @@ export class SlotReader {
    * `reconnectTimeoutMs`, as writes do.
    */
   async #retried<T>(read: () => Promise<T>): Promise<T> {
-    const deadline = performance.now() + this.#settings.reconnectTimeoutMs
+    let deadline: number | undefined
     for (let pauseMs = 10; ; pauseMs = Math.min(pauseMs * 2, 500)) {
       try {
         return await read()
       } catch (error) {
+        deadline ??= performance.now() + this.#settings.reconnectTimeoutMs
         if (!isPassing(error) || this.pool.ending || performance.now() + pauseMs > deadline)
           throw isTableGone(error) || isDamage(error) ? error : storeErrorOf(error)
       }

@@ -1,7 +1,7 @@
 import type { LogStore } from '@synod/log'
 import { postgresLogStore } from '@synod/log-postgres'
 import { temporaryPostgres, testDatabase, type TestDatabase } from '@synod/local-servers'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { postgresProxy, type PostgresProxy } from './postgres-proxy.ts'
 import { contents, entries, run, slot } from './store-fixture.ts'
 
@@ -137,6 +137,23 @@ describe('a write whose answer was lost', () => {
 })
 
 describe('a server that fails under load', () => {
+  it('a read is repeated although its connection is only found to be lost after the statement timeout', async () => {
+    await using database = await testDatabase()
+    const proxy = await postgresProxy(database.port)
+    onTestFinished(() => proxy.close())
+    const store = postgresLogStore({ connectionString: throughProxy(database, proxy) })
+    await store.open('n1')
+    await store.write([slot(1)])
+    vi.useFakeTimers({ toFake: ['performance'] })
+    onTestFinished(() => void vi.useRealTimers())
+    proxy.arm({ fault: 'lostStatement', text: 'slots_' })
+    const reading = contents(store)
+    vi.advanceTimersByTime(30_000)
+    expect(await reading).toEqual(entries(1))
+    expect(store.counters()).toMatchObject({ read_retries: 1 })
+    await store.close()
+  })
+
   it('every write exists once and in order although the backends are killed again and again', async () => {
     await using database = await testDatabase()
     const store = postgresLogStore({ connectionString: database.connectionString })
