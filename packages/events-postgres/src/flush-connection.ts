@@ -88,7 +88,10 @@ export class FlushConnection {
     })
     await client.connect()
     this.#client = client // from here on, `flush` closes the connection after a failure
-    await applySessionSettings(client, { synchronous_commit: 'off' })
+    // If Postgres does not notice that this connection is lost, its transaction keeps the mark locked. That transaction
+    // must end before the next attempt stops waiting for the lock.
+    const idleMs = Math.ceil(this.#settings.statementTimeoutMs / 2)
+    await applySessionSettings(client, { synchronous_commit: 'off', idle_in_transaction_session_timeout: `${idleMs}` })
     return client
   }
 

@@ -212,6 +212,19 @@ describe('a Postgres read side', () => {
     expect(proxy.eaten()).toBe(1)
   })
 
+  test('continues when Postgres has not noticed that the connection of a flush is lost', async () => {
+    const { side: first, connectionString } = await opening()
+    await first.close()
+    await using proxy = await answerEatingProxy(connectionString)
+    const side = postgresReadSide({ connectionString: proxy.connectionString, statementTimeoutMs: 1000 })
+    opened.push(side)
+    await side.open('s')
+    proxy.holdBack('commit\0')
+    await side.flush(flush(1))
+    expect(side.counters().read_side_flush_retries).toBeGreaterThan(0)
+    await expectFlushes(side, 1)
+  })
+
   test('refuses to read and to flush if Postgres has lost unsynced flushes', async () => {
     const { side, sql } = await opening()
     await side.flush(flush(1))
