@@ -458,3 +458,10 @@ test('a Postgres with unsafe settings is refused, because it may not be the one 
   await expect(unsafe.open('s')).rejects.toMatchObject(refused)
   await expect(unsafe.restore('a'.repeat(64), header, 's')).rejects.toMatchObject(refused)
 })
+
+test('Postgres probes an idle connection within a minute, so that a failed machine does not keep its locks for hours', async () => {
+  const { side, sql } = await opening()
+  await sql(`alter table synod_events.slots add check (current_setting('tcp_keepalives_idle')::integer between 1 and 60)`)
+  await side.flush(flush(1))
+  await expectFlushes(side, 1)
+})
