@@ -87,7 +87,8 @@ export class PieceReclaimer {
     let isCommitSent = false
     try {
       await withConnection(this.#settings, async (client) => {
-        await client.query(`set synchronous_commit = off; set lock_timeout = '2s'`)
+        // If the connection is lost and Postgres does not notice, writes wait until it has ended the open transaction.
+        await client.query(`set synchronous_commit = off; set lock_timeout = '2s'; set idle_in_transaction_session_timeout = '2s'`)
         const { former, now } = await this.#prepare(client, piece, pieces[at - 1], keep)
         isCommitSent = true
         await client.query('commit')

@@ -305,6 +305,23 @@ describe('an interrupted reclaim', () => {
     await store.close()
   })
 
+  it('does not kill the store if Postgres has not noticed that the connection was lost', async () => {
+    await using database = await testDatabase()
+    const proxy = await postgresProxy(database.port)
+    using _proxy = { [Symbol.dispose]: () => proxy.close() }
+    const connectionString = database.connectionString.replace(`:${database.port}/`, `:${proxy.port}/`)
+    const store = postgresLogStore({ connectionString, pieceBytes: 1 })
+    await store.open('n1')
+    await fill(store, 2)
+    const [piece] = store.pieces(epoch, 1)
+    const isKept = (): boolean => false
+    proxy.arm({ fault: 'lateStatement', text: 'commit\0' })
+    await expect(store.reclaim(epoch, piece!, keep(piece!, isKept))).rejects.toMatchObject({ code: 'unavailable' })
+    await store.write([slot(3)])
+    expect(store.pieces(epoch, 1)).toEqual([piece])
+    await store.close()
+  })
+
   it('is complete if its change was committed but the answer was lost', async () => {
     await using database = await testDatabase()
     const proxy = await postgresProxy(database.port)
