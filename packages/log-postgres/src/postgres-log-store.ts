@@ -183,15 +183,7 @@ class PostgresLogStore implements LogStore {
   async repair(epoch: Epoch, slots: readonly StoredSlot[]): Promise<void> {
     const { writer, reclaimer, repairer, checker } = this.#usable()
     checker.checkRepair(epoch, slots, this.pieces(epoch, Number.MAX_SAFE_INTEGER))
-    const repair = async (): Promise<void> => {
-      try {
-        await repairer.repair(epoch, slots)
-      } catch (error) {
-        await writer.reloadPieces() // the repair may have moved a piece to another table all the same
-        throw error
-      }
-    }
-    await reclaimer.alone(() => writer.commits.alone(repair))
+    await reclaimer.alone(() => writer.commits.alone(() => repairer.repair(epoch, slots, () => writer.reloadPieces())))
   }
 
   async ownJournal(): Promise<{ readonly writtenTo: number; readonly neededFrom: number }> {

@@ -16,6 +16,8 @@ export class SlotRepairer {
   readonly #settings: CheckedOptions
   readonly #boot: number
   readonly #directory: PieceDirectory
+  /** Whether the commit that moves a piece to another table was sent, but has not been answered. */
+  #isMoveUnanswered = false
   readonly #counters = { slots_repaired: 0, pieces_salvaged: 0 }
 
   constructor(settings: CheckedOptions, boot: number, directory: PieceDirectory) {
@@ -24,12 +26,20 @@ export class SlotRepairer {
     this.#directory = directory
   }
 
-  /** Replaces these slots. Rejects with a StoreError if they cannot be repaired. */
-  repair(epoch: Epoch, slots: readonly StoredSlot[]): Promise<void> {
-    return withConnection(this.#settings, async (client) => {
-      for (const [piece, own] of Map.groupBy(slots, ({ index }) => this.#directory.holding(epoch, index)))
-        await this.#repairPiece(client, piece, own)
-    })
+  /**
+   * Replaces these slots. Rejects with a StoreError if they cannot be repaired. Calls `reloadPieces` before it rejects,
+   * if a piece may have moved to another table all the same.
+   */
+  async repair(epoch: Epoch, slots: readonly StoredSlot[], reloadPieces: () => Promise<void>): Promise<void> {
+    try {
+      await withConnection(this.#settings, async (client) => {
+        for (const [piece, own] of Map.groupBy(slots, ({ index }) => this.#directory.holding(epoch, index)))
+          await this.#repairPiece(client, piece, own)
+      })
+    } finally {
+      if (this.#isMoveUnanswered) await reloadPieces()
+      this.#isMoveUnanswered = false
+    }
   }
 
   /**
@@ -59,7 +69,9 @@ export class SlotRepairer {
       await refuseLostVotes(client, schema, piece, now.slots!)
       await writeSlots(client, `"${schema}".slots_${now.slots}`, piece, slots ?? [])
     }
+    this.#isMoveUnanswered = !isInPlace
     await client.query('commit')
+    this.#isMoveUnanswered = false
     this.#counters.slots_repaired += slots?.length ?? 0
     if (isInPlace) return
     this.#counters.pieces_salvaged++

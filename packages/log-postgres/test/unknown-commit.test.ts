@@ -69,6 +69,19 @@ describe('a write whose answer was lost', () => {
     expect(await contents(store)).toEqual(entries(2))
   })
 
+  it('was a repair that never reached the server: the writer keeps its connection', async () => {
+    await openStore()
+    await store.write([{ op: 'decidedThrough', epoch: 1, index: 1 }])
+    const other = new URL(database.connectionString)
+    const name = other.pathname.slice(1)
+    other.pathname = '/postgres'
+    await run(other.href, `alter database "${name}" allow_connections false`)
+    const copy = { index: 1, header: new Uint8Array(0), entry: Buffer.from('entry 1') }
+    await expect(store.repair(1, [copy])).rejects.toMatchObject({ code: 'unavailable' })
+    await store.write([slot(2)])
+    expect(store.counters()).toMatchObject({ reconnects: 0 })
+  })
+
   it('has no effect if it reaches the server after it was written again', async () => {
     await openStore()
     proxy.arm({ fault: 'lateStatement', ...write })
