@@ -195,7 +195,7 @@ export class SlotReader {
    * statement lives as long as its connection, so statements for old pieces would pile up.
    */
   #named(kind: string, table: number | undefined): { readonly name?: string } {
-    const newest = Math.max(0, ...this.#directory.epochs.map((epoch) => this.#directory.last(epoch)?.slots ?? 0))
+    const newest = this.#directory.epochs.reduce((highest, epoch) => Math.max(highest, this.#directory.last(epoch)?.slots ?? 0), 0)
     return table !== undefined && table > newest - namedPieces ? { name: `synod_${kind}_${table}` } : {}
   }
 
