@@ -6,9 +6,8 @@
  * If the connection is lost during COMMIT, it is unknown whether the commit happened. So the next connection locks the
  * mark's row before reading it. Taking the lock waits until the earlier transaction has ended.
  */
-import { applySessionSettings, connectionOptions } from '@synod/postgres-schema'
+import { applySessionSettings, connectionOptions, retry } from '@synod/postgres-schema'
 import { finished } from 'node:stream/promises'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { ReadSideError, type Flush } from '@synod/events'
 import pg from 'pg'
 import { from as copyFrom } from 'pg-copy-streams'
@@ -32,19 +31,21 @@ export class FlushConnection {
 
   /** Writes a flush. On failure, rejects with a ReadSideError. */
   async flush(flush: Flush): Promise<void> {
-    let deadline: number | undefined
-    for (let pauseMs = 20; ; pauseMs = Math.min(500, pauseMs * 2)) {
+    const attempt = async (): Promise<void> => {
       try {
         await this.#attempt(await this.#connected(), flush)
-        return
       } catch (error) {
         await this.#drop()
-        deadline ??= performance.now() + this.#settings.reconnectTimeoutMs
-        if (this.#closed || !isPassing(error) || performance.now() + pauseMs > deadline) throw readSideErrorOf(error)
-        this.retries++
-        await sleep(pauseMs)
+        throw error
       }
     }
+    await retry(attempt, {
+      forMs: this.#settings.reconnectTimeoutMs,
+      mayRetry: (error) => !this.#closed && isPassing(error),
+      onRetry: () => this.retries++,
+    }).catch((error: unknown) => {
+      throw readSideErrorOf(error)
+    })
   }
 
   async close(): Promise<void> {

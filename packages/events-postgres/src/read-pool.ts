@@ -3,8 +3,15 @@
  * records the owner of the read side and the last flushed slot. If a connection is lost, its read is repeated on
  * another one, which is safe because a read changes nothing.
  */
-import { applySessionSettings, connectionOptions, openPool, readRows, refuseUnsafeSettings, type CopiedRow } from '@synod/postgres-schema'
-import { setTimeout as sleep } from 'node:timers/promises'
+import {
+  applySessionSettings,
+  connectionOptions,
+  openPool,
+  readRows,
+  refuseUnsafeSettings,
+  retry,
+  type CopiedRow,
+} from '@synod/postgres-schema'
 import { ReadSideError } from '@synod/events'
 import type pg from 'pg'
 import { checkMark, type OwnedMark } from './mark.ts'
@@ -55,21 +62,20 @@ export class ReadPool {
     return this.#retried(() => readRows(this.pool, statement))
   }
 
-  async #retried<T>(read: () => Promise<T>): Promise<T> {
-    let deadline: number | undefined
-    for (let pauseMs = 20; ; pauseMs = Math.min(500, pauseMs * 2)) {
+  #retried<T>(read: () => Promise<T>): Promise<T> {
+    const attempt = (): Promise<T> => {
       this.refuseClosed()
       this.#counters.read_side_queries++
-      try {
-        return await read()
-      } catch (error) {
-        if (error instanceof ReadSideError && error.code === 'fenced') this.failed(error)
-        deadline ??= performance.now() + this.#settings.reconnectTimeoutMs
-        if (!isPassing(error) || performance.now() + pauseMs > deadline) throw readSideErrorOf(error)
-        this.#counters.read_side_retries++
-        await sleep(pauseMs)
-      }
+      return read()
     }
+    return retry(attempt, {
+      forMs: this.#settings.reconnectTimeoutMs,
+      mayRetry: isPassing,
+      onRetry: () => this.#counters.read_side_retries++,
+    }).catch((error: unknown) => {
+      if (error instanceof ReadSideError && error.code === 'fenced') this.failed(error)
+      throw readSideErrorOf(error)
+    })
   }
 
   /**

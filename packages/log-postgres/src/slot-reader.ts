@@ -5,8 +5,7 @@
  * Complete rows are compared with their checksums. Slices cannot be checked in this way, because only a part of the row
  * is read. They are protected only by the page checksums of Postgres.
  */
-import { applySessionSettings, connectionOptions, openPool, readRows, type CopiedRow } from '@synod/postgres-schema'
-import { setTimeout as sleep } from 'node:timers/promises'
+import { applySessionSettings, connectionOptions, openPool, readRows, retry, type CopiedRow } from '@synod/postgres-schema'
 import { plainBytes, type Bytes } from '@synod/codec'
 import { missingSlice, reclaimedError, StoreError, type Epoch, type Index, type KeptEntry, type Slice, type StoredSlot } from '@synod/log'
 import type pg from 'pg'
@@ -263,19 +262,14 @@ export class SlotReader {
    * Repeats a failed query on another connection, which is safe because reading changes nothing. Gives up after
    * `reconnectTimeoutMs`, as writes do.
    */
-  async #retried<T>(read: () => Promise<T>): Promise<T> {
-    let deadline: number | undefined
-    for (let pauseMs = 10; ; pauseMs = Math.min(pauseMs * 2, 500)) {
-      try {
-        return await read()
-      } catch (error) {
-        deadline ??= performance.now() + this.#settings.reconnectTimeoutMs
-        if (!isPassing(error) || this.pool.ending || performance.now() + pauseMs > deadline)
-          throw isTableGone(error) || isDamage(error) ? error : storeErrorOf(error)
-      }
-      this.#counters.read_retries++
-      await sleep(pauseMs)
-    }
+  #retried<T>(read: () => Promise<T>): Promise<T> {
+    return retry(read, {
+      forMs: this.#settings.reconnectTimeoutMs,
+      mayRetry: (error) => isPassing(error) && !this.pool.ending,
+      onRetry: () => this.#counters.read_retries++,
+    }).catch((error: unknown) => {
+      throw isTableGone(error) || isDamage(error) ? error : storeErrorOf(error)
+    })
   }
 }
 
