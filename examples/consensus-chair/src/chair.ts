@@ -181,7 +181,7 @@ export class Chair implements Protocol<ChairMessage> {
   #beat(): void {
     const { decided, stored, held, sentBefore, last, writes } = this.#state
     this.#send(this.#others, { kind: 'decided', through: decided })
-    // Resent entries would wait for the disk, so they would pile up if it is stuck. Wait until it has caught up.
+    // Resent entries would wait for the disk, and would pile up if it were stuck. Wait until it has caught up.
     if (writes[0] !== undefined && writes[0].through <= sentBefore) return
     for (const member of this.#others) {
       let bytes = 0

@@ -40,7 +40,7 @@ it('finishes the letter that it is sending before it stops, so that the letter i
   await expect.poll(() => client.groups.get('letters')).toMatchObject({ lag: 0n })
 })
 
-it('opens no course whose seats the list could not show', async () => {
+it('refuses to open a course with a number of seats that the list could not show', async () => {
   await using store = await startMemoryNode()
   const service = await startService({ nodes: store.urls, database: ':memory:', port: 0, send: async () => {}, onFailure: () => undefined })
   const { status } = await fetch(`${service.url}/courses/logic`, { method: 'PUT', body: '{"seats": 1e18}' })

@@ -2,7 +2,7 @@ import type { Client } from '@synod/client'
 import { expect, test, vi } from 'vitest'
 import { copyEvents, type OldStore } from '../src/copy-events.ts'
 
-test('an old stream with the name of the progress stream is refused, because that stream is deleted in the end', async () => {
+test('an old stream with the name of the progress stream is refused, because that stream is deleted at the end', async () => {
   const append = vi.fn<() => unknown>(() => ({ revision: 0n }))
   const client = { listStreams: () => ({ streams: [] }), append } as unknown as Client
   const store: OldStore = async function* () {

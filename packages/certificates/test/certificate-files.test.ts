@@ -64,7 +64,7 @@ test('an existing authority is not replaced, and the authority of another cluste
   await expect(other.issue('n1', 1)).rejects.toThrow(/authority.pem is the authority of URI:synod:\/\/5e5e/)
 })
 
-test('an authority that cannot be reached at the moment is not replaced', async () => {
+test('a temporarily inaccessible authority is not replaced', async () => {
   rmSync(certificates.authority)
   symlinkSync(join(folder, 'not-mounted', 'authority.pem'), certificates.authority)
   await expect(certificates.createAuthority(100)).rejects.toThrow(/authority.pem already exists/)

@@ -44,7 +44,7 @@ const silenceTicksMax = 3000 / tickMilliseconds
 /**
  * An address that is not a member's own may be a load balancer, and the client's only way into the cluster. If the node
  * behind it has not been serving for this long, the connection is closed, because the next one may lead to another
- * node. By then, the node has answered the requests that it took while it was serving.
+ * node. By then, the node has answered the requests that it accepted while it was serving.
  */
 const balancedTicksMax = 5000 / tickMilliseconds
 /** The time limit for the caller's token function to return a token. */

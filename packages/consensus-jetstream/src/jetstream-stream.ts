@@ -110,7 +110,7 @@ export class JetstreamStream {
       throw new RangeError(
         `the stream ${this.name} already exists with ${config.num_replicas} of ${this.#replicas} replicas: give it more replicas, or delete it if it is empty`,
       )
-    // Nobody subscribes to this subject, so the server soon removes the consumer again.
+    // Nobody subscribes to this subject, so the server soon removes the consumer.
     await this.deliver(1, createInbox(), 100)
   }
 
@@ -172,7 +172,7 @@ export function isElecting(error: unknown): boolean {
   return cause instanceof TimeoutError || (cause instanceof JetStreamApiError && cause.code === clusterNotAvailable)
 }
 
-/** Whether the error was caused by a permission that this user lacks. */
+/** Whether the error was caused by a missing permission. */
 export function isDenied(error: unknown): boolean {
   return error instanceof PermissionViolationError || (error instanceof Error && isDenied(error.cause))
 }

@@ -1,9 +1,9 @@
 /*
- * Which entries are executed (packages/log/src/entries/executed-entries.ts). The log is a single sequence. A node offers up to
- * three entries in each of two boots, several at a time. An offered entry may be decided at any time, in any order, and
- * more than once. After a seal, only the running process offers entries again. It has applied everything up to the
- * seal, and offers the entries that it has not seen executed. The table remembers at most one entry that was overtaken,
- * whereas the code remembers 64.
+ * Which entries are executed (packages/log/src/entries/executed-entries.ts). The log is a single sequence. A node
+ * offers up to three entries in each of two boots, several at a time. An offered entry may be decided at any time, in
+ * any order, and more than once. After a seal, only the running process offers entries again. It has applied everything
+ * up to the seal, and offers the entries that it has not seen executed. The table remembers at most one entry that was
+ * overtaken, whereas the code remembers 64.
  *
  * Nothing is executed twice, and an entry that was passed over is never executed later, because callers may have been
  * told that it will not be.

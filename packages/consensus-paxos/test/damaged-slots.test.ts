@@ -152,7 +152,7 @@ test('the scrub finds damage in slots that nobody reads', async () => {
   expect(cluster.node('n2').log.counters()).toMatchObject({ scrubPasses: 1, scrubbedBytes })
 })
 
-test('a pass of the scrub ends although the log keeps growing', async () => {
+test('a scrub pass ends even if the log keeps growing', async () => {
   await filled({ scrubBytesPerSecond: 1024 * 1024 })
   const { log } = cluster.node('n2')
   await cluster.until(() => log.counters()['scrubbedThrough'] !== 0)
@@ -163,7 +163,7 @@ test('a pass of the scrub ends although the log keeps growing', async () => {
   expect(log.counters()['scrubPasses']).toBe(1)
 })
 
-test('the scrub reads faster than ten times a second if its rate asks for that', async () => {
+test('the scrub reads more than ten times a second if its rate requires it', async () => {
   await filled({ scrubBytesPerSecond: 100 * 1024 * 1024 })
   const { log } = cluster.node('n2')
   await cluster.until(() => log.counters()['scrubbedBytes'] !== 0)

@@ -71,7 +71,7 @@ test('all stores were restored from the same moment, and continue when an operat
   expect(cluster.node('n3').list).toEqual(numbers(12))
 })
 
-test('an operator can vouch for a store that has got its vote back once before', async () => {
+test('an operator can vouch for a store that has already regained its vote once', async () => {
   cluster = await LogCluster.open()
   await append('n1', 1, 2)
   const setBack = async (id: string): Promise<void> => {
@@ -83,7 +83,7 @@ test('an operator can vouch for a store that has got its vote back once before',
   await cluster.until(() => cluster.node('n2').log.status().state === 'serving' && cluster.node('n2').log.status().epoch === 2)
   await cluster.crash('n3')
   await setBack('n2')
-  // The operator's decision outlasts the start for which it is given.
+  // The operator's decision still applies after the next restart.
   for (const keepsHistory of [true, false]) {
     await cluster.crash('n2')
     await cluster.wait(cluster.start('n2', cluster.members, keepsHistory))

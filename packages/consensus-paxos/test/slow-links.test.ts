@@ -10,7 +10,7 @@ test('entries that are just small enough to stay in their messages are decided o
   const fates: string[] = []
   for (const letter of 'abcd') {
     void log.propose(command(letter.repeat(1000 * 1024))).then(({ fate }) => fates.push(fate))
-    // Commands of the same turn would become one large entry.
+    // Commands proposed in the same turn would become one large entry.
     await cluster.scheduler.run(1)
   }
   // The link needs 3.4 s for one copy of each entry.

@@ -67,14 +67,14 @@ const takenChannel = 7
 export const hashBytes = 32
 /** Entries above this size are sent separately. Smaller ones delay heartbeats only briefly. */
 const inlineBytesMax = 1024 * 1024
-/** Entries above this size are medium, unless they are large. */
+/** An entry above this size counts as medium, up to the size at which it counts as large. */
 const smallBytesMax = 64 * 1024
 /**
- * If an entry goes to the same peer again after at least this time, the link may be slow. An earlier repetition says
- * nothing about the link, because nodes that compete for a slot repeat their entries at once.
+ * If an entry goes to the same peer again after at least this time, the link may be slow. An earlier resend says
+ * nothing about the link, because nodes that compete for a slot resend their entries at once.
  */
 const repeatMsMin = 200
-/** After such a repetition, medium entries are sent separately for this long. */
+/** After such a resend, medium entries are sent separately for this long. */
 const slowMs = 10_000
 const partBytesMax = 128 * 1024
 /**
@@ -126,7 +126,7 @@ export class EntryExchange {
     return entry.length > Math.min(inlineBytesMax, this.#network.bodyBytesMax / 2)
   }
 
-  /** Whether the bytes are so few that they are never sent separately. */
+  /** Whether the data is so small that it is never sent separately. */
   isSmall(bytes: Bytes): boolean {
     return bytes.length <= smallBytesMax && !this.isLarge(bytes)
   }

@@ -18,7 +18,7 @@ export class LetterCodec<M> {
     this.#entries = entries
   }
 
-  /** `to` names the receivers if a repetition of this message's entries would be a sign of a slow link. */
+  /** `to` names the receivers if resending this message's entries would be a sign of a slow link. */
   encode(message: M, to: readonly NodeId[] = []): Letter {
     const whole = this.#codec.encode(message)
     const names: EntryName[] = []

@@ -35,7 +35,7 @@ export async function makeFolder(folder: string, mode?: number): Promise<void> {
 }
 
 /**
- * Whether it is certain that there is nothing at `path`. Ask this before creating something in its place, because
+ * Returns true only if there is definitely nothing at `path`. Call this before creating something there, because
  * `existsSync` also returns false if the disk fails, or if a link points to a disk that is not mounted.
  */
 export function isMissing(path: string): boolean {

@@ -80,7 +80,7 @@ export interface ReadOptions {
    * a short page does not mean that the end was reached.
    */
   readonly limit: number
-  /** Limits the size of the page to less than `pageBytesMax`. A page can always hold one event. */
+  /** Sets a size limit for this page. It cannot raise `pageBytesMax`. A page can always hold one event. */
   readonly bytesMax?: number
   readonly consistency: Consistency
   /**

@@ -411,7 +411,7 @@ test.each([
 })
 
 // If the append were applied, no node could flush it to Postgres, and none could start again.
-test('an append that would create more than 2^31 - 1 streams is refused, and existing streams still take events', async () => {
+test('an append that would create more than 2^31 - 1 streams is refused, and existing streams still accept events', async () => {
   const storage = memoryReadSideStorage()
   storage.mark = { ...storage.mark, streams: 2 ** 31 - 2 }
   const { store } = await openNode({ storage })

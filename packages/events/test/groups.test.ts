@@ -203,7 +203,7 @@ describe('a group', () => {
     expect((await store.groups.put('g', unset)).definition).toMatchObject({ ackDeadlineMs: 30_000, attemptsMax: 10, parkedMax: 1000 })
   })
 
-  test('is the same one if the lists of its filter are in another order', async () => {
+  test('is the same group if the lists in its filter are in a different order', async () => {
     const filter = { items: [{ types: ['a', 'b'], tags: ['c', 'd'] }, { tags: ['e'] }], prefixes: ['f', 'g'], categories: ['h', 'i'] }
     const { store } = await open({ filter })
     const items = [{ tags: ['e'] }, { types: ['b', 'a'], tags: ['d', 'c'] }, { types: ['a', 'b'], tags: ['d', 'c'] }]

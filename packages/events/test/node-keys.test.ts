@@ -210,7 +210,7 @@ test('closing waits until a tree that the log did not choose has been removed', 
   await closing
 })
 
-test('a node that lacks the keys gives no pages for a snapshot, so that no backup silently lacks them', async () => {
+test('a node that lacks the keys provides no pages for a snapshot, so that no backup silently lacks them', async () => {
   const [members, time] = [new Members(), new VirtualScheduler()]
   members.scheduler = time
   const [{ keys }, peer] = [await members.open('a'), await members.open('b')]
@@ -243,7 +243,7 @@ test('if every node has lost the keys, a peer that is silent while it waits for 
   await keys.close()
 })
 
-test('an old copy of the keys helps all nodes once its node has restarted, and brings no forgotten key back', async () => {
+test('an old copy of the keys helps all nodes once its node has restarted, and does not bring back forgotten keys', async () => {
   const [members, time, copy] = [new Members(), new VirtualScheduler(), new Map<string, Bytes>()]
   members.scheduler = time
   const tree = await (await new Members().open('a', keyStoreOf(copy))).keys.offer(['a'])

@@ -33,7 +33,7 @@ const placesOfInstallers = [
  * are none, downloads the package from conda-forge or Debian once, which takes a few seconds and does not require root.
  * A folder that already has data needs the major version that wrote it.
  * @param report called if something has to be downloaded
- * @param signal ends a download
+ * @param signal aborts a download
  * @throws ServerError `postgres_not_found`, which says what to install
  */
 export async function findPostgres(

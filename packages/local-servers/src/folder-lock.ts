@@ -52,7 +52,7 @@ function release(file: string, mine: string): void {
   try {
     if (readOwner(file) !== mine) return
   } catch {
-    // Nobody takes the lock of a running process. If the file stayed, not even this process could lock it again.
+    // A running process never loses its lock. If the file stayed, not even this process could lock the folder again.
   }
   rmSync(file, { force: true })
 }

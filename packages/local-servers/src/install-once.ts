@@ -8,10 +8,10 @@ import { ServerError } from './server-error.ts'
 const running = new Map<string, Promise<void>>()
 
 /**
- * Calls `install`, unless `folder` is complete already. If another process is installing into the same folder, waits
+ * Calls `install`, unless `folder` is already complete. If another process is installing into the same folder, waits
  * for it first. Callers in this process share one attempt, so that they do not repeat it after a failure or a Ctrl-C.
  * @param proof the name of an entry that exists in `folder` only if the installation is complete
- * @param signal ends the wait for another process
+ * @param signal aborts the wait for another process
  */
 export function installOnce(folder: string, proof: string, install: () => Promise<void>, signal?: AbortSignal): Promise<void> {
   const attempt = running.get(folder) ?? installLocked(folder, proof, install, signal).finally(() => running.delete(folder))

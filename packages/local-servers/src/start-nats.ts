@@ -32,7 +32,7 @@ export interface NatsOptions {
    * the others, in the form `nats://host:port`.
    */
   readonly cluster?: { readonly name: string; readonly port: number; readonly routes: readonly string[] }
-  /** Ends a download of the program. */
+  /** Aborts a download of the program. */
   readonly signal?: AbortSignal | undefined
 }
 

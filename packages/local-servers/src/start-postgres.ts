@@ -23,7 +23,7 @@ export interface PostgresOptions {
   readonly settings?: Readonly<Record<string, string>>
   /** Called if Postgres has to be downloaded first. */
   readonly report?: (message: string) => void
-  /** Ends a download of the program. */
+  /** Aborts a download of the program. */
   readonly signal?: AbortSignal | undefined
 }
 

@@ -34,7 +34,7 @@ async function query(server: { readonly connectionString: string }, text: string
   }
 }
 
-/** These arguments of `setpriv` take away a right that root does not have in a Docker container. */
+/** These `setpriv` arguments drop a capability that root does not have in a Docker container. */
 const withoutPtrace = ['--bounding-set', '-sys_ptrace']
 const canDropPtrace = process.getuid?.() === 0 && spawnSync('setpriv', [...withoutPtrace, 'true']).status === 0
 
@@ -204,7 +204,7 @@ describe('startPostgres', () => {
     await started[0]!.stop()
   })
 
-  it('creates a cluster even if the user of Postgres cannot enter the temporary folder', async ({ onTestFinished }) => {
+  it('creates a cluster even if the Postgres user cannot enter the temporary folder', async ({ onTestFinished }) => {
     vi.stubEnv('TMPDIR', folder)
     onTestFinished(() => void vi.unstubAllEnvs())
     const server = await startPostgres({ dataDir, settings: { fsync: 'off' } })

@@ -6,7 +6,7 @@ it('does not crash its process if the shell cannot be started', async () => {
   vi.stubEnv('PATH', '/does/not/exist')
   onTestFinished(() => void vi.unstubAllEnvs())
   const guard = watchdog({ pid: 0, pidFile: '/does/not/exist', folder: '/does/not/exist', signal: 'KILL' })
-  // Vitest fails the run if the error of the child is not handled.
+  // Vitest fails the run if the child's error is not handled.
   await setImmediate()
   expect(() => guard.dismiss()).not.toThrow()
 })

@@ -56,7 +56,7 @@ it.each([
   await expect(store.write([slot(5)])).rejects.toThrow(message)
 })
 
-it('a disk that hangs makes the store fail before the waiting writes take all memory', async () => {
+it('a disk that hangs makes the store fail before the pending writes use up all memory', async () => {
   const hanging = Promise.withResolvers<void>()
   const store = await open(recordsAfterTheFirst(() => hanging.promise))
   await store.write([slot(1)])

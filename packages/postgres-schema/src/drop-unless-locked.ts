@@ -2,8 +2,8 @@ import pg from 'pg'
 
 /**
  * Drops a table if it exists. Returns false if another session still holds a lock on the table after `waitMs`. The wait
- * must be limited, because `pg_dump` locks every table until it ends, which may take hours. Errors from pg are passed
- * on.
+ * must be limited, because `pg_dump` locks every table until it finishes, which may take hours. Errors from pg are
+ * passed on.
  */
 export async function dropUnlessLocked(client: Pick<pg.ClientBase, 'query'>, table: string, waitMs = 100): Promise<boolean> {
   try {

@@ -33,7 +33,7 @@ const query = `
     and split_part(entry, '=', 1) = any($1)`
 
 /**
- * If a setting is unsafe, throws the error that `refusal` returns for a message that names the setting and the remedy.
+ * If a setting is unsafe, passes `refusal` a message that names the setting and the remedy, and throws the result.
  * Warns if the database has no page checksums.
  */
 export async function refuseUnsafeSettings(

@@ -73,7 +73,7 @@ export function given<E extends EventType = EventType>(...events: readonly Given
         thenAppends: (...expected) => deepStrictEqual(make().map(comparable), expected.map(comparable)),
         thenNothing: () => deepStrictEqual(make(), []),
         thenThrows(expected) {
-          // Only an error of `decide` counts. Any other error makes the test fail.
+          // Only an error thrown by `decide` counts. Any other error makes the test fail.
           const state = fold()
           let decided: ReturnType<typeof decide>
           try {

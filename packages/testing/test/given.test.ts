@@ -56,7 +56,7 @@ describe('given events,', () => {
     expect(() => given<CourseEvent>().when(enrolling('ada')).thenAppends(enrolled('ada'))).toThrow(CourseFull)
   })
 
-  test('only an error of decide is what thenThrows expects', () => {
+  test('thenThrows accepts only errors that decide throws', () => {
     const decider = { initialState: () => 0, evolve: () => 0, decide: () => undefined }
     const evolve = (): never => {
       throw new CourseFull('in evolve')

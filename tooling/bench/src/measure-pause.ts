@@ -24,7 +24,7 @@ export async function measurePause(
   // Leave out the protocol's counters, because a killed node cannot report them.
   const { protocol: _, ...uncounted } = target
   const watched = { ...uncounted, append: (turn: number) => target.append(turn).then(look) }
-  // The kill first waits for all nodes to serve, which can take any time. So the round has no fixed length.
+  // The kill first waits for all nodes to serve, which can take arbitrarily long. So the round has no fixed length.
   const ending = new AbortController()
   const appending = runRound(watched, { inFlight, milliseconds: Infinity, signal: AbortSignal.any([signal, ending.signal]) }).catch(
     (error: unknown) => {

@@ -51,7 +51,7 @@ export async function memoryWork(targets: readonly Target[], { plan, report, sig
   const { key: store, name } = target
   const memories = nodes.map((node, index) => nodeMemory(node, samples[index] ?? []))
   const ended = nodes.find((_, index) => samples[index]?.includes(0))
-  const failure = ended === undefined ? round.failure : `${ended.id} ended while it was measured`
+  const failure = ended === undefined ? round.failure : `${ended.id} exited while it was being measured`
   const { appendsPerSecond } = round
   return [
     { store, name, inFlight, seconds: milliseconds / 1000, appendsPerSecond, nodes: memories, ...(failure !== undefined && { failure }) },

@@ -28,7 +28,7 @@ it('counts the time until the end if appends are never answered again', { timeou
   expect(milliseconds).toBeGreaterThan(190)
 })
 
-it('keeps appending after a kill that takes longer than the time that is measured', { timeout: 60_000 }, async () => {
+it('keeps appending after a kill that takes longer than the measurement period', { timeout: 60_000 }, async () => {
   let isKilled = false
   let appendsAfterKill = 0
   const target = targetOf(async () => {

@@ -76,7 +76,7 @@ it.skipIf(process.platform !== 'linux')('reports a failure if a node ends or app
     child.kill()
     await ended
   }
-  expect(await measure(child.pid!, endNode)).toMatchObject([{ failure: 'n1 ended while it was measured' }])
+  expect(await measure(child.pid!, endNode)).toMatchObject([{ failure: 'n1 exited while it was being measured' }])
   expect(await measure(process.pid, () => Promise.reject(new Error('no quorum')))).toMatchObject([{ failure: 'no quorum' }])
 })
 

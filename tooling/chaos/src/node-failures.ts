@@ -2,7 +2,10 @@ import { readFileSync } from 'node:fs'
 import type { Violation } from './judge.ts'
 import type { Machine } from './machines/machine.ts'
 
-/** How a node's process may end. The exit code 70 does not say why the node failed, so its log is checked for that. */
+/**
+ * The allowed ways for a node's process to end. Exit code 70 does not say why the node failed, so its log is checked
+ * for that.
+ */
 const expectedExits = new Set([0, 70, 'SIGKILL', 'SIGTERM'])
 /** The faults can fill a node's disk and take its database away. They give it no other reason to fail. */
 const expectedFailure = /"code":"(disk_full|unavailable)"/

@@ -45,7 +45,7 @@ const warmUpMilliseconds = 2_000
 const calmMillisecondsMax = 3_000
 
 export async function runChaos(options: ChaosOptions): Promise<ChaosResult> {
-  if (options.faults.length === 0) throw new Error('no fault is left to inject, so the run would prove nothing')
+  if (options.faults.length === 0) throw new Error('there are no faults to inject, so the run would prove nothing')
   options.report(`founding a cluster in ${options.folder}`)
   const cluster = await Cluster.found(options)
   try {

@@ -11,7 +11,7 @@ const draws = { delete: 0, limit: 0.07, nothing: 0.5 }
 interface Case {
   readonly changes: readonly (keyof typeof draws)[]
   readonly isAnswered?: boolean
-  /** The positions that the node shows at the end. */
+  /** The positions that are visible on the node at the end. */
   readonly shown: readonly number[]
   readonly found: readonly string[]
 }

@@ -1,4 +1,4 @@
-/** Tests the course of a chaos run in virtual time, with stand-ins for the cluster and the load. */
+/** Tests the control flow of a chaos run in virtual time, with stand-ins for the cluster and the load. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
 import { devNull, tmpdir } from 'node:os'
@@ -91,7 +91,7 @@ test.each([
 ])('a node that recovers from $what causes $found.length violations', async ({ code, line, found }) => {
   history.acknowledged.push({ called: Infinity, at: 0 })
   const logFile = join(folder, 'n1.log')
-  writeFileSync(logFile, `${JSON.stringify(line)}\nthis is no JSON\n`)
+  writeFileSync(logFile, `${JSON.stringify(line)}\nthis is not JSON\n`)
   cluster.machines.push({ id: 'n1', url: '', exits: [{ code, at: 0 }], logFile })
   vi.spyOn(globalThis, 'fetch').mockRejectedValue(new Error('the events do not matter here'))
   const messages = (await run([calm])).violations.map(({ message }) => message).filter((message) => message.startsWith('n1'))

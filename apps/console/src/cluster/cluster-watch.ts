@@ -35,7 +35,7 @@ const answerMillisecondsMax = 5000
 /**
  * Whether requests carry the browser's cookies and passwords. Normally they must not, because the browser would ask for
  * a name and a password before the page could ask for a token. But a proxy that authenticates users needs them. A node
- * serves this page to anybody, so if the page cannot be loaded without them, there is such a proxy.
+ * serves this page to anybody, so if the page does not load without them, such a proxy must be in the way.
  */
 const credentials: Promise<RequestCredentials> = fetch(nodeUrl, {
   method: 'HEAD',

@@ -11,7 +11,9 @@ const answerMilliseconds = 5000
 
 const refusal = z.object({ code: z.string(), message: z.string() })
 
-/** Reads why a request was refused. Returns undefined if the answer is not from a node, like the page of a proxy. */
+/**
+ * Reads why a request was refused. Returns undefined if the answer is not from a node, such as a proxy's error page.
+ */
 export async function refusalIn(response: Response): Promise<z.infer<typeof refusal> | undefined> {
   return refusal.safeParse(await response.json().catch(() => undefined)).data
 }
@@ -37,7 +39,7 @@ export async function findNode(
 ): Promise<{ readonly url: string; readonly answer: ClusterAnswer }> {
   const asked = urls.map(async (url) => {
     const response = await ask(`${url}/cluster`, { signal: AbortSignal.any([signal, AbortSignal.timeout(answerMilliseconds)]) })
-    if (!response.ok) throw new Error((await refusalIn(response))?.message ?? `the answer has the status ${response.status}`)
+    if (!response.ok) throw new Error((await refusalIn(response))?.message ?? `the response has status ${response.status}`)
     return { url, answer: clusterShape.parse(await response.json()) }
   })
   try {

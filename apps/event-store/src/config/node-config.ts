@@ -23,7 +23,7 @@ const hex32 = z
   .string({ error: ({ input }) => (input === undefined ? missingId : undefined) })
   .regex(/^[0-9a-f]{32}$/, 'must be 32 hexadecimal digits in lower case')
 export const nodeId = z.string().regex(/^[a-z0-9-]{1,64}$/, 'must be 1 to 64 characters of a-z, 0-9 and -')
-/** Slashes at the end are removed, because paths are appended to the URL. */
+/** Trailing slashes are removed, because paths are appended to the URL. */
 export const memberUrl = z.url({ protocol: /^https?$/ }).overwrite((url) => url.replace(/(?<!\/)\/+$/, ''))
 const port = z.int().min(1).max(65_535)
 const timerMilliseconds = z.int().min(10).max(timerMsMax)

@@ -7,7 +7,7 @@ import { quorumFindings } from './quorum-findings.ts'
 import { Site } from './site.ts'
 import { storeFindings } from './store-findings.ts'
 
-/** Returns everything that is wrong with a cluster, errors first. `configFile` is the doctor's option `--config`. */
+/** Returns everything that is wrong with a cluster, errors first. `configFile` is the doctor's `--config` option. */
 export function diagnose(cluster: ObservedCluster, configFile?: string): readonly Finding[] {
   const site = new Site(cluster, configFile)
   const links = linkFindings(cluster, site)

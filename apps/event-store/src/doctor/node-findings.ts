@@ -62,7 +62,7 @@ function unchecked({ id, url, state, checkup, stranger }: ObservedNode): readonl
       meaning: 'Its disks, clock, certificate, backups and connections were not checked.',
       steps: [
         {
-          what: 'Run the doctor on a machine that reaches all nodes. This shows whether a machine reaches the node:',
+          what: 'Run the doctor on a machine that can reach all nodes. This command checks whether a machine can reach the node:',
           commands: [`curl -sS --max-time 5 ${quoteForShell(`${url}/node/checkup`)}`],
         },
       ],

@@ -58,8 +58,8 @@ function noQuorum(nodes: readonly ObservedNode[], down: readonly ObservedNode[],
   if (down.length === 0 && foreign.length > 0)
     return {
       ...common,
-      meaning: `${needed} A wrong connection string or volume has not changed any store.`,
-      steps: [{ what: `First solve the problem foreignStore of ${namesOf(foreign)}. ${askAgain}`, commands: [] }],
+      meaning: `${needed} A wrong connection string or volume does not change any store.`,
+      steps: [{ what: `First fix the foreignStore problem on ${namesOf(foreign)}. ${askAgain}`, commands: [] }],
     }
   const reconnect = nodes
     .filter(({ state }) => state === 'wiped')
@@ -113,7 +113,7 @@ function withoutLost(nodes: readonly ObservedNode[], lost: readonly ObservedNode
       site.synod(force, survivor),
     ),
     ...lost.flatMap((node) => [
-      // A wiped node may merely use the wrong database. Its real one and its journal may still hold events and keys.
+      // A wiped node may just be using the wrong database. The right one and the journal may hold events and keys.
       ...(node.state === 'wiped' ? [] : site.empty(node)),
       site.on(
         survivor.id,

@@ -17,7 +17,7 @@ export class Site {
   readonly #cluster: ObservedCluster
   /** The data folder of `synod start`. Undefined if something else runs the nodes. */
   readonly #data: string | undefined
-  /** The option with which a command trusts the same certificate authority as the doctor. */
+  /** The option that makes a command trust the same certificate authority as the doctor. */
   readonly #trust: string
 
   constructor(cluster: ObservedCluster, configFile: string | undefined) {

@@ -38,7 +38,7 @@ export interface StartSequencerOptions {
   readonly data: string
   readonly restarts: boolean
   readonly report: (message: string) => void
-  /** Ends a download of NATS. */
+  /** Aborts a download of NATS. */
   readonly signal: AbortSignal
   readonly environment: NodeJS.ProcessEnv
 }

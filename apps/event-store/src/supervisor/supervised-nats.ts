@@ -20,7 +20,7 @@ export interface SupervisedNatsOptions {
   readonly jetstream?: boolean
   readonly restarts: boolean
   readonly report: (message: string) => void
-  /** Ends a download of NATS. */
+  /** Aborts a download of NATS. */
   readonly signal: AbortSignal
 }
 

@@ -27,10 +27,13 @@ export interface SupervisedNodeOptions {
    */
   readonly optionsOf: (name: string) => Promise<Readonly<Record<string, unknown>> | undefined>
   readonly restarts: boolean
-  /** Whether the first process gets the option `--keep-history`. The operator has not vouched for any later one. */
+  /**
+   * Whether the first process gets `--keep-history`. Later processes do not, because the operator has not vouched for
+   * them.
+   */
   readonly keepsHistory?: boolean
   readonly report: (message: string) => void
-  /** Ends a download of Postgres. */
+  /** Aborts a download of Postgres. */
   readonly signal: AbortSignal
 }
 

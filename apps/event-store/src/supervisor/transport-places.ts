@@ -29,7 +29,7 @@ export interface OpenPlacesOptions {
   readonly host: string
   readonly restarts: boolean
   readonly report: (message: string) => void
-  /** Ends a download of NATS. */
+  /** Aborts a download of NATS. */
   readonly signal: AbortSignal
   readonly environment: NodeJS.ProcessEnv
 }

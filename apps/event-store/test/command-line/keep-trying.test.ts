@@ -41,11 +41,11 @@ test.each([['status', '--once'], ['doctor'], ['members', 'list'], ['compare', 't
   },
 )
 
-test.each([401, 502])('a command names the status %i with which a proxy has answered', async (status) => {
+test.each([401, 502])('a command reports status %i from a proxy', async (status) => {
   using proxy = await openProxy(node.port, () => status)
   const { code, err } = await runSynodHere(['status', '--once'], [proxy.url])
   expect(code).toBe(69)
-  expect(err).toContain(`(the answer has the status ${status})`)
+  expect(err).toContain(`(the response has status ${status})`)
 })
 
 test('a command says so if the node refuses the host name that a proxy has sent', async () => {

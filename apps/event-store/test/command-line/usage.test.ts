@@ -184,7 +184,7 @@ test.skipIf(!existsSync('/dev/full'))('a command that needs no cluster fails if 
   expect({ status, stderr }).toEqual({ status: 1, stderr: expect.stringMatching(/^error: the output cannot be written: ENOSPC.*\n$/) })
 })
 
-test.skipIf(!existsSync('/dev/full'))('a node whose log cannot be written keeps its exit code', () => {
+test.skipIf(!existsSync('/dev/full'))('a node exits with the right code even if its log cannot be written', () => {
   const { status } = spawnSync('bash', ['-c', '"$0" "$1" node --config /nowhere 2> /dev/full', process.execPath, main])
   expect(status).toBe(78)
 })
@@ -198,7 +198,7 @@ test.for([
   expect(rest).toEqual({ code: 1, out: '' })
 })
 
-test('an error of the file system is printed without a stack trace', async () => {
+test('a file system error is printed without a stack trace', async () => {
   const { code, err } = await runSynodHere(['backup', join(main, 'backups')], nowhere)
   expect({ code, err }).toEqual({ code: 1, err: expect.stringMatching(/^error: ENOTDIR.*backups'\n$/) })
 })

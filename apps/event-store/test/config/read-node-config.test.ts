@@ -52,7 +52,7 @@ describe('a node’s configuration', () => {
     expect(read(good, { environment, httpPort: 4000 }).http.port).toBe(4000)
   })
 
-  test('a slash at the end of a URL is removed, because synod doctor appends paths to the URL', () => {
+  test('a trailing slash in a URL is removed, because synod doctor appends paths to the URL', () => {
     expect(read({ ...good, peers: { n1: { ...good.peers.n1, url: 'http://127.0.0.1:2113/' } } }).peers).toEqual(good.peers)
   })
 

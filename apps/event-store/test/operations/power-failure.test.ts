@@ -218,7 +218,7 @@ describe('a backup', () => {
     expect(fs.readdirSync(disk.path()).toSorted()).toEqual(['backups', 'node.json'])
   })
 
-  test('is restored only by its name if it is dated in the future, because another one may be newer', async () => {
+  test('must be restored by name if it is dated in the future, because another one may be newer', async () => {
     await append()
     const { file } = await take(disk.path('backups'), undefined, new Date('2999-01-01'))
     await append()

@@ -63,7 +63,7 @@ test('a node whose log cannot be opened says so, and can be stopped', async () =
 test.for([
   { transport: '@synod/transport-tcp', installer: 'micromamba' },
   { transport: '@synod/transport-nats', installer: 'apt-get' },
-])('stopping ends a download by $installer, and begins no other', async ({ transport, installer }, { onTestFinished }) => {
+])('stopping aborts a download by $installer, and does not start another', async ({ transport, installer }, { onTestFinished }) => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-download-'))
   chmodSync(folder.path, 0o755)
   const [data, calls] = [join(folder.path, 'data'), join(folder.path, 'calls')]
@@ -88,12 +88,12 @@ test.for([
   expect(readFileSync(calls, 'utf8')).toBe(`${installer}\n`)
 })
 
-test('`start` describes an error of the file system without a stack trace', async () => {
+test('`start` describes a file system error without a stack trace', async () => {
   const failed = writeClusterFile('/nowhere', openClusterFile('/nowhere', { nodes: 1, consensus: {} }))
   expect(await failed.catch(describeFailure)).toMatch(/^ENOENT.*cluster.json.new'$/)
 })
 
-test('`start` does not take files that it cannot reach at the moment for missing ones', async () => {
+test('`start` does not mistake temporarily inaccessible files for missing ones', async () => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-unreachable-'))
   const data = folder.path
   for (const name of ['access.json', 'cluster.json', 'postgres']) symlinkSync('/not-mounted', join(data, name))

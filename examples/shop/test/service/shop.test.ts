@@ -34,7 +34,7 @@ it('refuses a body that is not an order', async () => {
   expect(await ask('PUT', '/orders/1', { customer: 'ada@example.com', product: 'tea', quantity: 0 })).toMatchObject({ status: 400 })
 })
 
-it('does not take null for a voucher', async () => {
+it('does not accept null as a voucher', async () => {
   const order = { customer: 'ada@example.com', product: 'rice', quantity: 1, voucher: null }
   await ask('PUT', '/products/rice', { cents: 200, stock: 1 })
   expect(await ask('PUT', '/orders/2', order)).toMatchObject({ status: 400 })

@@ -2,7 +2,7 @@
  * Runs a group on one node: delivers events to its local consumers, and reports to the log how far they have got. Every
  * node with consumers of the group has a dispatcher. The dispatchers do not talk to each other. Each follows the
  * replicated state. A verdict may come late or never, so only that state says who is a member, which generation is
- * current and whether the group still exists (`#look`). What lasts for only one generation is in local-group.ts.
+ * current and whether the group still exists (`#look`). State that lasts for only one generation is in local-group.ts.
  *
  * A dispatcher proposes only one command at a time, so no kind of command may keep the others waiting (`#next`,
  * `#giveUp`). Acknowledgements that arrive in the meantime go into the next command.

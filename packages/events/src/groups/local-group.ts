@@ -88,7 +88,7 @@ export class LocalGroup implements FeedSet {
     if (feed.hasReady) this.#consumerOf(feed)?.wake()
   }
 
-  /** Tells a member which partitions it has in this generation, unless it knows already. */
+  /** Tells a member which partitions it has in this generation, unless it already knows. */
   tellAssigned(consumer: LocalConsumer): void {
     const { generation } = this
     if (consumer.state !== 'member' || consumer.assignedGeneration === generation) return
@@ -96,9 +96,9 @@ export class LocalGroup implements FeedSet {
   }
 
   /**
-   * Lets the stopped partitions try again if there is room to park. The replicated state only knows of one event at
-   * which a partition has stopped. Once that event is settled, the others are reported again even if there is no room.
-   * Otherwise the status would not say why the partition waits.
+   * Lets the stopped partitions try again if there is room to park. The replicated state records only one of the events
+   * at which a partition has stopped. Once that event is settled, the others are reported again even if there is no
+   * room. Otherwise the status would not say why the partition is waiting.
    */
   resumeStopped(): void {
     const hasRoom = this.view.setAside < this.view.definition.parkedMax

@@ -1,7 +1,7 @@
 /**
- * The rules for parking, as a partition's feed applies them. A feed can only ask for an event to be parked. The log
+ * The parking rules that a partition's feed applies. A feed can only ask for an event to be parked. The log
  * decides (partition-state.ts), and refuses if the group has reached `parkedMax`. The event then waits for room, and
- * its partition is stopped. Every rule serves one of two ends:
+ * its partition is stopped. Every rule serves one of two goals:
  *
  * - A replay must find the events of a key in order. So the events behind a parked one are parked too (`follows`), and
  *   no event gets room before an earlier one with its key (`inOrder`, `holdBack`).
@@ -18,7 +18,7 @@ interface OpenEvent {
   readonly reopened: number | undefined
 }
 
-/** Sorts the failures of a report. The log gives its room to the failures that come first. */
+/** Sorts the failures of a report. The log gives any remaining room to the failures that come first. */
 export function inOrder(failures: Iterable<Failure>): Failure[] {
   return [...failures].toSorted((a, b) => a.position - b.position)
 }
@@ -29,7 +29,7 @@ export class Parking {
   /** The parked events of each key, with their positions. */
   #parked = new Map<string, (readonly [number, Parked])[]>()
 
-  /** Takes over the parked events from the replicated state, except for those that are about to be settled. */
+  /** Loads the parked events from the replicated state, except for those that are about to be settled. */
   read(parked: ReadonlyMap<number, Parked>, acknowledged: ReadonlySet<number>): void {
     const remaining = [...parked].filter(([position]) => !acknowledged.has(position))
     this.#parked = Map.groupBy(remaining, ([, { key }]) => key)
@@ -61,7 +61,7 @@ export class Parking {
 
   /**
    * Called when the log has applied a failure without parking its event. Returns true if the event now waits for room.
-   * A replayed event only seems to have been refused if `attemptsMax` was lowered in the meantime.
+   * A replayed event is never refused, although it can look refused if `attemptsMax` was lowered in the meantime.
    */
   waitIfRefused({ reopened }: OpenEvent, failure: Failure, attemptsMax: number): boolean {
     const isRefused = reopened === undefined && (failure.parks || failure.attempt >= attemptsMax)
@@ -69,7 +69,7 @@ export class Parking {
     return isRefused
   }
 
-  /** Takes failures out of the next report, and lets them wait too, if an earlier event with their key waits. */
+  /** Moves a failure from the next report to `waiting` if an earlier event with the same key is waiting. */
   holdBack(unreported: Map<number, Failure>): void {
     const waiting = Map.groupBy(this.waiting.values(), ({ key }) => key)
     for (const [position, failure] of unreported) {

@@ -101,7 +101,7 @@ export class MissedTime {
     this.#witnesses = new Map([...this.#witnesses, [node, witness] as const].filter(([voter]) => voters.includes(voter)))
     if (witness.aheadBefore !== undefined) this.#absence ??= last
     // If the node's previous process had measured missed time that was never added, the node's claim includes that
-    // time. So the claims must not count for events that came after it.
+    // time. So the claims must not count for events that were appended after the missed time.
     if (this.#absence !== undefined && before !== undefined && before.nonce !== tick.nonce && before.time > last.time)
       this.#absence = { ...this.#absence, position: Math.min(this.#absence.position, before.position) }
     const seen = this.#missing(voters, now, () => 0)

@@ -232,7 +232,8 @@ export class NodeKeys {
 
   /**
    * Returns the pages for a snapshot. Throws an EventStoreError if this node lacks the keys, because a backup without
-   * them could not restore any personal data. But if no node has them, all other data must still get its backups.
+   * them could not restore any personal data. It does not throw if no node has the keys, because all other data must
+   * still be backed up.
    */
   pages(): readonly Bytes[] {
     if (this.#isLost && !this.isComplete) return []

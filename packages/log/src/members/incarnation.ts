@@ -68,8 +68,8 @@ export function nextIncarnation(self: NodeId, former: string, boot: number, nonc
 }
 
 /**
- * Returns the incarnation in which a store continues if an operator vouches for it. That is the one among the `voters`,
- * unless it belongs to another store of this node. Two stores must never share a vote.
+ * Returns the incarnation in which a store continues if an operator vouches for it. This is the node's incarnation in
+ * `voters`, unless that belongs to another store of the same node. Two stores must never share a vote.
  */
 export function trustedIncarnation({ node, incarnation: first }: Genesis, voters: readonly Voter[]): string {
   return voters.find((voter) => voter.node === node && storeOf(voter.incarnation) === storeOf(first))?.incarnation ?? first

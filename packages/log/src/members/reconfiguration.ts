@@ -246,8 +246,8 @@ export class Reconfiguration {
           said = `${node} is ${behind} slots behind`
           continue
         }
-        // If the log is short, a node is near enough even before it has restarted, and it may never come back. Only a
-        // node that has opened its log answers a question for entries.
+        // If the log is short, a node counts as caught up even before it has restarted, although it may never come
+        // back. Only a node that has opened its log answers a request for entries.
         const { branch } = epochs.chain.first
         if (learner.applied === 0) await exchange.ask(node, 'entries', encodeEntriesQuestion({ epoch: 1, branch }, 1), answerMs)
         return { ...former, ...place, node, incarnation: learner.incarnation }

@@ -3,9 +3,10 @@
  * questions regardless of its incarnation, even after its store was wiped. Frames can be lost, so every question has a
  * timeout, after which the asker may ask again. An answer that this build cannot read counts as lost.
  *
- * An answer may hold many megabytes, and a slow link may need longer for it than any sensible timeout. If the asker
- * gave up and asked again, the copies would fill the link and no answer would ever be in time. So large answers are
- * sent in parts, and each part restarts the timeouts of all questions to that peer, whose answers may queue behind it.
+ * An answer may hold many megabytes, and a slow link may take longer to carry it than any sensible timeout. If the
+ * asker gave up and asked again, the copies would fill the link and no answer would ever arrive in time. So large
+ * answers are sent in parts. Each part restarts the timeouts of all questions to that peer, because their answers may
+ * be queued behind it.
  *
  *   question = id u53 · topic u8 · body
  *   answer   = id u53 · 1 u8 · body, or id u53 · 0 u8 · reason of the refusal string
@@ -45,7 +46,7 @@ interface Question {
 export const answerMs = 1000
 /** The size of the parts of a large answer. A link has to carry one part within the timeout of a question. */
 export const partBytesMax = 128 * 1024
-/** A question times out after this long even if parts still arrive, because they may belong to other answers. */
+/** A question times out after this long even if parts keep arriving, because they may belong to other answers. */
 const answerMsMax = 60_000
 
 const questionChannel = 1
@@ -92,7 +93,7 @@ export class LogExchange {
 
   /**
    * Sends a question to a peer, and resolves with the answer. Rejects with a LogError: `unavailable` if neither the
-   * answer nor a part of any answer comes for `forMs`, or `refused` with the reason that the other node gives.
+   * answer nor a part of any answer arrives within `forMs`, or `refused` with the reason that the other node gives.
    */
   ask(peer: NodeId, topic: Topic, body: Bytes, forMs: number): Promise<Bytes> {
     if (this.#closed) return Promise.reject(LogError.closed())

@@ -109,7 +109,7 @@ export class PeerNetwork {
 
   constructor(options: PeerNetworkOptions) {
     this.#options = options
-    // A peer may still hold parts from a process that ran on a copy of this store. Their numbers must not be used again.
+    // A peer may still hold parts from a process that ran on a copy of this store. Their numbers must not be reused.
     this.#messages = (options.nonce % 2 ** 30) * 2 ** 22
     for (const { node, incarnation } of options.configuration.voters) this.#add(node, hexToBytes(incarnation))
     options.transport.onFrame((sender, frame) => this.#onFrame(sender, frame))

@@ -103,7 +103,7 @@ export class Scrub {
     this.#slots = Math.max(1, Math.min(readSlotsMax, Math.round((this.#slots * readBytes) / Math.max(bytes, readBytes / 4))))
     this.#unsavedBytes += bytes
     if (this.#unsavedBytes >= saveBytes) await this.#save()
-    // A small read is followed by a pause, too, but never by a longer one than a full read. That would cap the rate.
+    // The pause after a small read is never longer than the pause after a full read, because that would cap the rate.
     const msPerByte = 1000 / bytesPerSecond
     return Math.max(Math.min(pauseMsMin, readBytes * msPerByte), bytes * msPerByte)
   }

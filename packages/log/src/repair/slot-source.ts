@@ -31,7 +31,7 @@ interface Answer<T> {
   readonly answer: T
 }
 
-/** The longest time to wait for an answer to begin. */
+/** The longest time to wait for an answer to start arriving. */
 const answerMs = 5_000
 const firstAnswerMs = 1_500
 /** If no answer has come after this time, the next peer is asked too. */

@@ -8,7 +8,7 @@ import { installSnapshot, isInstalling } from './install-snapshot.ts'
 import { SnapshotError } from './snapshot-error.ts'
 import type { CompleteOptions } from '../virtual-log-options.ts'
 
-/** How long to wait for a page to begin. The peer may first have to read several megabytes. */
+/** How long to wait for a page to start arriving. The peer may first have to read several megabytes. */
 const pageMs = 5_000
 /**
  * A node stops asking for a snapshot after this many failed requests, because its peers may be unable to create one.

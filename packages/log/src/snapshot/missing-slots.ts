@@ -19,11 +19,11 @@ interface MissingSlotsOptions {
 const checkMs = 3_000
 const answerMs = 1_000
 /**
- * If a peer has the entry, it answers with all of it, and on a slow link the catch-up has to wait meanwhile. So the
+ * If a peer has the entry, it sends the whole entry, which delays catching up on a slow link. So the
  * pause after such a check is at least this many times as long as the check.
  */
 const pauseFactor = 4
-/** A check may also take long because the process was suspended. */
+/** The pause is capped, because a check can also be slow if the process was suspended. */
 const pauseMsMax = 120_000
 
 /**

@@ -8,8 +8,8 @@ interface GroupCommitOptions<O> {
   /** The maximum size of a transaction in bytes, unless a single write is larger. */
   readonly transactionBytesMax: number
   /**
-   * The store fails if more than this many bytes are not durable yet. This protects the memory from a loglet that keeps
-   * writing while the disk hangs. Default 512 MiB.
+   * The store fails if more than this many bytes are not durable yet. This limits memory use if a loglet keeps writing
+   * while the disk hangs. Default 512 MiB.
    */
   readonly outstandingBytesMax?: number
   /**

@@ -57,8 +57,8 @@ export function checkBoundaryAppends(operations: readonly BoundaryAppend[], witn
 }
 
 /**
- * Returns why the append had to be refused when the log ended at `head`, if there is a reason. An event that was hidden
- * while the log ended there may have been hidden before or after the append, so it is never a reason.
+ * Returns the reason, if any, why the append should have been refused when the log ended at `head`. An event that was
+ * hidden while the log ended there may have been hidden before or after the append, so it is never a reason.
  */
 function reasonToRefuse({ checks = [], condition, visible = [] }: BoundaryAppend, events: WitnessEvents, head: number): string | undefined {
   for (const { stream, expected } of checks) {

@@ -68,7 +68,7 @@ export function checkSeen(reader: string, seen: readonly SeenEvent[], witness: P
       ]
     }
     if (stands.content !== event.content || stands.origin !== event.origin)
-      return [{ kind: 'altered', message: `${reader} saw the event at position ${event.position} with other bytes than the log has` }]
+      return [{ kind: 'altered', message: `${reader} saw bytes at position ${event.position} that differ from the log's` }]
   }
   return []
 }

@@ -1,7 +1,7 @@
 /**
- * Compares the deliveries of a consumer group with the log. The group may only pass an event that is parked, or that a
- * consumer has acknowledged or skipped. Events with the same key must be delivered in order within a generation. A
- * settled event may only be delivered again if it is replayed. An event may only be parked in two cases: a handler
+ * Compares the deliveries of a consumer group with the log. The group may only move past an event that is parked, or
+ * that a consumer has acknowledged or skipped. Events with the same key must be delivered in order within a generation.
+ * A settled event may only be delivered again if it is replayed. An event may only be parked in two cases: a handler
  * started on it but did not acknowledge it, or it follows a parked event.
  */
 import type { SeenEvent } from './history.ts'

@@ -1,7 +1,7 @@
 /**
- * Checks that a refused request, as the client sent it, had the reason that its error names. `LogModel` cannot tell,
- * because it only sees the command that a node made of the request, and not the error that it made of the verdict.
- * The reason must have held at some moment between the call and the return.
+ * Checks that the reason in a refusal is true of the request that the client sent. `LogModel` cannot check this,
+ * because it sees only the command and the verdict, not the original request or the error that the client got. The
+ * reason must have held at some moment between the call and the return.
  */
 import type { AppendRequest, StreamCheck } from '@synod/events'
 import { isAsExpected, type HistoryOperation, type WitnessEvents } from './history.ts'
@@ -17,7 +17,7 @@ export interface Refusal extends Pick<AppendRequest, 'condition' | 'visible'> {
   readonly code: string
   /** The streams that the request uses, with what it expects of them. */
   readonly streams: readonly StreamCheck[]
-  /** The revision at which a read was to start. */
+  /** The revision at which a read was asked to start. */
   readonly from?: number | undefined
 }
 

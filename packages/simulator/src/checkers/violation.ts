@@ -16,7 +16,7 @@ export interface Violation {
     | 'torn'
     /** An event is not at the position or revision that a client was told. */
     | 'misplaced'
-    /** The log or a reader has an event with other bytes than it was given. */
+    /** The log or a reader has an event whose bytes differ from the original. */
     | 'altered'
     /** The log contains an append that no client requested. */
     | 'invented'

@@ -31,8 +31,8 @@ export function resultText(result: MutantsResult, notYet: readonly FaultNotYet[]
 }
 
 /**
- * True if the killer only ran out of time. That is the right way to notice a fault of liveness. Any other fault may
- * just have met a busy machine, or have a patch that hangs.
+ * True if the killer only ran out of time. That is the expected symptom of a liveness fault. For any other fault, it
+ * may just mean that the machine was busy, or that the patch hangs.
  */
 function isOnlyLate({ trial }: Tried): boolean {
   return /^endless: |(?:Test|Hook) timed out in /.test(trial?.what ?? '')

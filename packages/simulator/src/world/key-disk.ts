@@ -22,7 +22,7 @@ export class KeyDisk {
     return this.#contents
   }
 
-  /** True if the simulator has ever taken all keys off this disk. */
+  /** True if the simulator has ever erased all keys from this disk. */
   get wasEmptied(): boolean {
     return this.#wasEmptied
   }

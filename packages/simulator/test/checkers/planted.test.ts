@@ -77,7 +77,7 @@ describe('each kind of violation is found', () => {
     expect(kindsAfter(({ operations }) => ({ operations: [...operations, read] }))).toContain('misplaced')
   })
 
-  test('altered: the log has other bytes than the client sent', () => {
+  test('altered: the bytes in the log differ from what the client sent', () => {
     const events = clean.events.map((event) => ({ ...event, content: event.ordinal }))
     const sending = (contents: number[]): Set<string> =>
       kindsAfter(({ operations }) => ({

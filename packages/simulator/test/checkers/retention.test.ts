@@ -181,7 +181,7 @@ describe('queries, subscriptions, groups', () => {
     expect(checkQuery(query(1_000, [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]))).toBe(1)
   })
 
-  test('a query says truly how far it has looked, and shows events with their own streams', () => {
+  test('a query reports correctly how far it has searched, and which stream each event is in', () => {
     const backward = { ...query(1_000, [10, 9]), direction: 'backward', considered: 9, isEnd: false } as const
     expect(checkQuery(backward)).toBe(0)
     expect(checkQuery({ ...backward, isEnd: true })).toBe(1)

@@ -51,7 +51,7 @@ export class NotHealthyError extends Error {
   override readonly name = 'NotHealthyError'
 }
 
-/** Waits until `troubleOf` returns undefined. @throws NotHealthyError that names the trouble, if that takes too long */
+/** Waits until `troubleOf` returns undefined. @throws NotHealthyError with the problem, if the wait times out */
 export async function recovered(troubleOf: () => Promise<string | undefined> | string | undefined): Promise<void> {
   for (const deadline = performance.now() + recoveryMilliseconds; ; await sleep(100)) {
     const trouble = await troubleOf()

@@ -32,7 +32,7 @@ export function findAccessFile(configFile: string): AccessFilePlace {
   const { access, id, peers } = readClusterConfig(configFile, { environment: process.env })
   const others = Object.keys(peers).filter((peer) => peer !== id)
   const path = resolve(dirname(configFile), access ?? usualName)
-  // If a link were replaced, a revoked token would stay valid on the other nodes that read its target.
+  // Replacing a symlink would leave a revoked token valid on the other nodes that read the link's target.
   return { path: existsSync(path) ? realpathSync(path) : path, isUsed: access !== undefined, others }
 }
 

@@ -19,7 +19,10 @@ export interface LineAppenderOptions {
   readonly head: bigint
   /** Aborts the appends in flight. Their outcome is then unknown. */
   readonly signal: AbortSignal
-  /** Called with lines that are in the store. If `alreadyThere`, they were known to be there before they were sent. */
+  /**
+   * Called with lines that are in the store. `alreadyThere` is true if they are known to have been there before they
+   * were sent.
+   */
   readonly onAppended: (lines: readonly EventLine[], answer: Appended, alreadyThere: boolean) => void
   /** Called with lines whose append has failed. If `isInDoubt`, they may have been appended anyway. */
   readonly onFailed: (lines: readonly EventLine[], error: unknown, isInDoubt: boolean) => void

@@ -64,7 +64,7 @@ async function foundNewCluster(configFile: string, cluster: string, write: Found
   const { mode, uid } = statSync(configFile)
   await writeWhole(realpathSync(configFile), withNewIds(readFileSync(configFile, 'utf8'), cluster), {
     mode,
-    // Only root may give a file to another user.
+    // Only root may change the owner of a file.
     keepsReaders: [0, uid].includes(process.getuid?.() ?? 0),
     beforeRename: async (temporary) => (config = await foundFrom(temporary, configFile, write)),
   }).catch((cause: Error) => {

@@ -19,7 +19,7 @@ interface CommandWords {
   readonly words: readonly string[]
   /** Whether the command has subcommands. */
   readonly hasInside: boolean
-  /** Whether an argument is a file or a folder. */
+  /** Whether the command takes a path as an argument. */
   readonly takesFile: boolean
 }
 
@@ -124,7 +124,7 @@ function zsh(name: string, commands: readonly CommandWords[]): string {
   const described = (some: readonly CommandWords[]): string =>
     some.map(({ path, description }) => `    ${quoteForShell(`${path.at(-1)}:${description.replaceAll(':', '\\:')}`)}`).join('\n')
   const caseOf = ({ path, options, words, takesFile }: CommandWords): string => {
-    // Unless arguments are allowed, zsh completes no options after one.
+    // zsh only completes options after an argument if the specification allows arguments.
     const offered = takesFile ? '_files' : `(${words.join(' ')})`
     return `    ${path.at(-1)}) _arguments -S ${options.map(option).join(' ')} '*:argument:${offered}' ;;`
   }

@@ -1,8 +1,8 @@
 /**
- * Chooses the size of a connection's pages, so that one takes about a second to arrive. A client sees nothing of a page
- * until it is complete, and gives up on a node that is silent for three seconds. The socket does not show how fast the
- * link is, because buffers on the way accept megabytes. So a WebSocket ping follows a large page, and its pong shows
- * when the page has arrived.
+ * Chooses the size of a connection's pages, so that each takes about a second to arrive. A client sees nothing of a
+ * page until it is complete, and gives up on a node that is silent for three seconds. The socket does not show how fast
+ * the link is, because buffers along the way absorb megabytes. So a WebSocket ping follows a large page, and its pong
+ * shows when the page has arrived.
  */
 import type { Bytes } from '@synod/codec'
 import type { RecordedEvent } from '@synod/events'
@@ -10,7 +10,7 @@ import type { RecordedEvent } from '@synod/events'
 const firstPageBytes = 256 * 1024
 const pageBytesMin = 64 * 1024
 const pageMilliseconds = 1000
-/** The content of the ping, which tells its pong from others. */
+/** The ping's payload, which distinguishes its pong from other pongs. */
 const mark = Buffer.from('page')
 
 export class PageSize {
@@ -19,7 +19,7 @@ export class PageSize {
   /** The page whose pong has not arrived yet. */
   #measured: { readonly bytes: number; readonly sentAt: number } | undefined
 
-  /** `ping` must send the ping behind all messages that were added to the outbox. */
+  /** `ping` must send the ping after all messages that are already in the outbox. */
   constructor(ping: (data: Bytes) => void) {
     this.#ping = ping
   }
@@ -31,7 +31,7 @@ export class PageSize {
   /** Called when a page has been added to the outbox. */
   onPage(events: readonly Pick<RecordedEvent, 'record'>[]): void {
     const bytes = events.reduce((sum, { record }) => sum + record.length, 0)
-    // The time of a small page says little about the speed of the link.
+    // The transfer time of a small page says little about the speed of the link.
     if (this.#measured !== undefined || bytes < pageBytesMin / 2) return
     this.#measured = { bytes, sentAt: performance.now() }
     this.#ping(mark)

@@ -8,12 +8,12 @@ import type { BytesInFlight } from '../bytes-in-flight.ts'
 const idleTimesMax = 4
 
 /**
- * Decides how long an append that has just arrived may take, over HTTP and on client connections. Returns a function
- * that is called each time that `answerMillisecondsMax` has passed, and tells whether to wait that long again.
+ * Decides how long an append that has just arrived may take, over HTTP and on client connections. Returns a function to
+ * call each time `answerMillisecondsMax` has passed. Its result says whether to wait that long again.
  *
  * A large append needs more time on a slow disk or link, and so does an append that waits behind many others. If it
- * were refused, the client would send a copy, which all nodes would have to write too. The others count only while the
- * node is working through them, because the clients of a node that is stuck should try another one.
+ * were refused, the client would send a copy, which all nodes would have to write too. The appends ahead of it count
+ * only while the node is working through them, because the clients of a stuck node should try another one.
  */
 export function appendPatience(node: Pick<NodeView, 'status'>, inFlight: Pick<BytesInFlight, 'bytes'>, ownBytes: number): () => boolean {
   const ownTimes = timesFor(ownBytes)

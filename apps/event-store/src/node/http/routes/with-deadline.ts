@@ -10,7 +10,7 @@ export interface DeadlineOptions {
   readonly graceMilliseconds?: number
   /** If this signal fires, the deadline expires immediately. */
   readonly ending?: AbortSignal
-  /** Called when the time is up. If it returns true, the time begins again. */
+  /** Called when the time is up. If it returns true, the timer restarts. */
   readonly waitsAgain?: () => boolean
 }
 
