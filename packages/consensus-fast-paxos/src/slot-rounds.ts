@@ -23,6 +23,7 @@ interface Round {
   /** The nodes that promised or accepted under this ballot, with the votes that they reported. */
   yes: Map<NodeId, Vote>
   no: Set<NodeId>
+  /** When the request was last sent. In a fast round, when it was first sent. */
   sentAt: number
   waitMs: number
   /**
@@ -167,13 +168,15 @@ export class SlotRounds {
   #onTimeout(index: Index, round: Round): void {
     const { clock, options, outbox, quorums, settings } = this.#core
     const silent = options.members.filter((node) => !round.yes.has(node) && !round.no.has(node))
-    // A classic round needs answers from a quorum too, so it cannot help until that many nodes have answered.
-    if (round.phase === 'Fast' && quorums.phase1(new Set([...round.yes.keys(), ...round.no]))) {
+    const longestMs = waitMsMax(settings, round.entry)
+    if (round.phase !== 'Fast') round.sentAt = clock.now
+    // A classic round needs answers from a quorum too, so the fast round waits longer until that many have answered. It
+    // does not wait forever: the explorer relies on a long wait having the same effect as refusals.
+    else if (quorums.phase1(new Set([...round.yes.keys(), ...round.no])) || clock.now - round.sentAt >= longestMs) {
       if (quorums.phase2(new Set(round.yes.keys()))) for (const node of silent) this.#peers.onSilent(node)
       return this.#prepare(index, round)
     }
-    round.sentAt = clock.now
-    round.waitMs = Math.min(round.waitMs * 2, waitMsMax(settings, round.entry))
+    round.waitMs = Math.min(round.waitMs * 2, longestMs)
     const { ballot, entry } = round
     outbox.send(silent, round.phase === 'Preparing' ? { kind: 'prepare', ballot, index } : { kind: 'accept', ballot, index, entry })
   }
