@@ -220,8 +220,8 @@ export interface Recovered {
   /** Absent in a store that was wiped or never founded. Such a store must not vote. */
   readonly genesis?: Genesis
   /**
-   * Why acknowledged writes may be missing: the store or its journal was damaged, or an older copy was restored. The
-   * node must not vote with this store.
+   * Set if acknowledged writes may be missing, because the store or its journal was damaged, or an older copy was
+   * restored. The value gives the reason. If it is set, the node must not vote with this store.
    */
   readonly setBack?: string
   /** The epochs for which anything is stored, in ascending order. Epoch 0 has only `meta`. */

@@ -293,7 +293,7 @@ export class GroupDispatcher implements EventSource {
       command: { kind: 'join', group, instance, node, number, consumer: name },
       onVerdict: (verdict) => {
         if (verdict.result !== 'done') return this.#onRefused(consumer, verdict)
-        // If the member or its group has been removed again since, `#look` notices that.
+        // The member or its group may have been removed in the meantime. `#look` checks for that.
         consumer.follow(true)
         this.#look()
       },

@@ -28,7 +28,7 @@ interface OtherEpochsOptions {
   readonly chain: () => EpochChain
   /** Whether this node has a vote in the running epoch, and whether a quorum of the epoch answers. */
   readonly part: () => { readonly hasVote: boolean; readonly isAvailable: boolean }
-  /** Whether all of this node's votes were taken into account when the epoch was ended by force (taken-votes.ts). */
+  /** False if this node has voted since its votes were collected to end the epoch by force (taken-votes.ts). */
   readonly isTakenOver: (taken: TakenVotes) => Promise<boolean>
   /** Called when a member in a later epoch has proved that this node's current epoch has ended. */
   readonly onOver: (peer: NodeId, seal: ShownSeal) => void
