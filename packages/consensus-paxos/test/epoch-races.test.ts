@@ -140,8 +140,8 @@ test('a delayed change gives the vote to the current incarnation of a node, not 
   cluster.faults.set({ from: 'n1', kind: '3' }, { cut: true })
   const waiting = cluster.node('n1').log.reconfigure(replaced)
   await cluster.until(() => cluster.node('n5').log.status().role === 'learner')
-  // By now, n1 is about to give a vote to this incarnation of n5.
-  await cluster.scheduler.run(500)
+  // After this wait, n1 has seen that n5 is running, and is about to give a vote to this incarnation.
+  await cluster.scheduler.run(2500)
   cluster.faults.isolate('n1')
   await cluster.wipe('n5')
   await cluster.wait(cluster.node('n2').log.reconfigure(replaced))

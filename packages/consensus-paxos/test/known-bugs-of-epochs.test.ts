@@ -133,6 +133,18 @@ describe('bug 20: changes to the members', () => {
       await cluster.startEmpty('n5')
       const leader = cluster.node('n1').log.status().leader!
       const [one, other] = ['n1', 'n2', 'n3'].filter((id) => id !== leader)
+      // Both newcomers catch up first, so that the two changes below are proposed at once.
+      for (const id of ['n4', 'n5']) {
+        const stop = new AbortController()
+        const stopped = cluster
+          .node(one!)
+          .log.reconfigure(add(id), { signal: stop.signal })
+          .catch(() => {})
+        await cluster.until(() => cluster.node(id).log.status().role === 'learner')
+        stop.abort()
+        await cluster.wait(stopped)
+      }
+      expect(cluster.node('n1').log.status().epoch).toBe(1)
       const changed = cluster.change(one!, add('n4'))
       await cluster.scheduler.run(ms)
       const changedToo = cluster.change(other!, add('n5'))
