@@ -146,7 +146,7 @@ test('a delayed change gives the vote to the current incarnation of a node, not 
   await cluster.wipe('n5')
   await cluster.wait(cluster.node('n2').log.reconfigure(replaced))
   cluster.faults.heal()
-  await cluster.wait(waiting)
+  expect(await cluster.wait(waiting)).toMatchObject({ epoch: 4 })
   await cluster.until(() => cluster.node('n5').log.status().state === 'serving', 5000)
   expect(cluster.node('n5').log.status().epoch).toBe(4)
 })
