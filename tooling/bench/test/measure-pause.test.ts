@@ -5,7 +5,9 @@ import { expect, it } from 'vitest'
 it('measures the longest time without an acknowledgement after the kill, not before it', { timeout: 60_000 }, async () => {
   let resumes = performance.now() + 450
   const target = targetOf(async () => {
-    await sleep(Math.max(2, resumes - performance.now()))
+    // An append that began just before the kill must not be acknowledged during the pause.
+    do await sleep(Math.max(2, resumes - performance.now()))
+    while (performance.now() < resumes)
   })
   const kill = (): Promise<string> => {
     resumes = performance.now() + 30
