@@ -3,7 +3,7 @@
  * transaction that also increments the page count, so the count is right even after a crash. The mark (mark.ts) is set
  * after the last page.
  */
-import { applySessionSettings, connectionOptions } from '@synod/postgres-schema'
+import { applySessionSettings, connectionOptions, isLockTimeout } from '@synod/postgres-schema'
 import { finished } from 'node:stream/promises'
 import type { Bytes } from '@synod/codec'
 import { ReadSideError, type ReadSideMark } from '@synod/events'
@@ -136,7 +136,7 @@ export class Restoration implements MachineRestoration {
         select set_config('lock_timeout', (2 * setting::integer)::text, true) from pg_settings where name = 'deadlock_timeout';
         truncate ${tables.join(', ')}`)
     } catch (error) {
-      if (!(error instanceof pg.DatabaseError && error.code === '55P03')) throw error
+      if (!isLockTimeout(error)) throw error
       const deletes = tables.map((table) => `delete from ${table}`).join('; ')
       const statement = { text: `rollback to savepoint unchanged; ${deletes}`, query_timeout: longStatementMsMax }
       await this.#client.query(statement)

@@ -398,6 +398,14 @@ test('the read side opens and takes snapshots while a dump holds the pages of an
   expect(await sql(`select from pg_tables where tablename = 'snapshot_pages'`)).toEqual([])
 })
 
+async function restoreAndOpen(side: ReadSide, header: Uint8Array, pages: readonly Uint8Array[]): Promise<void> {
+  const restoration = await side.restore('a'.repeat(64), header, 's')
+  for (const page of pages) await restoration.add(page)
+  await restoration.finish()
+  await restoration.close()
+  await side.open('s')
+}
+
 test('a snapshot is restored while a dump holds the tables', async () => {
   const { side, another, connectionString, sql } = await opening()
   await side.flush(flush(1))
@@ -412,11 +420,7 @@ test('a snapshot is restored while a dump holds the tables', async () => {
   await using _ = { [Symbol.asyncDispose]: () => dump.end() }
   await dump.query('begin; lock table synod_events.slots in access share mode')
   const restored = another()
-  const restoration = await restored.restore('a'.repeat(64), header, 's')
-  for (const page of pages) await restoration.add(page)
-  await restoration.finish()
-  await restoration.close()
-  await restored.open('s')
+  await restoreAndOpen(restored, header, pages)
   await expectFlushes(restored, 1)
 })
 
@@ -430,11 +434,7 @@ test('the defaults of a database do not break flushes, snapshots or restorations
   await side.sync?.()
   const pages: Uint8Array[] = []
   const { header } = await side.takeSnapshot(async (page) => void pages.push(page))
-  const restoration = await restored.restore('a'.repeat(64), header, 's')
-  for (const page of pages) await restoration.add(page)
-  await restoration.finish()
-  await restoration.close()
-  await restored.open('s')
+  await restoreAndOpen(restored, header, pages)
   await expectFlushes(restored, 1)
 })
 

@@ -1,4 +1,5 @@
-import pg from 'pg'
+import type pg from 'pg'
+import { isLockTimeout } from './may-pass.ts'
 
 /**
  * Drops a table if it exists. Returns false if another session still holds a lock on the table after `waitMs`. The wait
@@ -11,7 +12,7 @@ export async function dropUnlessLocked(client: Pick<pg.ClientBase, 'query'>, tab
     await client.query(`set local lock_timeout = ${waitMs}; drop table if exists ${table}`)
     return true
   } catch (error) {
-    if (error instanceof pg.DatabaseError && error.code === '55P03') return false
+    if (isLockTimeout(error)) return false
     throw error
   }
 }

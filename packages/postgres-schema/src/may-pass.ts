@@ -16,3 +16,8 @@ export function mayPass(error: unknown): boolean {
   if (error instanceof TypeError || error instanceof RangeError) return false
   return error instanceof pg.DatabaseError ? passing.test(error.code ?? '') : true
 }
+
+/** Whether a statement gave up because it had waited for a lock for `lock_timeout`. */
+export function isLockTimeout(error: unknown): boolean {
+  return error instanceof pg.DatabaseError && error.code === '55P03'
+}

@@ -9,13 +9,13 @@ import type { Ask } from './credentials.ts'
  */
 const answerMilliseconds = 5000
 
-const refusal = z.object({ code: z.string(), message: z.string() })
+export const refusalShape = z.object({ code: z.string(), message: z.string() })
 
 /**
  * Reads why a request was refused. Returns undefined if the answer is not from a node, such as a proxy's error page.
  */
-export async function refusalIn(response: Response): Promise<z.infer<typeof refusal> | undefined> {
-  return refusal.safeParse(await response.json().catch(() => undefined)).data
+export async function refusalIn(response: Response): Promise<z.infer<typeof refusalShape> | undefined> {
+  return refusalShape.safeParse(await response.json().catch(() => undefined)).data
 }
 
 /** Returns an `Ask` function that sends this token, if there is one, with each request. */

@@ -3,17 +3,14 @@
  * seconds, either with the result or with the progress so far. The change itself continues in the background. The
  * request can be repeated at any node, so a command can be interrupted and run again at any time.
  */
-import { z } from 'zod'
 import { exitCodes } from '../exit-codes.ts'
 import type { ClusterNode } from '../node/http/json/cluster-json.ts'
 import { askNode } from '../node/ask-node.ts'
 import { pause } from '../pause.ts'
 import { CommandError, NoNodeError } from './command-errors.ts'
 import type { Ask } from './credentials.ts'
-import { describeCluster } from './describe-cluster.ts'
+import { describeCluster, refusalShape } from './describe-cluster.ts'
 import type { ClusterOptions, CommandRun } from './run-command.ts'
-
-const refusal = z.object({ code: z.string(), message: z.string() })
 
 export interface OperatingRequest {
   /** Defaults to POST. */
@@ -154,7 +151,7 @@ async function send(
     return { progress: `${url} no longer answers: trying another node` }
   }
   if (response.ok) return { done: JSON.parse(text) }
-  const { code, message } = refusal.parse(JSON.parse(text))
+  const { code, message } = refusalShape.parse(JSON.parse(text))
   if (response.status !== 503) throw new CommandError(code, code === 'invalid_argument' ? exitCodes.usage : exitCodes.conflict, message)
   return { progress: message }
 }

@@ -12,6 +12,7 @@ export function addCertificates(program: Command): void {
     .description('Creates and renews the certificates that nodes use to authenticate each other (docs/security.md)')
     .addHelpText('after', examples('synod certificates authority --config n1.json', 'synod certificates node --config n1.json'))
   const config = ['--config <file>', 'configuration of a node; the files are in the folder "certificates" next to it'] as const
+  const days = ['--days <count>', 'how long they are valid, but never longer than the authority', integer(1, daysMax), 365] as const
   certificates
     .command('authority')
     .description('Creates the authority of a cluster, which signs the certificates of its nodes')
@@ -26,7 +27,7 @@ export function addCertificates(program: Command): void {
     .description('Creates or renews the certificates of nodes')
     .argument('[id...]', 'ids of the nodes (default: all members in the configuration)')
     .requiredOption(...config)
-    .option('--days <count>', 'how long they are valid, but never longer than the authority', integer(1, daysMax), 365)
+    .option(...days)
     .addHelpText('after', examples('synod certificates node --config n1.json', 'synod certificates node n4 --config n1.json'))
     .action(async (nodes: readonly string[], options: CertificateOptions) => {
       process.exitCode = await (await import('./certificates.ts')).issueToNodes(nodes, options)
@@ -36,7 +37,7 @@ export function addCertificates(program: Command): void {
     .description('Creates or renews the certificates that clients use to authenticate, instead of a token')
     .argument('<name...>', 'client names, as listed in the access file')
     .requiredOption(...config)
-    .option('--days <count>', 'how long they are valid, but never longer than the authority', integer(1, daysMax), 365)
+    .option(...days)
     .addHelpText('after', examples('synod certificates client orders --config n1.json'))
     .action(async (clients: readonly string[], options: CertificateOptions) => {
       process.exitCode = await (await import('./certificates.ts')).issueToClients(clients, options)
