@@ -42,13 +42,14 @@ test('a node whose machine is ahead of its log catches up, and has every slot', 
   expect(slot).toBe(cluster.node('n1').log.status().applied)
 })
 
-/** The machine of n2 has applied the end of epoch 1 and nothing after it, but its log is an older copy. */
-async function setBackBehindTheEnd(): Promise<void> {
+/** The machine of n2 has applied the end of epoch 1 and the values from 12 to `last`, but its log is an older copy. */
+async function setBackBehindTheEnd(last: number): Promise<void> {
   await open()
   await append('n1', 1, 11)
   await cluster.converge()
   const copy = cluster.disks('n2').log.copy()
   await cluster.change('n1', { kind: 'switch', protocol: 'paxos', protocolOptions: 'basic' })
+  await append('n1', 12, last)
   await cluster.converge()
   await cluster.crash('n2')
   expect(cluster.disks('n2').machine.slot).toBe(cluster.node('n1').log.status().applied)
@@ -56,17 +57,23 @@ async function setBackBehindTheEnd(): Promise<void> {
 }
 
 test('the last slot of the machine is the end of an epoch', async () => {
-  await setBackBehindTheEnd()
+  await setBackBehindTheEnd(11)
   await cluster.wait(cluster.start('n2'))
   await expectAll(11)
 })
 
-test('the node died after it had fetched the end of an epoch, and before it had saved it', async () => {
-  await setBackBehindTheEnd()
+test.each([
+  ['the seal is the last stored slot', 11, 0],
+  ['void entries follow the seal', 14, 2],
+  ['void entries follow the seal, and reach beyond the last slot of the machine', 14, 8],
+])('the node died after it had stored the end of an epoch, and before it had saved it: %s', async (_, last, voidEntries) => {
+  await setBackBehindTheEnd(last)
   const { log } = cluster.disks('n2')
   const { boot, epochs } = log.takeOver('n2', undefined)
   const from = epochs.find(({ epoch }) => epoch === 1)!.decidedThrough + 1
-  const fetched = cluster.disks('n1').log.slots(1, from, Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER)
+  const fetched = [...cluster.disks('n1').log.slots(1, from, Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER)]
+  const [first] = cluster.disks('n1').log.slots(1, 1, 1, Number.MAX_SAFE_INTEGER)
+  for (let added = 0; added < voidEntries; added++) fetched.push({ ...first!, index: fetched.at(-1)!.index + 1 })
   const life = new ByteWriter().raw(new Uint8Array(16).fill(7)).string('a copy was restored').finish()
   log.apply(boot, [
     { op: 'meta', epoch: 0, key: 'life', value: life },
@@ -74,7 +81,7 @@ test('the node died after it had fetched the end of an epoch, and before it had 
     { op: 'decidedThrough', epoch: 1, index: fetched.at(-1)!.index },
   ])
   await cluster.wait(cluster.start('n2'))
-  await expectAll(11)
+  await expectAll(last)
 })
 
 test('the log is closed while the node waits for the slots', async () => {

@@ -251,7 +251,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
     }
     this.#endings.push(...this.#startJobs())
     this.#applying = this.#epochs
-      .fillUp(this.#machine.flushed())
+      .fillUp(this.#state.slot, this.#machine.flushed())
       .then((isFilled) => (isFilled ? this.#applier.run() : undefined))
       .catch((error: unknown) => this.#fail(error))
   }

@@ -166,23 +166,16 @@ export class Epochs {
   /**
    * Fetches the slots that are missing at the end of a store that was set back, up to the last slot that the state
    * machine has flushed. These slots are needed because the flushed events refer to their entries. Resolves with false
-   * if the log was closed before all of them were fetched.
+   * if the log was closed before all of them were fetched. `saved` is the slot of the log's saved state.
    */
-  async fillUp(flushed: Slot): Promise<boolean> {
+  async fillUp(saved: Slot, flushed: Slot): Promise<boolean> {
     const { base, configuration } = this.#chain.current
     const { recovered, halted } = this.#options
-    const { decidedThrough = 0, reclaimedThrough = 0 } = recovered.epochs.find(({ epoch }) => epoch === configuration.epoch) ?? {}
-    const stored = base + decidedThrough
-    if (stored > flushed || halted !== undefined || !this.running.isFollowed) return true
-    // Check whether the last decided slot in the store is a seal. An earlier process may have fetched the seal and then
-    // died before it saved the new chain.
-    if (decidedThrough > reclaimedThrough)
-      for await (const batch of this.stored(stored, stored))
-        for (const { slot, entry } of batch) {
-          const seal = this.#successorIn(entry)
-          if (seal !== undefined) await this.#seal(slot, seal)
-        }
-    if (stored === flushed) return true
+    if (halted !== undefined || !this.running.isFollowed) return true
+    const decided = base + (recovered.epochs.find(({ epoch }) => epoch === configuration.epoch)?.decidedThrough ?? 0)
+    // The store may contain a seal that is missing from its chain, and void entries after that seal.
+    const stored = (await this.#sealStored(Math.max(saved, base) + 1, Math.min(decided, flushed))) ?? decided
+    if (stored >= flushed) return true
     let filled = (this.#filled = stored)
     for await (const batch of this.decided(stored + 1)) {
       filled = this.#filled = batch.at(-1)!.slot
@@ -257,6 +250,18 @@ export class Epochs {
     if (!isSeal(entry)) return undefined
     const decoded = decodeEntry(entry)
     return decoded.kind === 'seal' && this.#chain.leadsTo(decoded.next) ? decoded : undefined
+  }
+
+  /** Ends the current epoch at the first seal among these stored slots. Returns the slot of the seal, if there is one. */
+  async #sealStored(from: Slot, to: Slot): Promise<Slot | undefined> {
+    for await (const batch of this.stored(from, to))
+      for (const { slot, entry } of batch) {
+        const seal = this.#successorIn(entry)
+        if (seal === undefined) continue
+        await this.#seal(slot, seal)
+        return slot
+      }
+    return undefined
   }
 
   /** Specified: Epochs.tla, Apply. */
