@@ -7,6 +7,14 @@ import { ByteWriter } from '@synod/codec'
 import type { StoreOperation } from '@synod/log'
 import { LogCluster } from './log-cluster.ts'
 
+/** Records that the store has begun a new incarnation, as a node does when it finds that its store was set back. */
+const newLife: StoreOperation = {
+  op: 'meta',
+  epoch: 0,
+  key: 'life',
+  value: new ByteWriter().raw(new Uint8Array(16).fill(7)).string('a copy was restored').finish(),
+}
+
 let cluster: LogCluster
 
 afterEach(async () => {
@@ -74,9 +82,8 @@ test.each([
   const fetched = [...cluster.disks('n1').log.slots(1, from, Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER)]
   const [first] = cluster.disks('n1').log.slots(1, 1, 1, Number.MAX_SAFE_INTEGER)
   for (let added = 0; added < voidEntries; added++) fetched.push({ ...first!, index: fetched.at(-1)!.index + 1 })
-  const life = new ByteWriter().raw(new Uint8Array(16).fill(7)).string('a copy was restored').finish()
   log.apply(boot, [
-    { op: 'meta', epoch: 0, key: 'life', value: life },
+    newLife,
     ...fetched.map((slot): StoreOperation => ({ op: 'slot', epoch: 1, ...slot })),
     { op: 'decidedThrough', epoch: 1, index: fetched.at(-1)!.index },
   ])
@@ -96,6 +103,35 @@ test('the log is closed while the node waits for the slots', async () => {
   const { log, failures } = cluster.node('n2')
   await cluster.wait(log.close())
   expect(failures).toEqual([])
+})
+
+test('a slot cannot be read before it has been fetched, because the store may hold a vote for another entry', async () => {
+  await open()
+  await append('n1', 1, 2)
+  await cluster.converge()
+  const copy = cluster.disks('n2').log.copy()
+  await append('n1', 3, 20)
+  await cluster.converge()
+  for (const id of cluster.members) await cluster.crash(id)
+  const slot = copy.epochs.get(1)!.decidedThrough + 2
+  const [first] = cluster.disks('n1').log.slots(1, 1, 1, Number.MAX_SAFE_INTEGER)
+  const [decided] = cluster.disks('n1').log.slots(1, slot, slot, Number.MAX_SAFE_INTEGER)
+  const { log } = cluster.disks('n2')
+  log.setBack(copy, 'a copy was restored')
+  log.apply(log.takeOver('n2', undefined).boot, [
+    newLife,
+    { op: 'slot', epoch: 1, ...first!, index: slot },
+  ])
+  await cluster.wait(cluster.start('n2'))
+  const read = (at: number, { length }: Uint8Array): Promise<unknown> =>
+    cluster.wait(cluster.node('n2').log.slices([{ slot: at, offset: 0, length }]))
+  await cluster.scheduler.run(1000)
+  expect(await read(1, first!.entry)).toEqual([first!.entry])
+  await expect(read(slot, first!.entry)).rejects.toMatchObject({ code: 'unavailable' })
+
+  for (const id of ['n1', 'n3']) await cluster.wait(cluster.start(id))
+  await expectAll(20)
+  expect(await read(slot, decided!.entry)).toEqual([decided!.entry])
 })
 
 test.each(['next', 'later'])(

@@ -97,7 +97,10 @@ export interface OrderedLog<O> {
    * the time of the call. Rejects with a StoreError `reclaimed` when it reaches a reclaimed entry.
    */
   entries(from: Slot, to?: Slot): AsyncIterable<AppliedEntry>
-  /** Returns parts of applied entries in the requested order. A part that was reclaimed is undefined. */
+  /**
+   * Returns parts of applied entries in the requested order. A part that was reclaimed is undefined. Rejects with a
+   * StoreError `unavailable` if the store was set back, and the node has not yet fetched one of the entries again.
+   */
   slices(requests: readonly SlotSlice[]): Promise<(Bytes | undefined)[]>
   readonly space: LogSpace
   /** The identity of the cluster in hexadecimal digits. Empty if the node takes no part in a cluster. */

@@ -23,7 +23,7 @@ import { HistoryComparison } from './history/history-comparison.ts'
 import { connectNodes, type LogPeers } from './peers/log-peers.ts'
 import { logSpace } from './store/log-space.ts'
 import type { LogState } from './entries/log-state.ts'
-import type { Recovered } from './log-store.ts'
+import { StoreError, type Recovered } from './log-store.ts'
 import { installAtNextStart } from './store/log-values.ts'
 import { LogError, type AppliedEntry, type LogSpace, type LogStatus, type OrderedLog, type Outcome, type SlotSlice } from './ordered-log.ts'
 import { raiseFormats } from './epochs/raise-formats.ts'
@@ -276,7 +276,10 @@ export class VirtualLog<O> implements OrderedLog<O> {
   }
 
   slices(requests: readonly SlotSlice[]): Promise<(Bytes | undefined)[]> {
-    const { chain } = this.#epochs
+    const { chain, filled } = this.#epochs
+    // In the slots that are still to be fetched, the store may hold votes for entries that were never decided.
+    if (filled !== undefined && requests.some(({ slot }) => slot > filled))
+      return Promise.reject(new StoreError('unavailable', `the slots after ${filled} are still being fetched from the other nodes`))
     return this.#options.store.slices(requests.map(({ slot, offset, length }) => ({ ...chain.place(slot), offset, length })))
   }
 

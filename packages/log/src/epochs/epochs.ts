@@ -97,7 +97,6 @@ export class Epochs {
    */
   #shownEnd: { readonly seal: ShownSeal; readonly peer: NodeId } | undefined
   readonly #others: OtherEpochs
-  /** The last slot that `fillUp` has fetched. Undefined if `fillUp` is not running. */
   #filled: Slot | undefined
   #closed = false
 
@@ -128,6 +127,7 @@ export class Epochs {
     return this.#others.split
   }
 
+  /** The store is known to hold the decided entries up to this slot. Undefined unless `fillUp` has slots left to check or fetch. */
   get filled(): Slot | undefined {
     return this.#filled
   }
@@ -173,16 +173,17 @@ export class Epochs {
     const { recovered, halted } = this.#options
     if (halted !== undefined || !this.running.isFollowed) return true
     const decided = base + (recovered.epochs.find(({ epoch }) => epoch === configuration.epoch)?.decidedThrough ?? 0)
+    this.#filled = saved
     // The store may contain a seal that is missing from its chain, and void entries after that seal.
-    const stored = (await this.#sealStored(Math.max(saved, base) + 1, Math.min(decided, flushed))) ?? decided
-    if (stored >= flushed) return true
-    let filled = (this.#filled = stored)
-    for await (const batch of this.decided(stored + 1)) {
-      filled = this.#filled = batch.at(-1)!.slot
-      if (filled >= flushed) break
-    }
+    this.#filled = (await this.#sealStored(Math.max(saved, base) + 1, Math.min(decided, flushed))) ?? decided
+    if (this.#filled < flushed)
+      for await (const batch of this.decided(this.#filled + 1)) {
+        this.#filled = batch.at(-1)!.slot
+        if (this.#filled >= flushed) break
+      }
+    if (this.#filled < flushed) return false
     this.#filled = undefined
-    return filled >= flushed
+    return true
   }
 
   /** Reads the slots from `from` to `to`, both inclusive, from this node's own store. */
