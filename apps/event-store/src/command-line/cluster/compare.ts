@@ -1,3 +1,4 @@
+import { parseJsonExactly } from '@synod/codec'
 import { exitCodes } from '../../exit-codes.ts'
 import type { EventJson } from '../../node/http/json/event-shapes.ts'
 import { CommandError, InputError, NoNodeError } from '../command-errors.ts'
@@ -7,7 +8,7 @@ import { runCommand, type ClusterOptions, type CommandRun } from '../run-command
 
 interface Page {
   readonly events: readonly EventJson[]
-  readonly texts: readonly string[]
+  readonly body: string
 }
 
 const pageEvents = 1000
@@ -37,9 +38,9 @@ export function compare(one: string, other: string, options: CompareOptions): Pr
     for (let last = options.from - 1; ;) {
       const [left, right] = await readBoth(`from=${last + 1}&limit=${pageEvents}`)
       const common = Math.min(left!.events.length, right!.events.length)
-      const at = left!.texts.findIndex((text, index) => index < common && text !== right!.texts[index])
-      if (at >= 0) {
-        const [mine, theirs] = [left!.events[at]!, right!.events[at]!]
+      const different = firstDifference(left!, right!)
+      if (different !== undefined) {
+        const [mine, theirs] = different
         await print(
           { same: false, position: Math.min(mine.position, theirs.position), events: { [one]: mine, [other]: theirs } },
           `the first difference is at position ${Math.min(mine.position, theirs.position)}\n  ${one}: ${described(mine)}\n  ${other}: ${described(theirs)}`,
@@ -71,8 +72,17 @@ async function readPage(url: string, range: string, { ask, signal }: CommandRun)
   })
   const body = await response.text()
   if (!response.ok) throw new InputError(`${address} answered ${response.status}: ${body.slice(0, 500)}`)
-  const { events } = JSON.parse(body) as { readonly events: readonly EventJson[] }
-  return { events, texts: events.map((event) => JSON.stringify(event)) }
+  const { events } = JSON.parse(body) as Pick<Page, 'events'>
+  return { events, body }
+}
+
+/** Returns the first two events that differ. Parsing without rounding numbers is slow, so equal pages are skipped. */
+function firstDifference(left: Page, right: Page): readonly [EventJson, EventJson] | undefined {
+  if (left.body === right.body) return undefined
+  const exactly = ({ body }: Page): Page['events'] => (parseJsonExactly(body) as Pick<Page, 'events'>).events
+  const [mine, theirs] = [exactly(left), exactly(right)]
+  const at = mine.findIndex((event, index) => index < theirs.length && JSON.stringify(event) !== JSON.stringify(theirs[index]))
+  return at < 0 ? undefined : [mine[at]!, theirs[at]!]
 }
 
 function described({ position, stream, type, id }: EventJson): string {

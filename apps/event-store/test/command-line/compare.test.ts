@@ -1,0 +1,22 @@
+import { once } from 'node:events'
+import { createServer, type Server } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { expect, test } from 'vitest'
+import { runSynodHere } from './run-synod-here.ts'
+
+/** Opens a server that answers like a node whose only event has this JSON text as its data. */
+async function openNodeWith(data: string): Promise<Server> {
+  const page = `{"events":[{"stream":"s","revision":0,"position":1,"id":"0a1b","type":"T","data":${data}}]}`
+  const server = createServer((_, response) => response.end(page)).listen(0, '127.0.0.1')
+  await once(server, 'listening')
+  return server
+}
+
+test('compare tells numbers apart that JavaScript rounds to the same value', async () => {
+  await using one = await openNodeWith('9007199254740992')
+  await using other = await openNodeWith('9007199254740993')
+  const urls = [one, other].map((server) => `http://127.0.0.1:${(server.address() as AddressInfo).port}`)
+  const { code, out } = await runSynodHere(['compare', ...urls, '--json'], urls)
+  expect(out).toMatch(/"same":false,"position":1,.*9007199254740992.*9007199254740993/)
+  expect(code).toBe(1)
+})
