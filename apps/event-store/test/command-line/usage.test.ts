@@ -35,6 +35,7 @@ describe('usage errors', () => {
     [['limits', 'set', 'tagMax=3'], /there is no limit "tagMax": did you mean tagsMax\?/],
     [['limits', 'set', 'tagsMax=0'], /tagsMax must be an integer from 1 to 256/],
     [['limits', 'set', 'tagsMax'], /tagsMax must be an integer .*name=value/],
+    [['restore', 'backups', '--config', 'n1.json', '--to-time', '2026-04-31T10:00:00Z'], /There is no day 2026-04-31/],
     [['completion', 'tcsh'], /bash, zsh, fish/],
     [['status', '--config', '/nowhere/node.json'], /\/nowhere\/node\.json cannot be read \(ENOENT\)/],
   ])('%j', async (given, message) => {
