@@ -86,6 +86,8 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
     const { out } = await synod(['read', 'evil\u001b[2J'])
     expect(out).toContain('evil\\u001b[2J@0')
     expect(out).toContain('"\\u001b[31m\\u202e"')
+    const writes = JSON.stringify({ writes: [{ stream: 'evil\u001b[2J', events: [{ type: 'T', data: 1 }] }] })
+    expect((await synod(['append-writes'], writes)).out).toContain('evil\\u001b[2J@1')
   })
 
   test('each kind of error has its own exit code', async () => {

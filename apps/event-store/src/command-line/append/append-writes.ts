@@ -10,6 +10,7 @@ import { InputError } from '../command-errors.ts'
 import { toExpected, toNewEvent } from './event-line.ts'
 import { readInputText } from '../terminal/input.ts'
 import { toJsonText } from '../terminal/json-text.ts'
+import { printable } from '../terminal/printable.ts'
 import { runCommand, type ClusterOptions } from '../run-command.ts'
 
 export function appendWrites(file: string, options: ClusterOptions): Promise<number> {
@@ -17,7 +18,7 @@ export function appendWrites(file: string, options: ClusterOptions): Promise<num
     const asked = parseRequest(await readInputText(file, signal), file)
     const appended = await client.append(asked, { signal })
     if (options.json) return output.line(toJsonText(appended))
-    const places = asked.writes.map(({ stream }, at) => `${stream}@${appended.revisions[at]}`)
+    const places = asked.writes.map(({ stream }, at) => `${printable(stream)}@${appended.revisions[at]}`)
     return output.line(`appended ${places.join(', ')}, up to position ${appended.position}`)
   })
 }
