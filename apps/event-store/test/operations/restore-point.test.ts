@@ -148,6 +148,19 @@ test('a cluster is restored up to a time even if the next backup came from a nod
   expect(await restore({ time: recordTimeOf(events.at(-1)!.record) })).toMatchObject({ position: events.length, events })
 })
 
+test('a restore up to a time is refused if reclaimed slots may have events from before that time', async () => {
+  await using node = await openSoloNode(memory())
+  await append(node, 1)
+  // This backup is dated after the next appends, but lacks them.
+  const { file } = await backUp(node)
+  for (let number = 401; number <= 420; number++) await append(node, number)
+  const time = recordTimeOf((await all(node.events)).at(-1)!.record)
+  for (let stream = 0; stream < 7; stream++) await node.events.retention.setMetadata(`s-${stream}`, { maxCount: 1 })
+  await node.reclaim()
+  await backUp(node)
+  await expect(restore({ time })).rejects.toThrow(`Use "--backup ${file}" alone, which ends at position 2`)
+})
+
 test('if the file of an older backup is damaged, the refusal says how to restore without it', async () => {
   await using node = await openSoloNode(memory())
   await append(node, 1)

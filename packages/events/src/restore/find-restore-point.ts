@@ -134,16 +134,13 @@ class History {
   async positionAt(time: number): Promise<number> {
     const at = new Date(time).toISOString()
     // The first backup after this time may lack events from before it, if its node was cut off from the others. So the
-    // search continues in the next backups, as far as their log is complete.
+    // search continues in the next backups.
     let searched: KnownBackup | undefined
     for (const later of this.#backups) {
       if (later.backup.takenAt.getTime() < time || later.position <= (searched?.position ?? -1)) continue
       for await (const { page, base } of backedUpLog(this.#options.folder, later.manifest, (searched?.manifest.slot ?? 0) + 1, Infinity)) {
-        if (page.kind === 'reclaimed') {
-          if (searched !== undefined) return searched.position
-          // Skip the reclaimed slots of the first backup. `pointAt` later rejects a position that lies in one of them.
-          continue
-        }
+        // If the first late event was in a reclaimed slot, the result is too high, but `pointAt` then rejects it.
+        if (page.kind === 'reclaimed') continue
         for (const { index, entry } of page.slots) {
           const late = eventsIn(entry).find((record) => recordTimeOf(record) > time)
           if (late === undefined) continue
