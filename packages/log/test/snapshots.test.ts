@@ -570,3 +570,16 @@ it('the hashes of a piece are not kept after it has been merged with the next on
   expect(before.deref()).toBeUndefined()
   expect((await firstPage()).deref()).toBe(after.deref())
 })
+
+it('a snapshot is refused if it has slots that were discarded when the epoch was ended by force', async () => {
+  const abandoned = await start(new Sequencer(), disks())
+  await propose(abandoned, 12)
+  const on = disks()
+  const store = memoryLogStore(on.log)
+  await store.writeGenesis(genesis)
+  await store.open('n1')
+  const chain = EpochChain.begin(genesis.configuration).sealed(5, { ...genesis.configuration, epoch: 2 }, { from: 5, digests: new Map() })
+  await store.write([{ op: 'meta', epoch: 0, key: 'chain', value: chain.encode() }])
+  await store.close()
+  await expect(install(on, asking(sourceOf(abandoned)), { failuresMax: 0 })).rejects.toThrow(/another branch of the log/)
+})

@@ -13,7 +13,7 @@ import {
   type RestoreUntil,
 } from '@synod/events'
 import { memoryReadSide, memoryReadSideStorage } from '@synod/events/memory'
-import { BackupFolder, restoreBackup, takeBackup, type Backup } from '@synod/log'
+import { BackupFolder, EpochChain, restoreBackup, takeBackup, type Backup } from '@synod/log'
 import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
 import { afterEach, expect, test } from 'vitest'
 import { openSoloNode, soloGenesis, type SoloMemory, type SoloNode } from '../fixtures/solo-node.ts'
@@ -30,8 +30,8 @@ const memory = (): Required<SoloMemory> => ({
 let taken = 1
 
 /** Takes a backup. Each backup is dated one hour after the previous one. */
-async function backUp(node: SoloNode): Promise<Backup> {
-  const source = node.source()
+async function backUp(node: SoloNode, chain?: EpochChain): Promise<Backup> {
+  const source = node.source(chain)
   try {
     const ask = async (request: Uint8Array): Promise<Uint8Array> => (await source.answer(request))!
     return (await takeBackup({ folder, ask, node: 'n1', now: () => new Date(Date.now() + 3_600_000 * taken++) })).backup
@@ -160,6 +160,25 @@ test('a restore up to a time is refused if reclaimed slots may have events from 
   await backUp(node)
   await expect(restore({ time })).rejects.toThrow(`Use "--backup ${file}" alone, which ends at position 2`)
 })
+
+test.each(['remaining', 'abandoned'] as const)(
+  'after a forced end, the histories are not mixed if the newest backup is from the %s node',
+  async (newest) => {
+    await using remaining = await openSoloNode(memory())
+    await using abandoned = await openSoloNode(memory())
+    for (const number of [6, 9, 12]) await append(remaining, number)
+    for (const number of [15, 18, 21]) await append(abandoned, number)
+    for (const { machine } of [remaining, abandoned]) await machine.flush()
+    const { configuration } = soloGenesis
+    const votes = { from: 1, digests: new Map() }
+    const forced = EpochChain.begin(configuration).sealed(remaining.machine.flushed(), { ...configuration, epoch: 2 }, votes)
+    if (newest === 'remaining') await backUp(abandoned)
+    await backUp(remaining, forced)
+    if (newest === 'abandoned') await backUp(abandoned)
+    const events = await all({ remaining, abandoned }[newest].events)
+    expect((await restore({ position: 2 })).events).toEqual(events.slice(0, 2))
+  },
+)
 
 test('if the file of an older backup is damaged, the refusal says how to restore without it', async () => {
   await using node = await openSoloNode(memory())

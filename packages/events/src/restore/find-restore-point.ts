@@ -88,13 +88,12 @@ class History {
 
   static async read(options: FindRestorePointOptions): Promise<History> {
     const { folder, newest } = options
-    const { cluster, ...last } = await folder.manifest(newest)
+    const last = await folder.manifest(newest)
     const backups: KnownBackup[] = []
     for (const backup of await folder.backups()) {
       if (backup.takenAt > newest.takenAt) continue
       const manifest = await folder.manifest(backup)
-      if (manifest.cluster === cluster && chainOf(manifest).isOneBranchWith(chainOf({ cluster, ...last })))
-        backups.push({ backup, manifest, position: positionOf(manifest) })
+      if (isOneHistory(manifest, last)) backups.push({ backup, manifest, position: positionOf(manifest) })
     }
     return new History(options, backups)
   }
@@ -210,6 +209,13 @@ class History {
       if (page.kind === 'whole') return page.slots[slot - base - page.from]?.entry
     return undefined
   }
+}
+
+/** Whether the log in one of the two backups is a prefix of the log in the other. */
+function isOneHistory(one: Manifest, other: Manifest): boolean {
+  if (one.cluster !== other.cluster) return false
+  const [left, right] = [chainOf(one), chainOf(other)]
+  return left.isOneBranchWith(right) && !left.discards(right, other.slot) && !right.discards(left, one.slot)
 }
 
 function positionOf({ header }: Manifest): number {

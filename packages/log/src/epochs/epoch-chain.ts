@@ -101,6 +101,15 @@ export class EpochChain {
     return bytesEqual(this.of(last)?.branch ?? rootBranch, other.of(last)?.branch ?? rootBranch)
   }
 
+  /**
+   * Whether a forced end in this chain may have discarded slots that a node has applied. `slot` is the last slot of
+   * that node, and `other` is its chain, which does not show the forced end.
+   */
+  discards(other: EpochChain, slot: Slot): boolean {
+    const { base, configuration } = other.current
+    return slot >= base + (this.of(configuration.epoch + 1)?.taken?.from ?? Infinity)
+  }
+
   /** Returns the chain as it was when this slot was applied. */
   asOf(slot: Slot): EpochChain {
     return new EpochChain(this.#records.filter(({ base }, at) => at === 0 || base <= slot))

@@ -137,7 +137,7 @@ class Installation {
         `a peer sent a snapshot of cluster ${cluster}, but this node belongs to ${this.#options.cluster}: correct the addresses`,
       )
     const [own, given] = this.#chains(meta)
-    if (own !== undefined && given !== undefined && !own.isOneBranchWith(given))
+    if (own !== undefined && given !== undefined && (!own.isOneBranchWith(given) || own.discards(given, slot)))
       throw new SnapshotError(
         'wrong_cluster',
         'a peer sent a snapshot of another branch of the log, which began when an epoch was ended by force: run synod status there',
