@@ -91,6 +91,24 @@ test.each([
   await expectAll(last)
 })
 
+test('the machine has applied slots that a forced end has discarded, so the node starts again from a snapshot', async () => {
+  await open()
+  await append('n1', 1, 5)
+  await cluster.converge()
+  const copy = cluster.disks('n2').log.copy()
+  await cluster.crash('n3')
+  await append('n1', 101, 110)
+  await cluster.converge()
+  for (const id of ['n1', 'n2']) await cluster.crash(id)
+  cluster.disks('n2').log.setBack(copy, 'a copy was restored')
+  await cluster.wait(cluster.start('n3'))
+  await cluster.change('n3', { kind: 'force', without: ['n1', 'n2'] })
+  await append('n3', 6, 20)
+  await cluster.wait(cluster.start('n2'))
+  await cluster.change('n3', { kind: 'add', node: 'n2', address: 'n2', url: 'http://n2' })
+  await expectAll(20)
+})
+
 test('the log is closed while the node waits for the slots', async () => {
   await open()
   const copy = cluster.disks('n2').log.copy()
@@ -118,10 +136,7 @@ test('a slot cannot be read before it has been fetched, because the store may ho
   const [decided] = cluster.disks('n1').log.slots(1, slot, slot, Number.MAX_SAFE_INTEGER)
   const { log } = cluster.disks('n2')
   log.setBack(copy, 'a copy was restored')
-  log.apply(log.takeOver('n2', undefined).boot, [
-    newLife,
-    { op: 'slot', epoch: 1, ...first!, index: slot },
-  ])
+  log.apply(log.takeOver('n2', undefined).boot, [newLife, { op: 'slot', epoch: 1, ...first!, index: slot }])
   await cluster.wait(cluster.start('n2'))
   const read = (at: number, { length }: Uint8Array): Promise<unknown> =>
     cluster.wait(cluster.node('n2').log.slices([{ slot: at, offset: 0, length }]))

@@ -126,6 +126,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
         onOpening: ({ voters }) => this.#connect(voters),
         onOpened: () => this.#onEpoch(),
         onStatus: () => this.#onLogletStatus(),
+        needSnapshot: (why) => this.#needSnapshot(why),
         onFailure: fail,
       },
       chain,
@@ -234,7 +235,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
           const { applied, decided } = this.status()
           return { applied: this.#epochs.filled ?? applied, decided }
         },
-        onMissing: () => void this.#restartFromSnapshot().catch((error: unknown) => this.#fail(error)),
+        onMissing: () => void this.#needSnapshot(`all peers have reclaimed the entries that ${self} needs next`).then(fail, fail),
       }),
     ]
   }
@@ -377,16 +378,12 @@ export class VirtualLog<O> implements OrderedLog<O> {
     return source
   }
 
-  /**
-   * Restarts the log because all peers have reclaimed the entries that this node needs next. The next start installs a
-   * snapshot.
-   */
-  async #restartFromSnapshot(): Promise<void> {
-    const { self, store, machine } = this.#options
-    const why = `all peers have reclaimed the entries that ${self} needs next`
-    if (machine.snapshots === undefined) return this.#fail(new LogError('invalid_configuration', `${why}: replace the node`))
+  /** Makes the next start install a snapshot. Resolves with the error that must stop the log. */
+  async #needSnapshot(why: string): Promise<LogError> {
+    const { store, machine } = this.#options
+    if (machine.snapshots === undefined) return new LogError('invalid_configuration', `${why}: replace the node`)
     await installAtNextStart(store)
-    this.#fail(new LogError('restart', `${why}: it will restart from a snapshot`))
+    return new LogError('restart', `${why}: it will restart from a snapshot`)
   }
 
   /** Connects to the voters of an epoch before it begins. */

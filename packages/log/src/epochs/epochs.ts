@@ -59,6 +59,8 @@ interface EpochsOptions {
   /** Called after an epoch has been opened or reopened. */
   readonly onOpened: () => void
   readonly onStatus: () => void
+  /** Makes the next start install a snapshot. Resolves with the error that must stop the log. */
+  readonly needSnapshot: (why: string) => Promise<LogError>
   readonly warn?: (message: string) => void
   readonly onFailure: (error: Error) => void
 }
@@ -269,6 +271,12 @@ export class Epochs {
   async #seal(slot: Slot, { next, taken }: Seal, more: readonly StoreOperation[] = []): Promise<void> {
     const { base, configuration } = this.#chain.current
     const { epoch } = configuration
+    // A store that was set back no longer shows which entries its machine applied: those before the forced end, or
+    // those that took their slots afterwards. The hash of the log cannot tell, because it is computed from the store.
+    if (taken !== undefined && this.#filled !== undefined)
+      throw await this.#options.needSnapshot(
+        `${this.#options.self} may have applied entries that the forced end of epoch ${epoch} discarded`,
+      )
     const index = slot - base
     const chain = this.#chain.sealed(slot, next, taken)
     await this.#options.store.write([
