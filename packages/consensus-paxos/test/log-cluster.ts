@@ -175,6 +175,9 @@ export class LogCluster {
         if ((error as LogError).code === 'restart') this.#restarting.add(this.#restart(id, knows))
         else failures.push(error)
       },
+    }).catch(async (error: unknown) => {
+      await transport.close()
+      throw error
     })
     this.#nodes.set(id, { log, transport, list: machine.list, failures })
   }

@@ -109,6 +109,21 @@ test('the machine has applied slots that a forced end has discarded, so the node
   await expectAll(20)
 })
 
+test.each([
+  ['the store does not notice it', undefined],
+  ['an operator vouches for the store', 'a copy was restored'],
+])('a machine that is ahead shows that the log was set back, even if %s', async (_, why) => {
+  await open()
+  const copy = cluster.disks('n2').log.copy()
+  await append('n1', 1, 10)
+  await cluster.converge()
+  await cluster.crash('n2')
+  cluster.disks('n2').log.setBack(copy, why)
+  await expect(cluster.wait(cluster.start('n2', cluster.members, why !== undefined))).rejects.toThrow(/its read side is at slot \d+/)
+  await cluster.wait(cluster.start('n2'))
+  await expectAll(10)
+})
+
 test('the log is closed while the node waits for the slots', async () => {
   await open()
   const copy = cluster.disks('n2').log.copy()

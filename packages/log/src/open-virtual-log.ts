@@ -4,12 +4,12 @@ import { clusterIdentity } from './members/configuration.ts'
 import { EpochChain } from './epochs/epoch-chain.ts'
 import { knownFormats } from './formats.ts'
 import { fetchSnapshot } from './snapshot/fetch-snapshot.ts'
-import { nextIncarnation, presentIncarnation, trustedIncarnation } from './members/incarnation.ts'
+import { beginIncarnation, nextIncarnation, presentIncarnation, trustedIncarnation } from './members/incarnation.ts'
 import { connectNodes, openLogPeers } from './peers/log-peers.ts'
 import { StoreError, type LogStore, type Recovered } from './log-store.ts'
 import { chainKey, installAtNextStart, logValue } from './store/log-values.ts'
 import { machinePeers } from './peers/machine-peers.ts'
-import type { OrderedLog } from './ordered-log.ts'
+import { LogError, type OrderedLog } from './ordered-log.ts'
 import { answerJoin, answerPrepare } from './members/reconfiguration.ts'
 import { divergence } from './history/divergence.ts'
 import { RepairingLogStore } from './repair/repairing-log-store.ts'
@@ -75,7 +75,13 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
     // Read the last decided slot of the epoch now, so that it gets repaired if it is damaged. Doing this later would be
     // risky, because the timeouts that apply once the log is open may be too short for a repair.
     const { base, configuration } = chain.current
-    await recoverEpoch(store, recovered, configuration.epoch, Math.max(0, flushed - base))
+    const { decidedHeader } = await recoverEpoch(store, recovered, configuration.epoch, Math.max(0, flushed - base))
+    // A slot is durable before it is applied. So if the store lacks a flushed slot, it was set back, and must not vote.
+    if (flushed > base && decidedHeader === undefined && configuration.voters.some((voter) => voter.incarnation === genesis.incarnation)) {
+      const why = `its read side is at slot ${flushed}, which is missing from its log`
+      await beginIncarnation(store, nextIncarnation(self, genesis.incarnation, boot, options.nonce), why)
+      throw new LogError('restart', `the store of ${self} was set back (${why}): start it again, and it will catch up with the other nodes`)
+    }
     const log = new VirtualLog(
       { ...options, store },
       {
