@@ -274,8 +274,12 @@ const refusals = new Set([
   'unknown_version',
 ])
 
+/** The errors of the system that may pass, and say nothing about the file that could not be read. */
+const passing = new Set<unknown>(['EIO', 'ESTALE', 'EMFILE', 'ENFILE', 'ENOMEM'])
+
 function exitCodeOf(error: Error): number {
-  if (error instanceof ConfigError) return exitCodes.nodeRefused
+  if (error instanceof ConfigError)
+    return passing.has((error.cause as NodeJS.ErrnoException | undefined)?.code) ? exitCodes.failure : exitCodes.nodeRefused
   if (
     (error instanceof StoreError || error instanceof LogError || error instanceof TransportError || error instanceof ReadSideError) &&
     refusals.has(error.code)

@@ -61,6 +61,13 @@ describe('the command line', { timeout: 60_000 }, () => {
     expect(init.code).toBe(1)
   })
 
+  // On Linux, reading the beginning of this file always fails with EIO.
+  test.skipIf(process.platform !== 'linux')('a node exits with 1 after an I/O error that may pass, so it is started again', async () => {
+    const { code, err } = await run(['node', '--config', '/proc/self/mem'])
+    expect(err).toMatch(/cannot be read \(EIO\)/)
+    expect(code).toBe(1)
+  })
+
   test.each(['http', 'peers'])('a node that cannot listen at its address in %s exits with 1', async (where) => {
     using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-listen-'))
     await using taken = createServer().listen({ port: 0, host: '127.0.0.1' })
