@@ -48,6 +48,14 @@ test.each([401, 502])('a command reports status %i from a proxy', async (status)
   expect(err).toContain(`(the response has status ${status})`)
 })
 
+test('compare tries again if a proxy cannot reach its node', async () => {
+  const statuses = [502]
+  using proxy = await openProxy(node.port, () => statuses.pop())
+  const { code, out } = await runSynodHere(['compare', proxy.url, proxy.url, '--timeout', '40'], [])
+  expect(out).toContain('the same events')
+  expect(code).toBe(0)
+})
+
 test('a command says so if the node refuses the host name that a proxy has sent', async () => {
   using proxy = await openProxy(node.port, ({ headers }) => void (headers.host = 'upstream'))
   const { err } = await runSynodHere(['status', '--once'], [proxy.url])

@@ -65,13 +65,16 @@ export function compare(one: string, other: string, options: CompareOptions): Pr
 
 async function readPage(url: string, range: string, { ask, signal }: CommandRun): Promise<Page> {
   const address = `${url}/events?${range}&consistency=local`
-  const response = await ask(address, { signal }).catch((error: unknown) => {
+  const noAnswer = (error: unknown): never => {
     signal.throwIfAborted()
     if (error instanceof CommandError) throw error
     throw new NoNodeError(`${url} does not answer: ${(error as Error).message}`)
-  })
-  const body = await response.text()
-  if (!response.ok) throw new InputError(`${address} answered ${response.status}: ${body.slice(0, 500)}`)
+  }
+  const response = await ask(address, { signal }).catch(noAnswer)
+  const body = await response.text().catch(noAnswer)
+  // A node that is starting answers 503. A proxy answers 502, 503 or 504 while its node is down.
+  const Refusal = [502, 503, 504].includes(response.status) ? NoNodeError : InputError
+  if (!response.ok) throw new Refusal(`${address} answered ${response.status}: ${body.slice(0, 500)}`)
   const { events } = JSON.parse(body) as Pick<Page, 'events'>
   return { events, body }
 }
