@@ -116,6 +116,7 @@ const cases: readonly Case[] = [
   ['delete /streams/{stream}', 400, '/streams/a?hard=1', destroy],
   ['delete /streams/{stream}', 404, '/streams/a', destroy, noStream],
   ['delete /streams/{stream}', 409, '/streams/a?expected=7', destroy, fails(new WrongExpectedRevisionError('a', 7, 3))],
+  ['delete /streams/{stream}', 410, '/streams/a', destroy, tombstoned],
   ['delete /streams/{stream}', 413, '/streams/a', destroy, tooLarge],
   ['delete /streams/{stream}', 503, '/streams/a', destroy, away],
   ['delete /subjects/{subject}', 200, '/subjects/a', destroy],

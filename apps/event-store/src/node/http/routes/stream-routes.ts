@@ -77,7 +77,7 @@ export function streamRoutes(app: App, node: NodeView, limits: HttpLimits, bodie
           expected: expectedParameter,
         }),
         answers,
-        refusals: [400, 404, 409, 413, 503],
+        refusals: [400, 404, 409, 410, 413, 503],
       },
     },
     ({ params, query: { hard, expected }, caller }, reply) => {
