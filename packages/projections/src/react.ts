@@ -6,7 +6,7 @@ import { idempotencyKey } from './idempotency-key.ts'
 import { LagMetric } from './lag-metric.ts'
 import type { FollowUpTime, Reaction, Reactor, ReactorOptions, ReactorProgress } from './reactor.ts'
 
-/** With this default and the retry delays below, an event is retried for about an hour before it is parked. */
+/** With this default and the retry delays below, an event is retried for about 45 minutes before it is parked. */
 const attemptsMaxDefault = 20
 const retryMsMin = 1000
 const retryMsMax = 5 * 60_000
