@@ -18,7 +18,7 @@ export type Answer = { readonly rows: readonly Row[] } | { readonly error: strin
 
 const rowsMax = 1000
 const create = `PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL;
-  CREATE TABLE IF NOT EXISTS synod_applied (id PRIMARY KEY, slot); INSERT OR IGNORE INTO synod_applied VALUES (1, 0)`
+  CREATE TABLE IF NOT EXISTS synod_applied (id PRIMARY KEY, slot, hash); INSERT OR IGNORE INTO synod_applied VALUES (1, 0, x'')`
 
 export class SqliteMachine implements StateMachine<Answer> {
   readonly snapshots: MachineSnapshots
@@ -68,15 +68,19 @@ export class SqliteMachine implements StateMachine<Answer> {
     return answer
   }
 
-  slotApplied(slot: Slot): void {
+  slotApplied(slot: Slot, hash: Uint8Array): void {
     // `run` would throw if the last inserted rowid is too large for a JavaScript number.
-    this.#writer.exec(`UPDATE synod_applied SET slot = ${slot}`)
+    this.#writer.exec(`UPDATE synod_applied SET slot = ${slot}, hash = x'${Buffer.from(hash).toString('hex')}'`)
     if (this.#writer.isTransaction) this.#writer.exec('COMMIT')
     this.#slot = slot
   }
 
   flushed(): Slot {
     return this.#slot
+  }
+
+  flushedHash(): Uint8Array {
+    return this.#writer.prepare('SELECT hash FROM synod_applied').get()!['hash'] as Uint8Array
   }
 
   /** Makes the commits durable. With `synchronous = NORMAL`, SQLite does not sync its write-ahead log on commit. */

@@ -2,7 +2,7 @@
  * A state machine that appends each command to a list, and returns the command's place in that list. It flushes the
  * list every few slots. Flushed data is durable immediately.
  */
-import type { Bytes } from '@synod/codec'
+import { bytesToHex, hexToBytes, type Bytes } from '@synod/codec'
 import type { Envelope, MachineSnapshots, StateMachine } from '@synod/log'
 
 const flushSlots = 3
@@ -10,6 +10,7 @@ const flushSlots = 3
 export interface Flushed {
   slot: number
   list: readonly string[]
+  hash?: string
 }
 
 export class ListMachine implements StateMachine<number> {
@@ -36,13 +37,17 @@ export class ListMachine implements StateMachine<number> {
     return this.list.push(new TextDecoder().decode(command.body))
   }
 
-  slotApplied(slot: number): void {
+  slotApplied(slot: number, hash: Bytes): void {
     this.#slot = slot
-    if (slot % flushSlots === 0) Object.assign(this.#disk, { slot, list: [...this.list] })
+    if (slot % flushSlots === 0) Object.assign(this.#disk, { slot, list: [...this.list], hash: bytesToHex(hash) })
   }
 
   flushed(): number {
     return this.#disk.slot
+  }
+
+  flushedHash(): Bytes {
+    return hexToBytes(this.#disk.hash ?? '')
   }
 
   close(): Promise<void> {
@@ -54,8 +59,8 @@ export class ListMachine implements StateMachine<number> {
 function snapshotsOf(disk: Flushed): MachineSnapshots {
   return {
     async take(onPage) {
-      const { slot, list } = disk
-      const page = new TextEncoder().encode(JSON.stringify({ slot, list }))
+      const { slot } = disk
+      const page = new TextEncoder().encode(JSON.stringify(disk))
       await onPage(page)
       return { slot, header: new Uint8Array(0), page: () => Promise.resolve(page), release: () => Promise.resolve() }
     },

@@ -109,6 +109,41 @@ test('the machine has applied slots that a forced end has discarded, so the node
   await expectAll(20)
 })
 
+test('the cluster has reused the slots that the machine has applied, so the node starts again from a snapshot', async () => {
+  await open()
+  await append('n1', 1, 5)
+  await cluster.converge()
+  const copies = cluster.members.map((id) => ({ id, log: cluster.disks(id).log.copy(), machine: { ...cluster.disks(id).machine } }))
+  await append('n1', 101, 110)
+  await cluster.converge()
+  for (const { id } of copies) await cluster.crash(id)
+  for (const { id, log, machine } of copies) {
+    cluster.disks(id).log.setBack(log, 'a copy was restored')
+    if (id === 'n2') continue
+    Object.assign(cluster.disks(id).machine, machine)
+    await cluster.wait(cluster.start(id, cluster.members, true))
+  }
+  await append('n1', 6, 20)
+  await cluster.wait(cluster.start('n2'))
+  await expectAll(20)
+})
+
+test('a voter stops if the state of its machine was built from another log', async () => {
+  await open()
+  await append('n1', 101, 106)
+  await cluster.converge()
+  const foreign = { ...cluster.disks('n2').machine }
+  await cluster.close()
+  await open()
+  await append('n1', 1, 10)
+  await cluster.converge()
+  await cluster.crash('n2')
+  Object.assign(cluster.disks('n2').machine, foreign)
+  await cluster.wait(cluster.start('n2'))
+  await cluster.scheduler.run(1000)
+  expect(cluster.node('n2').failures).toMatchObject([{ code: 'invalid_configuration', message: /was built from another log/ }])
+})
+
 test.each([
   ['the store does not notice it', undefined],
   ['an operator vouches for the store', 'a copy was restored'],
@@ -140,10 +175,10 @@ test('the log is closed while the node waits for the slots', async () => {
 
 test('a slot cannot be read before it has been fetched, because the store may hold a vote for another entry', async () => {
   await open()
-  await append('n1', 1, 2)
+  await append('n1', 1, 8)
   await cluster.converge()
   const copy = cluster.disks('n2').log.copy()
-  await append('n1', 3, 20)
+  await append('n1', 9, 20)
   await cluster.converge()
   for (const id of cluster.members) await cluster.crash(id)
   const slot = copy.epochs.get(1)!.decidedThrough + 2

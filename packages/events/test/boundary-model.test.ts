@@ -149,7 +149,7 @@ async function replay(
       const slot = ++applied
       const given = commands.map((command, index) => textOf(machine.apply(command, { slot, index, entry: bytes })))
       expect(given).toEqual(verdicts[slot - 1])
-      machine.slotApplied(slot)
+      machine.slotApplied(slot, new Uint8Array(32))
     }
     await flushing
     if (flush === 'after') await machine.flush()

@@ -22,7 +22,7 @@ function applyOne(
   const [envelope] = decoded.kind === 'commands' ? decoded.commands : []
   if (envelope === undefined) throw new Error('no command')
   const verdict = machine.apply(envelope, { slot, index: 0, entry })
-  machine.slotApplied(slot)
+  machine.slotApplied(slot, Uint8Array.of(slot))
   return verdict
 }
 
@@ -50,6 +50,32 @@ describe('the machine', () => {
     expect(machine.position()).toBe(0)
     await machine.flush()
     expect(machine.flushed()).toBe(1)
+  })
+
+  test('stores the hash of the log with every flush, also with one that takes only some of the applied slots', async () => {
+    const storage = memoryReadSideStorage()
+    const machine = createEventMachine({ readSide: memoryReadSide({ storage }), limits: { flushEventsMax: 1 } })
+    await machine.open()
+    const body = Uint8Array.of(1, 0, 0, 1, 0, 0, 0, 1, 97, 0, 0, 0, 0, 1)
+    const commands = [1, 2, 3].map((id) => ({
+      version: 1,
+      principal: '',
+      body,
+      blobs: [encodeRecord(event('T'), parseUuid(uuid(id))!, 0)],
+    }))
+    await machine.prefetch(commands)
+    for (const [at, command] of commands.entries()) expect(applyOne(machine, at + 1, command)).toMatchObject({ kind: 'appended' })
+    machine.slotApplied(4, Uint8Array.of(4))
+    const seen = new Map<number, unknown>()
+    for (; machine.flushed() < 4; await Promise.resolve()) seen.set(machine.flushed(), machine.flushedHash())
+    expect([...seen]).toEqual([
+      [0, undefined],
+      [1, Uint8Array.of(1)],
+      [2, Uint8Array.of(2)],
+    ])
+    const restarted = createEventMachine({ readSide: memoryReadSide({ storage }) })
+    expect(await restarted.open()).toBe(4)
+    expect(restarted.flushedHash()).toEqual(Uint8Array.of(4))
   })
 
   test('encodes every verdict that is stored under an idempotency key', () => {
@@ -195,7 +221,7 @@ async function replay(
     const commands = entry.kind === 'commands' ? entry.commands : []
     await machine.prefetch(commands)
     for (const [index, command] of commands.entries()) verdicts.push(machine.apply(command, { slot: at + 1, index, entry: bytes }))
-    machine.slotApplied(at + 1)
+    machine.slotApplied(at + 1, nothing)
   }
   await machine.flush()
   return { verdicts, flushed: storage.slots }

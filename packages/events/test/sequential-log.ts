@@ -131,7 +131,7 @@ export class SequentialLog<O> implements Pick<OrderedLog<O>, 'propose' | 'read' 
     await this.#machine.prefetch?.(commands)
     if (this.#crashed) return
     const outputs = commands.map((command, index) => this.#machine.apply(command, { slot, index, entry: bytes }))
-    this.#machine.slotApplied(slot)
+    this.#machine.slotApplied(slot, new Uint8Array(32))
     this.#applied = slot
     batch.forEach(({ resolve }, index) => resolve({ fate: 'answered', slot, output: outputs[index]! }))
   }

@@ -46,13 +46,22 @@ export interface StateMachine<O> {
    * version. The node then halts, because a command must never be skipped.
    */
   apply(command: Envelope, at: CommandAt): O
-  /** Called for every slot, after its commands have been applied. Slots without commands are included. */
-  slotApplied(slot: Slot): void
+  /**
+   * Called for every slot, after its commands have been applied. Slots without commands are included. `hash` is the
+   * hash of the log up to this slot (32 bytes).
+   */
+  slotApplied(slot: Slot, hash: Bytes): void
   /**
    * Returns the slot up to which the machine has flushed its state to its own storage. The flushed state survives a
    * crash once it is synced.
    */
   flushed(): Slot
+  /**
+   * Returns the hash that `slotApplied` was given for the flushed slot. The log compares it with its own hash at every
+   * start, and so notices a state that was built from other entries. Without this method, such a state goes unnoticed.
+   * Not called while nothing is flushed.
+   */
+  flushedHash?(): Bytes | undefined
   /**
    * Makes everything that has been flushed so far durable. A machine whose flushes are immediately durable can omit
    * this method.

@@ -86,6 +86,8 @@ export class VirtualLog<O> implements OrderedLog<O> {
   readonly #health: Health
   /** Undefined if the state machine does not support snapshots. */
   readonly #snapshots: SnapshotSource | undefined
+  /** The machine must not read from slots after this one yet. */
+  #readableThrough: Slot = Infinity
   #applying: Promise<void> = Promise.resolve()
   #failure: Error | undefined
   #closing: Promise<void> | undefined
@@ -126,7 +128,6 @@ export class VirtualLog<O> implements OrderedLog<O> {
         onOpening: ({ voters }) => this.#connect(voters),
         onOpened: () => this.#onEpoch(),
         onStatus: () => this.#onLogletStatus(),
-        needSnapshot: (why) => this.#needSnapshot(why),
         onFailure: fail,
       },
       chain,
@@ -251,10 +252,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
       throw error
     }
     this.#endings.push(...this.#startJobs())
-    this.#applying = this.#epochs
-      .fillUp(this.#state.slot, this.#machine.flushed())
-      .then((isFilled) => (isFilled ? this.#applier.run() : undefined))
-      .catch((error: unknown) => this.#fail(error))
+    this.#applying = this.#apply().catch((error: unknown) => this.#fail(error))
   }
 
   propose(command: Envelope, { signal }: { readonly signal?: AbortSignal } = {}): Promise<Outcome<O>> {
@@ -277,10 +275,9 @@ export class VirtualLog<O> implements OrderedLog<O> {
   }
 
   slices(requests: readonly SlotSlice[]): Promise<(Bytes | undefined)[]> {
-    const { chain, filled } = this.#epochs
-    // In the slots that are still to be fetched, the store may hold votes for entries that were never decided.
-    if (filled !== undefined && requests.some(({ slot }) => slot > filled))
-      return Promise.reject(new StoreError('unavailable', `the slots after ${filled} are still being fetched from the other nodes`))
+    if (requests.some(({ slot }) => slot > this.#readableThrough))
+      return Promise.reject(new StoreError('unavailable', `the slots after ${this.#readableThrough} are still being fetched or checked`))
+    const { chain } = this.#epochs
     return this.#options.store.slices(requests.map(({ slot, offset, length }) => ({ ...chain.place(slot), offset, length })))
   }
 
@@ -376,6 +373,22 @@ export class VirtualLog<O> implements OrderedLog<O> {
     // snapshots.
     this.#peers.exchange.answer('snapshot', (_, request) => (this.#epochs.running.isFollowed ? undefined : source.answer(request)))
     return source
+  }
+
+  /** Brings the log up to the machine's flushed slot, and then applies entries until the log is closed. */
+  async #apply(): Promise<void> {
+    const [saved, flushed] = [this.#state.slot, this.#machine.flushed()]
+    const { isFollowed } = this.#epochs.running
+    // The store may have been set back. It may then hold other entries than those that the machine has applied.
+    if (isFollowed) this.#readableThrough = saved
+    if (!(await this.#epochs.fillUp(saved, flushed))) return
+    if (!(await this.#applier.replay())) {
+      const why = `the state of ${this.#options.self} at slot ${flushed} was built from another log`
+      if (isFollowed) throw await this.#needSnapshot(why)
+      throw new LogError('invalid_configuration', `${why}: restore the read side that belongs to this store, or replace the node`)
+    }
+    this.#readableThrough = Infinity
+    await this.#applier.run()
   }
 
   /** Makes the next start install a snapshot. Resolves with the error that must stop the log. */

@@ -185,7 +185,7 @@ class Machine implements EventMachine {
     this.index.postings.restart(mark.position)
     this.index.streams.restart(mark.streams)
     this.index.tail.restart(mark.position)
-    this.#flusher.restart(mark)
+    await this.#flusher.open(mark)
     await this.#loadEvents(mark.position)
     await this.#loadKeys()
     for (const part of Object.values(this.#parts)) await part.open?.(mark)
@@ -199,6 +199,10 @@ class Machine implements EventMachine {
 
   flushed(): Slot {
     return this.#flusher.mark.slot
+  }
+
+  flushedHash(): Bytes | undefined {
+    return this.#flusher.hash
   }
 
   async sync(): Promise<void> {
@@ -251,16 +255,16 @@ class Machine implements EventMachine {
     return decoded instanceof MalformedError ? malformed(decoded.message) : decoded.part.judge(command, decoded.command, at)
   }
 
-  slotApplied(slot: Slot): void {
+  slotApplied(slot: Slot, hash: Bytes): void {
     const ended = this.#builder.end(slot)
     if (ended === undefined) {
-      this.#flusher.onApplied(slot, undefined)
+      this.#flusher.onApplied(slot, hash)
       return
     }
     const { record } = ended
     if (record.offsets.length > 0) this.index.tail.push(record)
     const [streams, terms] = [this.index.streams.takeCreated(), this.index.postings.takeListed()]
-    this.#flusher.onApplied(slot, { ...ended, streams, terms, keysForgotten: this.#keys.forgotten })
+    this.#flusher.onApplied(slot, hash, { ...ended, hash, streams, terms, keysForgotten: this.#keys.forgotten })
     if (record.offsets.length > 0) this.index.advance.onApplied(record)
   }
 

@@ -6,8 +6,10 @@
  * A failed flush is not retried, because it is unknown whether it took effect. Instead, the node stops. The read side
  * stores a mark that records how far it has been flushed. After a restart, the slots after that mark are applied again.
  */
+import type { Bytes } from '@synod/codec'
 import type { Slot } from '@synod/log'
 import type { Scheduler } from '@synod/scheduler'
+import { encodeCell, readCell } from '../read-side/cells.ts'
 import type { EventMachineLimits } from './event-machine-limits.ts'
 import type { Cell, Postings, ReadSide, ReadSideMark, SlotToFlush, StreamName } from '../read-side/read-side.ts'
 import type { EndedSlot } from './slot-builder.ts'
@@ -19,7 +21,18 @@ import { recordBytes, type Tail } from './tail.ts'
  */
 const idleSlots = 4096
 
+/** The cell that holds the hash of the log up to the mark. */
+const hashCell = 'log-hash'
+
+/** A slot, and the hash of the log up to that slot. */
+interface LogPoint {
+  readonly slot: Slot
+  readonly hash: Bytes
+}
+
 export interface AppliedSlot extends EndedSlot {
+  /** The hash of the log up to this slot. */
+  readonly hash: Bytes
   readonly streams: readonly StreamName[]
   /**
    * How many of the slot's terms are new. A term is new if it does not occur in any earlier event that is waiting for a
@@ -53,7 +66,8 @@ export interface FlusherOptions {
 export class Flusher {
   readonly #options: FlusherOptions
   #mark: ReadSideMark = { slot: 0, position: 0, streams: 0 }
-  #applied: Slot = 0
+  #hash: Bytes | undefined
+  #applied: LogPoint = { slot: 0, hash: new Uint8Array(0) }
   #waiting: AppliedSlot[] = []
   /** The number of unflushed rows and bytes, including those that the running flush is writing. */
   #rows = 0
@@ -74,15 +88,21 @@ export class Flusher {
     return this.#mark
   }
 
+  /** The hash of the log up to the mark. Undefined if nothing has been flushed. */
+  get hash(): Bytes | undefined {
+    return this.#hash
+  }
+
   counters(): Readonly<Record<string, number>> {
     const { unflushedEventsMax } = this.#options.limits
     const waiting = { unflushedEvents: this.#rows, unflushedEventsMax, unflushedBytes: this.#bytes, unflushedBytesMax }
     return { flushes: this.#flushes, flushedEvents: this.#rowsFlushed, ...waiting }
   }
 
-  restart(mark: ReadSideMark): void {
+  async open(mark: ReadSideMark): Promise<void> {
     this.#mark = mark
-    this.#applied = mark.slot
+    this.#hash = await readCell(this.#options.readSide, hashCell, (reader) => reader.bytes())
+    this.#applied = { slot: mark.slot, hash: this.#hash ?? new Uint8Array(0) }
   }
 
   accepting(): boolean {
@@ -104,8 +124,8 @@ export class Flusher {
   }
 
   /** Must be called for every slot, in order. `applied` is given if there is something to flush. */
-  onApplied(slot: Slot, applied: AppliedSlot | undefined): void {
-    this.#applied = slot
+  onApplied(slot: Slot, hash: Bytes, applied?: AppliedSlot): void {
+    this.#applied = { slot, hash }
     if (applied !== undefined) {
       this.#waiting.push(applied)
       this.#rows += rowsOf(applied)
@@ -119,13 +139,13 @@ export class Flusher {
 
   /** Flushes everything that was applied before the call. Rejects if flushing has failed. */
   async drain(): Promise<void> {
-    const through = this.#applied
+    const through = this.#applied.slot
     while (this.#failure === undefined && this.#mark.slot < through) {
       this.#start()
       await this.#running
     }
     if (this.#failure !== undefined) throw this.#failure
-    if (this.#mark.slot < this.#applied) return
+    if (this.#mark.slot < this.#applied.slot) return
     this.#cancelTimer?.()
     this.#cancelTimer = undefined
   }
@@ -154,8 +174,9 @@ export class Flusher {
     const last = batch.at(-1)
     const streams = batch.flatMap((applied) => applied.streams)
     const from = this.#mark
+    const { slot, hash } = this.#waiting.length === 0 || last === undefined ? this.#applied : { slot: last.record.slot, hash: last.hash }
     const to: ReadSideMark = {
-      slot: this.#waiting.length === 0 || last === undefined ? this.#applied : last.record.slot,
+      slot,
       position: batch.reduce((position, { record }) => position + record.offsets.length, from.position),
       streams: from.streams + streams.length,
     }
@@ -167,9 +188,10 @@ export class Flusher {
       keys: batch.flatMap((applied) => applied.keys),
       keysForgotten: last?.keysForgotten ?? 0,
       postings: postings(from.position + 1, to.position),
-      cells: lastCells(batch),
+      cells: [...lastCells(batch), { key: hashCell, value: encodeCell((writer) => writer.bytes(hash)) }],
     })
     this.#mark = to
+    this.#hash = hash
     for (const applied of batch) {
       this.#rows -= rowsOf(applied)
       this.#bytes -= recordBytes(applied.record)

@@ -3,7 +3,7 @@
  * state of the log is saved from time to time, so that the next start only has to apply the entries after the saved
  * state.
  */
-import type { Bytes } from '@synod/codec'
+import { bytesEqual, type Bytes } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
 import { nextHash, type RecentHashes } from '../history/chain-hash.ts'
 import { decodeEntry } from './entry-codec.ts'
@@ -83,10 +83,27 @@ export class Applier<O> {
     return this.#savedSlot
   }
 
-  /** Applies entries until the epochs are closed. Rejects if the store is damaged or the machine halts. */
+  /**
+   * Brings the saved state of the log up to date by replaying the slots that the machine flushed after that state was
+   * saved. The machine does not execute these slots again. Resolves with false if the machine's state was built from
+   * other entries than these.
+   */
+  async replay(): Promise<boolean> {
+    const flushed = this.#machine.flushed()
+    if (flushed === 0) return true
+    for await (const { slot, entry, bytes } of this.#stored(this.#state.slot + 1, flushed)) {
+      this.#judge(slot, entry)
+      this.#advance(slot, bytes)
+    }
+    const { hash } = this.#state
+    if (!bytesEqual(this.#machine.flushedHash?.() ?? hash, hash)) return false
+    this.#options.onAdvance(flushed)
+    return true
+  }
+
+  /** Applies entries until the epochs are closed. Call `replay` first. Rejects if the store is damaged or the machine halts. */
   async run(): Promise<void> {
     const { epochs, scheduler, onAdvance } = this.#options
-    await this.#replay()
     let turnBegan = scheduler.now()
     for await (const batch of epochs.decided(this.#state.slot + 1)) {
       const slots = batch.map(({ slot, entry: bytes }) => ({ slot, bytes, entry: decodeEntry(bytes) }))
@@ -127,32 +144,18 @@ export class Applier<O> {
       for (const { slot, entry: bytes } of batch) yield { slot, entry: decodeEntry(bytes), bytes }
   }
 
-  /**
-   * Brings the saved state of the log up to date by replaying the slots that the machine flushed after that state was
-   * saved. The machine does not execute these slots again.
-   */
-  async #replay(): Promise<void> {
-    const flushed = this.#machine.flushed()
-    if (this.#state.slot >= flushed) return
-    for await (const { slot, entry, bytes } of this.#stored(this.#state.slot + 1, flushed)) {
-      this.#judge(slot, entry)
-      this.#advance(slot, bytes)
-    }
-    this.#options.onAdvance(this.#state.slot)
-  }
-
   /** Specified: LogRepair.tla, Apply. */
   #applySlot({ slot, bytes, entry }: AppliedEntry): void {
     const isNew = this.#judge(slot, entry)
     if (entry.kind !== 'commands') {
       this.#advance(slot, bytes)
-      this.#machine.slotApplied(slot)
+      this.#machine.slotApplied(slot, this.#state.hash)
       return
     }
     const { id, commands } = entry
     const outputs = isNew ? commands.map((command, index) => this.#machine.apply(command, { slot, index, entry: bytes })) : undefined
     this.#advance(slot, bytes)
-    this.#machine.slotApplied(slot)
+    this.#machine.slotApplied(slot, this.#state.hash)
     this.#options.onApplied(id, slot, outputs)
   }
 

@@ -59,8 +59,6 @@ interface EpochsOptions {
   /** Called after an epoch has been opened or reopened. */
   readonly onOpened: () => void
   readonly onStatus: () => void
-  /** Makes the next start install a snapshot. Resolves with the error that must stop the log. */
-  readonly needSnapshot: (why: string) => Promise<LogError>
   readonly warn?: (message: string) => void
   readonly onFailure: (error: Error) => void
 }
@@ -129,7 +127,7 @@ export class Epochs {
     return this.#others.split
   }
 
-  /** The store is known to hold the decided entries up to this slot. Undefined unless `fillUp` has slots left to check or fetch. */
+  /** The last slot that `fillUp` has fetched. Undefined if `fillUp` is not fetching. */
   get filled(): Slot | undefined {
     return this.#filled
   }
@@ -175,17 +173,16 @@ export class Epochs {
     const { recovered, halted } = this.#options
     if (halted !== undefined || !this.running.isFollowed) return true
     const decided = base + (recovered.epochs.find(({ epoch }) => epoch === configuration.epoch)?.decidedThrough ?? 0)
-    this.#filled = saved
     // The store may contain a seal that is missing from its chain, and void entries after that seal.
-    this.#filled = (await this.#sealStored(Math.max(saved, base) + 1, Math.min(decided, flushed))) ?? decided
-    if (this.#filled < flushed)
-      for await (const batch of this.decided(this.#filled + 1)) {
-        this.#filled = batch.at(-1)!.slot
-        if (this.#filled >= flushed) break
-      }
-    if (this.#filled < flushed) return false
+    const stored = (await this.#sealStored(Math.max(saved, base) + 1, Math.min(decided, flushed))) ?? decided
+    if (stored >= flushed) return true
+    let filled = (this.#filled = stored)
+    for await (const batch of this.decided(stored + 1)) {
+      filled = this.#filled = batch.at(-1)!.slot
+      if (filled >= flushed) break
+    }
     this.#filled = undefined
-    return true
+    return filled >= flushed
   }
 
   /** Reads the slots from `from` to `to`, both inclusive, from this node's own store. */
@@ -271,12 +268,6 @@ export class Epochs {
   async #seal(slot: Slot, { next, taken }: Seal, more: readonly StoreOperation[] = []): Promise<void> {
     const { base, configuration } = this.#chain.current
     const { epoch } = configuration
-    // A store that was set back no longer shows which entries its machine applied: those before the forced end, or
-    // those that took their slots afterwards. The hash of the log cannot tell, because it is computed from the store.
-    if (taken !== undefined && this.#filled !== undefined)
-      throw await this.#options.needSnapshot(
-        `${this.#options.self} may have applied entries that the forced end of epoch ${epoch} discarded`,
-      )
     const index = slot - base
     const chain = this.#chain.sealed(slot, next, taken)
     await this.#options.store.write([

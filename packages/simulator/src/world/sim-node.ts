@@ -276,18 +276,19 @@ export class SimNode {
         if (life.isAlive) agreement.onAnswer(this.id, at.slot, at.index, verdictText(verdict))
         return verdict
       },
-      slotApplied: (slot) => {
-        machine.slotApplied(slot)
+      slotApplied: (slot, hash) => {
+        machine.slotApplied(slot, hash)
         if (!life.isAlive) return
-        const hash = log()?.status().hash
-        if (hash === undefined) return
-        agreement.onApplied(this.id, slot, hash, world.stamped, world.now)
+        const shown = log()?.status().hash
+        if (shown === undefined) return
+        agreement.onApplied(this.id, slot, shown, world.stamped, world.now)
         recorder.onApplied(this.id, slot)
-        trace.add(world.now, this.id, 'apply', `${slot} ${hash.slice(0, 12)}`)
+        trace.add(world.now, this.id, 'apply', `${slot} ${shown.slice(0, 12)}`)
         const violation = agreement.violations[0]
         if (violation !== undefined) this.#around.onViolation(violation)
       },
       flushed: () => machine.flushed(),
+      flushedHash: () => machine.flushedHash(),
       sync: () => machine.sync(),
       accepting: () => machine.accepting(),
       snapshots: machine.snapshots,
