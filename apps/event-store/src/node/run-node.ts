@@ -31,6 +31,7 @@ import { Composition } from './composition.ts'
 import { NodeLife } from './node-life.ts'
 import { NodeLog, openLogger, SlowCommits } from './node-log.ts'
 import { ScheduledBackups } from './scheduled-backups.ts'
+import { shareLookups } from './share-lookups.ts'
 import { StatusWatch } from './status-watch.ts'
 import type { Tracing } from './tracing/open-tracing.ts'
 import { tuneGarbageCollector } from './tune-garbage-collector.ts'
@@ -84,6 +85,7 @@ export async function runNode(options: RunNodeOptions): Promise<number> {
     return ending.refuse(error as Error)
   }
   log.name(config.id)
+  shareLookups()
   const life = new NodeLife(config)
   const stack: Stack = {}
   try {
