@@ -4,6 +4,16 @@
  * time to a third.
  */
 import { enableCompileCache } from 'node:module'
+import { constants } from 'node:os'
+import { stopSignals } from './stop-signals.ts'
+
+// Process 1 of a container ignores a signal that has no handler. So it has to end itself as any other process would,
+// unless the command has installed its own handler by then.
+if (process.pid === 1)
+  for (const name of stopSignals)
+    process.on(name, () => {
+      if (process.listenerCount(name) === 1) process.exit(128 + constants.signals[name])
+    })
 
 enableCompileCache()
 const { runProgram } = await import('./command-line/program.ts')

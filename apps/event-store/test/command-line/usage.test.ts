@@ -172,6 +172,18 @@ test(
   },
 )
 
+test('process 1 of a container ends if it receives SIGTERM while it loads its code', async () => {
+  // An event without a listener has no effect, just like a signal that process 1 does not handle.
+  const preload = `import { registerHooks } from 'node:module'
+    Object.defineProperty(process, 'pid', { value: 1 })
+    registerHooks({ resolve(specifier, context, next) {
+      if (specifier.includes('/program')) process.emit('SIGTERM', 'SIGTERM')
+      return next(specifier, context)
+    } })`
+  const NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --import=data:text/javascript,${encodeURIComponent(preload)}`
+  expect(await new SynodProcess(['node', '--config', '/nowhere'], { NODE_OPTIONS }).ended).toEqual({ code: 143, out: '', err: '' })
+})
+
 test.for([['completion', 'bash'], ['--help']])('%s succeeds if the reader of its output has gone away', async (given) => {
   const { child, ended } = new SynodProcess(given, {})
   child.stdout.destroy()
