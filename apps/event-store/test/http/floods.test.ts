@@ -1,8 +1,9 @@
 /** Tests that requests without a credential cannot use up a node's memory, connections or processor time. */
+import dns from 'node:dns'
 import { once } from 'node:events'
 import { readdirSync, readlinkSync } from 'node:fs'
-import { connect, type Socket } from 'node:net'
-import { afterEach, expect, test } from 'vitest'
+import { connect, type LookupFunction, type Socket } from 'node:net'
+import { afterEach, expect, test, vi } from 'vitest'
 import type { HttpLimits } from 'synod'
 import type { Access } from '../../src/node/access/access.ts'
 import { anyone } from '../../src/node/access/caller.ts'
@@ -137,6 +138,24 @@ test('a client may send a few requests before it reads the answers, but not a th
   await once(flood, 'close')
   expect(count).toBeLessThan(1000)
   expect(await ask(`${served.url}/health/ready`)).toMatchObject({ status: 200 })
+})
+
+test('the limit on connections holds on every address if the host is localhost', async ({ onTestFinished }) => {
+  const { lookup } = dns
+  const both = [
+    { address: '127.0.0.1', family: 4 },
+    { address: '::1', family: 6 },
+  ]
+  const resolver = vi
+    .spyOn(dns, 'lookup')
+    .mockImplementation(((host: string, options: dns.LookupAllOptions, done: Parameters<LookupFunction>[2]) =>
+      host === 'localhost' ? process.nextTick(done, null, both) : lookup(host, options, done)) as never)
+  onTestFinished(() => resolver.mockRestore())
+  served = await serve({ connectionsMax: 1 }, { host: 'localhost' })
+  const first = await open()
+  first.write(requestOf('/health/live'))
+  await once(first, 'data')
+  for (const host of ['127.0.0.1', '[::1]']) await expect(ask(`http://${host}:${served.port}/health/live`)).rejects.toThrow('fetch failed')
 })
 
 test('a client that sends nothing, and never closes its connection, loses its place', async () => {

@@ -158,6 +158,7 @@ export const checkup = {
 }
 
 export interface ServeOptions {
+  readonly host?: string
   readonly origins?: readonly string[]
   readonly hosts?: readonly string[]
   readonly access?: Access

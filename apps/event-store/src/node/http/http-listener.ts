@@ -214,7 +214,8 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
   const routes = await registerAll(app, register)
   const allowedAt = methodFinder(routes)
   try {
-    await app.listen({ host: options.host, port: options.port, backlog: 1024 })
+    // For `localhost`, fastify would open a second server, without the certificate and the limits of this one.
+    await app.listen({ host: options.host === 'localhost' ? '127.0.0.1' : options.host, port: options.port, backlog: 1024 })
   } catch (error) {
     await Promise.all([onClose(), app.close()])
     throw error
