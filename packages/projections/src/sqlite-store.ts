@@ -38,8 +38,12 @@ async function inTransaction<R>(database: DatabaseSync, run: (db: DatabaseSync) 
     database.exec('commit')
     return result
   } catch (error) {
-    // After some errors, such as a full disk, SQLite has already rolled back the transaction.
-    if (database.isTransaction) database.exec('rollback')
+    try {
+      database.exec('rollback')
+    } catch {
+      // After some errors, such as a full disk, SQLite has already rolled back the transaction. `isTransaction` would
+      // say so, but Node has it only since 22.16.
+    }
     throw error
   }
 }

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
+import { expect, test } from 'vitest'
 import { sqliteStore } from '@synod/projections'
 import { projectionStoreConformance } from '@synod/projections/conformance'
 
@@ -31,4 +32,17 @@ projectionStoreConformance<DatabaseSync>({
       },
     }
   },
+})
+
+test('a failed transaction is rolled back in Node before 22.16, which has no isTransaction', async () => {
+  using database = new DatabaseSync(':memory:')
+  const older = { exec: database.exec.bind(database), prepare: database.prepare.bind(database) } as DatabaseSync
+  const acquiring = sqliteStore(older).acquire({
+    name: 'seats',
+    version: 1,
+    leaseMs: 1_000,
+    create: () => Promise.reject(new Error('no table')),
+  })
+  await expect(acquiring).rejects.toThrow('no table')
+  expect(database.isTransaction).toBe(false)
 })
