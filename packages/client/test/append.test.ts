@@ -1,3 +1,4 @@
+import { runInNewContext } from 'node:vm'
 import { describe, expect, vi } from 'vitest'
 import {
   BusyError,
@@ -7,6 +8,7 @@ import {
   InvalidArgumentError,
   ProtocolViolationError,
   TooLargeError,
+  withMetadata,
   WrongExpectedRevisionError,
   type Expected,
   type NewEvent,
@@ -257,5 +259,15 @@ describe('connect', () => {
   ])('refuses %j', (options, message) => {
     expect(() => connect(options as unknown as { nodes: string[] })).toThrow(message)
     expect(() => connect(options as unknown as { nodes: string[] })).toThrow(InvalidArgumentError)
+  })
+})
+
+// Jest and jsdom give the code under test other classes than those that Node itself uses.
+describe('a value from another realm', () => {
+  it('gets the added metadata if it is a plain object', async ({ world }) => {
+    const client = world.client(await world.nodes(1))
+    const metadata: unknown = runInNewContext('({ by: "ada" })')
+    await withMetadata({ correlationId: 'r-1' }, () => client.append('a', { type: 'T', data: 1, metadata }))
+    expect(await all(client.readStream('a'))).toMatchObject([{ metadata: { by: 'ada', correlationId: 'r-1' } }])
   })
 })
