@@ -13,7 +13,7 @@ import { show } from './arguments.ts'
 import { InvalidArgumentError, ProtocolViolationError, SchemaError } from './client-error.ts'
 import type { EventSchemas, RecordedEvent, Upcasters } from './event-types.ts'
 import { EventUpcasting } from './event-upcasting.ts'
-import { isPlainJson, toJson } from './json.ts'
+import { isBytes, isPlainJson, toJson } from './json.ts'
 import type { EventFilter } from './vocabulary.ts'
 import { mergeMetadata, type AddedMetadata } from './with-metadata.ts'
 
@@ -84,7 +84,7 @@ export class EventCodec {
     const checks = checkAll(events, ({ type, data }, index) => {
       // The schema checks the data as a reader will get it. Otherwise it could accept a Date now, and then refuse the
       // stored string at every read.
-      const read = data instanceof Uint8Array || isPlainJson(data) ? data : this.#parseJson(JSON.stringify(data))
+      const read = isBytes(data) || isPlainJson(data) ? data : this.#parseJson(JSON.stringify(data))
       return this.#check(`event ${index}`, type as string, read, undefined)
     })
     return checks instanceof Promise ? checks.then(() => records) : records
@@ -201,7 +201,7 @@ function toRecord(event: GivenEvent, index: number, added: AddedMetadata | undef
 /** Returns the content type of an event's data or metadata. Returns undefined for JSON, which has no content type. */
 function contentTypeOf(value: unknown, contentType: unknown, index: number, field: string): string | undefined {
   const name = field === 'data' ? 'contentType' : 'metadataContentType'
-  if (value instanceof Uint8Array) {
+  if (isBytes(value)) {
     if (contentType === undefined) return 'application/octet-stream'
     if (typeof contentType === 'string') return contentType
     throw new InvalidArgumentError(`event ${index}: ${name} must be a string such as image/png`)
@@ -211,7 +211,7 @@ function contentTypeOf(value: unknown, contentType: unknown, index: number, fiel
 }
 
 function toPayload(value: unknown, index: number, field: string): Bytes | string {
-  return value instanceof Uint8Array ? value : toJson(value, `event ${index}: ${field}`)
+  return isBytes(value) ? value : toJson(value, `event ${index}: ${field}`)
 }
 
 function decoded(stored: StoredRecord, parseJson: (text: string) => unknown): RecordedEvent {

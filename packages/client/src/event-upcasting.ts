@@ -7,6 +7,7 @@ import { contentMatches, formatUuid, parseUuid } from '@synod/event-record'
 import { toObject } from './arguments.ts'
 import { InvalidArgumentError, SchemaError } from './client-error.ts'
 import type { EventSchemas, RecordedEvent, Upcasters } from './event-types.ts'
+import { isBytes } from './json.ts'
 import type { EventFilter } from './vocabulary.ts'
 
 const example = '{ NewType: ({ name }) => ({ student: name }) }'
@@ -80,7 +81,7 @@ export class EventUpcasting {
       if (data === undefined && !stored.forgotten) return []
       const event = { ...rest, id: partId(stored.id, part++), type, data }
       if (!contentMatches(filter, event)) return []
-      return [contentType !== undefined && data instanceof Uint8Array ? { ...event, contentType } : event]
+      return [contentType !== undefined && isBytes(data) ? { ...event, contentType } : event]
     })
   }
 }

@@ -52,6 +52,11 @@ export function isPlainJson(value: unknown): boolean {
   return value.constructor === Object && !('toJSON' in value) && Object.values(value).every(isPlainJson)
 }
 
+/** Whether a value is a Uint8Array of any realm. In tests with jsdom, `instanceof` is false for Node's Buffers. */
+export function isBytes(value: unknown): value is Uint8Array {
+  return Object.prototype.toString.call(value) === '[object Uint8Array]'
+}
+
 function notJson(what: string, key: string | number | undefined): TypeError {
   const place = key === undefined ? '' : typeof key === 'number' ? ` at index ${key} of a list` : ` at ${JSON.stringify(key)}`
   return new TypeError(`${what}${place} is not a JSON value`)

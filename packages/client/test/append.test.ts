@@ -270,4 +270,10 @@ describe('a value from another realm', () => {
     await withMetadata({ correlationId: 'r-1' }, () => client.append('a', { type: 'T', data: 1, metadata }))
     expect(await all(client.readStream('a'))).toMatchObject([{ metadata: { by: 'ada', correlationId: 'r-1' } }])
   })
+
+  it('is stored as bytes if it is a Uint8Array', async ({ world }) => {
+    const client = world.client(await world.nodes(1))
+    await client.append('a', { type: 'T', data: runInNewContext('Uint8Array.of(1, 2)') as unknown })
+    expect(await all(client.readStream('a'))).toMatchObject([{ data: Uint8Array.of(1, 2), contentType: 'application/octet-stream' }])
+  })
 })

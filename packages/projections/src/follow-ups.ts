@@ -62,7 +62,7 @@ export class FollowUps {
   /** Schedules a follow-up. Has no effect if a follow-up with this id was scheduled before. */
   async schedule(id: string, due: Date, stream: string, event: NewEvent): Promise<void> {
     // The follow-up is stored inside a JSON object, in which a Buffer would silently become an object.
-    if (event.data instanceof Uint8Array || event.metadata instanceof Uint8Array)
+    if (ArrayBuffer.isView(event.data) || ArrayBuffer.isView(event.metadata))
       throw new InvalidArgumentError('the data and metadata of a follow-up must be JSON, not bytes')
     const tags = [tagOf(id)]
     const { subject } = event

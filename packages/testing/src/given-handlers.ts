@@ -64,7 +64,7 @@ export async function reactToEvents<E extends EventType>(
 
 /** Throws if a running reactor could not schedule the follow-up. It stores the event and its time as JSON. */
 function check(event: NewEvent, due: Date): void {
-  if (event.data instanceof Uint8Array || event.metadata instanceof Uint8Array)
+  if (ArrayBuffer.isView(event.data) || ArrayBuffer.isView(event.metadata))
     throw new InvalidArgumentError('the data and metadata of a follow-up must be JSON, not bytes')
   due.toISOString() // throws if the time is invalid
   void new EventCodec(undefined, 'refuse').encode([event])

@@ -1,4 +1,5 @@
 import { DatabaseSync } from 'node:sqlite'
+import { runInNewContext } from 'node:vm'
 import { PGlite } from '@electric-sql/pglite'
 import { expect, test } from 'vitest'
 import type { Client } from '@synod/client'
@@ -96,6 +97,7 @@ test('an error of a handler is thrown', async () => {
 test.each([
   [new Map(), { after: 1 }, /Map is not a JSON value/],
   [Uint8Array.of(1), { after: 1 }, /not bytes/],
+  [runInNewContext('Uint8Array.of(2)') as Uint8Array, { after: 1 }, /not bytes/],
   [{}, { after: Number.NaN }, /Invalid time/],
   [{}, { at: new Date('tomorrow') }, /Invalid time/],
 ])('a follow-up that a running reactor would refuse is refused: %o, %o', async (data, time, message) => {
