@@ -1,4 +1,6 @@
 /** The interface of a client. `connect` creates one. */
+// A project without Node's types may not know `AsyncDisposable`.
+/// <reference lib="esnext.disposable" preserve="true" />
 import type { SubscriptionNotice } from '@synod/event-record'
 import type { ClientStatus } from './client-status.ts'
 import type { ConsumerGroups } from './consumer-groups.ts'

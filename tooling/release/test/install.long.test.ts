@@ -72,7 +72,7 @@ test('the first code of the README runs with the installed client, in Node, Bun 
 test('the types of the installed client are complete', { timeout: 60_000 }, async () => {
   const compiler = join(clone, 'node_modules', 'typescript', 'bin', 'tsc')
   for (const modules of [['nodenext'], ['esnext', '--moduleResolution', 'bundler']]) {
-    const strict = ['--strict', '--noEmit', '--target', 'esnext', '--module', ...modules]
+    const strict = ['--strict', '--noEmit', '--target', 'es2022', '--module', ...modules]
     // Use the Node that runs this test, because the repository's compiler needs a newer version than the user has.
     const { stdout } = await user.run(process.execPath, compiler, ...strict, 'first.mts').catch((error: { stdout: string }) => error)
     expect(stdout).toBe('')
