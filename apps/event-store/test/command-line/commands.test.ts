@@ -81,6 +81,14 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
     expect((await synod(['append-writes'], JSON.stringify(both))).err).toContain('dataBase64 and data cannot be combined')
   })
 
+  test('append-writes refuses a key that appears twice, because the second one could drop a check', async () => {
+    const writes = '{"writes":[{"stream":"orders","expected":"noStream","expected":"any","events":[{"type":"T","data":1}]}]}'
+    expect(await synod(['append-writes'], writes)).toMatchObject({
+      code: 1,
+      err: 'error: standard input: writes.0.expected appears twice\n',
+    })
+  })
+
   test('control characters are escaped', async () => {
     await synod(['append', 'evil\u001b[2J', 'T', '"\\u001b[31m\u202e"'])
     const { out } = await synod(['read', 'evil\u001b[2J'])

@@ -107,6 +107,16 @@ describe('is refused with 400 and the place of the mistake if', () => {
       '{"writes":[{"stream":"a","events":[{"type":"A","data":1}],"events":[{"type":"B","data":1}]}]}',
       /writes\.0\.events appears twice/,
     ],
+    [
+      'a key of a check appears twice',
+      '{"writes":[{"stream":"a","events":[{"type":"A","data":1}]}],"checks":[{"stream":"b","expected":"noStream","expected":"any"}]}',
+      /checks\.0\.expected appears twice/,
+    ],
+    [
+      'a key of a condition appears twice',
+      '{"writes":[{"stream":"a","events":[{"type":"A","data":1}]}],"condition":{"failIfEventsMatch":{"items":[{"tags":["x"],"t\\u0061gs":["y"]}]}}}',
+      /condition\.failIfEventsMatch\.items\.0\.tags appears twice/,
+    ],
     ['it nests too deeply', `{"writes":${'['.repeat(30)}${']'.repeat(30)}}`, /is nested more than 20/],
   ])('%s', async (_, body, message) => {
     const { status, body: answer } = await append(body)

@@ -27,6 +27,7 @@ const destroy = (path: string) => ask(served.url + path, { method: 'DELETE' })
 test.each([
   ['/streams/s/metadata', '{"maxCount": 1, "maxCount": 2}', 'maxCount'],
   ['/groups/g', '{"partitions": 2, "partitions": 3}', 'partitions'],
+  ['/groups/g', '{"filter": {"prefixes": ["a"], "prefixes": ["b"]}}', 'filter.prefixes'],
 ])('%s refuses a key that appears twice', async (path, body, name) => {
   expect(await put(path, body)).toMatchObject({
     status: 400,

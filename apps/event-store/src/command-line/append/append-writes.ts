@@ -5,6 +5,8 @@
 import type { AppendCondition, AppendRequest, EventPlace } from '@synod/client'
 import { parseJsonExactly } from '@synod/codec'
 import type { AppendCondition as ConditionJson, EventPlace as PlaceJson } from '@synod/event-record'
+import { refuseRepeatedKeys } from '../../node/http/json/json-body.ts'
+import { membersOfObject } from '../../node/http/json/json-members.ts'
 import { appendShape } from '../../node/http/json/parse-append.ts'
 import { InputError } from '../command-errors.ts'
 import { toExpected, toNewEvent } from './event-line.ts'
@@ -40,6 +42,7 @@ function parseRequest(text: string, file: string): AppendRequest {
       `${name} does not have the form {writes: [{stream, expected?, events}], checks?, condition?, visible?}: ${path}${issue?.message}`,
     )
   }
+  refuseRepeatedKeys(membersOfObject(Buffer.from(text)), [], (problem) => new InputError(`${name}: ${problem}`))
   const { writes, checks, condition, visible } = parsed.data
   return {
     writes: writes.map(({ stream, expected, events }) => ({

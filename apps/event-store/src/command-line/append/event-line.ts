@@ -6,6 +6,8 @@ import type { Expected as ExpectedJson } from '@synod/event-record'
 import { z } from 'zod'
 import { hintOf } from '../../config/nearest-name.ts'
 import { proposedEventShape, type ProposedEvent } from '../../node/http/json/event-shapes.ts'
+import { textsOf } from '../../node/http/json/json-body.ts'
+import { membersOfObject } from '../../node/http/json/json-members.ts'
 import { bytesOf } from '../../node/http/json/payload-fields.ts'
 import { expectedShape } from '../../node/http/json/json-shapes.ts'
 
@@ -49,14 +51,20 @@ export function parseEventLine(text: string, number: number, source: string): Ev
   }
   const parsed = lineShape.safeParse(line)
   if (!parsed.success) throw new LineError(problemWith(parsed.error.issues[0]))
+  const bytes = Buffer.from(text)
+  textsOf(membersOfObject(bytes), refuseField)
   const { stream, expected, ...event } = parsed.data
   return {
     number,
-    bytes: Buffer.byteLength(text),
+    bytes: bytes.length,
     stream,
     expected: toExpected(expected ?? 'any'),
-    event: toNewEvent({ ...event, id: event.id ?? lineId(source, number, text) }, (field, what) => new LineError(`${field} ${what}`)),
+    event: toNewEvent({ ...event, id: event.id ?? lineId(source, number, text) }, refuseField),
   }
+}
+
+function refuseField(field: string, what: string): LineError {
+  return new LineError(`${field} ${what}`)
 }
 
 function problemWith(issue: z.core.$ZodIssue | undefined): string {

@@ -2,7 +2,7 @@
 import { decodeText, type Bytes } from '@synod/codec'
 import type { z } from 'zod'
 import { invalidArgument, tooLarge, type HttpError } from '../http-error.ts'
-import { jsonExcess, membersOfObject, type JsonMember, type JsonParts } from './json-members.ts'
+import { jsonExcess, membersOfObject, membersOfObjects, type JsonMember, type JsonParts } from './json-members.ts'
 
 /**
  * The maximum total number of entries in all lists of a request. The largest append that a node accepts stays below
@@ -70,19 +70,40 @@ export function parseBody(body: Bytes, jsonDepthMax: number, shape: string): unk
  */
 export function objectBody<T>(body: Bytes, jsonDepthMax: number, schema: z.ZodType<T>): T {
   const value = shapedAs(schema, parseBody(body, jsonDepthMax, 'an object'), '')
-  textsOf(membersOfObject(body), '')
+  // The `custom` metadata of a stream may be any JSON object.
+  refuseRepeatedKeys(membersOfObject(body), ['custom'])
   return value
+}
+
+/**
+ * Refuses a key that appears twice in an object, or in an object inside it. Does not look into payloads, or into the
+ * values of the `skipped` keys. Check the shape first, because this function recurses.
+ * @throws the error that `refuse` creates from a description of the problem, by default HttpError 400
+ */
+export function refuseRepeatedKeys(
+  members: readonly JsonMember[],
+  skipped: readonly string[] = [],
+  refuse: (problem: string) => Error = invalidArgument,
+): void {
+  const check = (object: readonly JsonMember[], path: string): void => {
+    for (const [key, text] of textsOf(object, (name, what) => refuse(`${path}${name} ${what}`))) {
+      if (payloadKeys.includes(key) || skipped.includes(key)) continue
+      const first = String.fromCharCode(text[0]!)
+      if (first === '{') check(membersOfObject(text), `${path}${key}.`)
+      if (first === '[') membersOfObjects(text).forEach((item, at) => check(item, `${path}${key}.${at}.`))
+    }
+  }
+  check(members, '')
 }
 
 /**
  * Maps each key of a JSON object to the JSON text of its value. Duplicate keys are refused, because different parsers
  * would read different values.
- * @throws HttpError 400, which `refuse` creates
+ * @throws the error that `refuse` creates, by default HttpError 400
  */
 export function textsOf(
   members: readonly JsonMember[],
-  path: string,
-  refuse = (key: string, what: string) => invalidArgument(`${path === '' ? key : `${path}.${key}`} ${what}`),
+  refuse = (key: string, what: string): Error => invalidArgument(`${key} ${what}`),
 ): ReadonlyMap<string, Bytes> {
   const texts = new Map<string, Bytes>()
   for (const { key, value } of members) {

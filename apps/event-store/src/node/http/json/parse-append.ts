@@ -10,7 +10,7 @@ import { hintOf } from '../../../config/nearest-name.ts'
 import { eventFields, proposedEventShape, type ProposedEvent } from './event-shapes.ts'
 import { bytesOf } from './payload-fields.ts'
 import { invalidArgument, tooLarge, type HttpError } from '../http-error.ts'
-import { parseBody, refuseShape, textsOf } from './json-body.ts'
+import { parseBody, refuseRepeatedKeys, refuseShape, textsOf } from './json-body.ts'
 import { membersOfObject, membersOfObjects, type JsonMember } from './json-members.ts'
 import { expectedShape, itemsShape, positionShape, revisionShape, textShape } from './json-shapes.ts'
 
@@ -86,12 +86,15 @@ export function parseAppend(body: Bytes, jsonDepthMax: number): AppendRequest {
   const { writes, ...rest } = shaped(appendShape, parseBody(body, jsonDepthMax, appendForm))
   const count = writes.reduce((sum, { events }) => sum + events.length, 0)
   if (count > eventsMax) throw tooLarge(tooMany(count))
-  const writeMembers = membersOfObjects(textsOf(membersOfObject(body), '').get('writes') ?? body)
+  const members = membersOfObject(body)
+  // The keys of the writes are checked below, so that the events are not scanned once more.
+  refuseRepeatedKeys(members, ['writes'])
+  const writeMembers = membersOfObjects(textsOf(members).get('writes') ?? body)
   return {
-    writes: writes.map(({ events, ...head }, write) => ({
-      ...head,
-      records: toRecords(events, textsOf(writeMembers[write] ?? [], `writes.${write}`).get('events') ?? body, write),
-    })),
+    writes: writes.map(({ events, ...head }, write) => {
+      const texts = textsOf(writeMembers[write] ?? [], (key, what) => invalidArgument(`writes.${write}.${key} ${what}`))
+      return { ...head, records: toRecords(events, texts.get('events') ?? body, write) }
+    }),
     ...rest,
   }
 }
@@ -136,7 +139,7 @@ function toRecords(events: readonly ProposedEvent[], bytes: Bytes, write: number
 }
 
 function toRecord(event: ProposedEvent, members: readonly JsonMember[], refuse: (field: string, what: string) => HttpError): Bytes {
-  const texts = textsOf(members, '', refuse)
+  const texts = textsOf(members, refuse)
   const [dataBytes, metadataBytes] = [bytesOf(event, 'data', refuse), bytesOf(event, 'metadata', refuse)]
   const metadataText = texts.get('metadata')
   const content = {
