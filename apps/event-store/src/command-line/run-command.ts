@@ -14,6 +14,7 @@ import { describeError, exitCodeOf } from './describe-error.ts'
 import type { TextEventType } from './terminal/event-lines.ts'
 import { toJsonText } from './terminal/json-text.ts'
 import { Output } from './terminal/output.ts'
+import { printable } from './terminal/printable.ts'
 
 export interface ClusterOptions extends CredentialOptions {
   readonly nodes: readonly string[]
@@ -110,7 +111,8 @@ export function reportError(error: unknown, isJson: boolean): void {
   } else {
     const isKnown = error instanceof ClientError || error instanceof CommandError || isSystemError(error)
     const text = isKnown ? (error as Error).message : ((error as Error).stack ?? String(error))
-    process.stderr.write(`${styleText('red', 'error:', { stream: process.stderr })} ${text}\n`)
+    // A message may quote the input or the store, and may have several lines.
+    process.stderr.write(`${styleText('red', 'error:', { stream: process.stderr })} ${text.split('\n').map(printable).join('\n')}\n`)
   }
 }
 

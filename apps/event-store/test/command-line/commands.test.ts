@@ -96,6 +96,7 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
     expect(out).toContain('"\\u001b[31m\\u202e"')
     const writes = JSON.stringify({ writes: [{ stream: 'evil\u001b[2J', events: [{ type: 'T', data: 1 }] }] })
     expect((await synod(['append-writes'], writes)).out).toContain('evil\\u001b[2J@1')
+    expect((await synod(['append-writes'], '\u001b[2J')).err).toMatch(/^error: standard input is not JSON \P{Cc}*\n$/u)
   })
 
   test('each kind of error has its own exit code', async () => {
