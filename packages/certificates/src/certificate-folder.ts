@@ -2,7 +2,7 @@
  * The folder in which an operator keeps the certificates of a cluster. A node needs `authority.pem` and its own file,
  * but never the key of the authority, because anybody who has that key can pretend to be any node.
  */
-import { createPrivateKey, X509Certificate } from 'node:crypto'
+import { createPrivateKey, hash, X509Certificate } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { NodeId } from '@synod/codec'
@@ -57,7 +57,7 @@ export class CertificateFolder {
 
   /** Creates or renews the certificate of a client, and returns its path. Throws the same errors as `issue`. */
   async issueToClient(client: string, days: number): Promise<string> {
-    const path = join(this.#with.folder, `client-${encodeURIComponent(client)}.pem`)
+    const path = join(this.#with.folder, `client-${toFileName(client)}.pem`)
     await this.#issue(path, { title: client, name: clientName(this.#with.cluster, client), hosts: [], days })
     return path
   }
@@ -83,6 +83,17 @@ export class CertificateFolder {
     const issued = await issueCertificate({ ...request, authority })
     await writeWhole(path, issued.certificate + issued.key, { mode: 0o600, keepsReaders: true })
   }
+}
+
+/** The name of a file has at most 255 bytes. That includes `client-`, and `.pem.new` while the file is written. */
+const encodedLengthMax = 240
+
+/** Encodes the name of a client for use in a file name. If the result is too long, a hash replaces its end. */
+function toFileName(client: string): string {
+  const encoded = encodeURIComponent(client)
+  if (encoded.length <= encodedLengthMax) return encoded
+  const end = `-${hash('sha256', client).slice(0, 16)}`
+  return encoded.slice(0, encodedLengthMax - end.length) + end
 }
 
 /** Loaded only when a certificate is issued, because loading it would slow down the start of a node. */

@@ -119,6 +119,12 @@ test.each(['orders', "Ann's shop", 'a, "b" \\ é/%41 (c)*!~'])('the certificate 
   expect(clientIn(subjectAltName, cluster)).toBe(client)
 })
 
+test('clients with long names get their own files, although the name of a file has at most 255 bytes', async () => {
+  const clients = ['я'.repeat(64), `${'я'.repeat(63)}ю`, '𠀀'.repeat(64), 'я'.repeat(40)]
+  const paths = await Promise.all(clients.map((client) => certificates.issueToClient(client, 1)))
+  expect(paths.map((path) => clientIn(new X509Certificate(readFileSync(path)).subjectAltName, cluster))).toEqual(clients)
+})
+
 test('a certificate can be valid after 2049', async () => {
   const later = new CertificateFolder({ folder: join(folder, 'later'), cluster })
   vi.useFakeTimers({ now: new Date('2049-12-30T12:00:00.500Z'), toFake: ['Date'] })
