@@ -6,6 +6,7 @@ import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { grant, revoke } from '../../src/command-line/access/access.ts'
 import { openSoloNode, type SoloNode } from '../connection/solo-node.ts'
+import { runSynodHere } from './run-synod-here.ts'
 import { jsonLines, main, SynodProcess, type SynodResult } from './run-synod.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-access-command-'))
@@ -112,7 +113,11 @@ test('the audit shows who asked for what', async () => {
   await synod(['groups', 'create', 'mailer'], asAdmin)
   const { out } = await synod(['audit'], asAdmin)
   expect(out).toMatch(
-    /^\d{4}-\d\d-\d\dT.*Z {2}slot \d+ {2}admin asked to create or change group mailer\n.* admin asked to delete parcel-1\n$/,
+    /^not before \d{4}-\d\d-\d\dT.*Z {2}slot \d+ {2}admin asked to create or change group mailer\n.* admin asked to delete parcel-1\n$/,
+  )
+  vi.stubEnv('SYNOD_TOKEN', admin)
+  expect((await runSynodHere(['audit', 'parcel-1'], [node.url])).out).toMatch(
+    /^not before .* delete parcel-1\n {11}\d{4}-.* append to parcel-1\n$/,
   )
   const changes = jsonLines((await synod(['audit', 'parcel-1', '--json'], asAdmin)).out)
   expect(changes).toMatchObject([

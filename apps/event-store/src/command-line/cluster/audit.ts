@@ -55,8 +55,10 @@ async function ask(
   return auditShape.parse(await response.json())
 }
 
-function textOf({ slot, time = 'some time ago', principal, action, names }: Change): string {
-  const when = `${time}  slot ${slot}`
+function textOf({ slot, time, principal, action, names }: Change): string {
+  // Only an append has its own time. Any other change has the time of the last event or tick before it.
+  const bound = action === 'append' ? '' : 'not before'
+  const when = `${time === undefined ? 'some time ago' : `${bound.padEnd(10)} ${time}`}  slot ${slot}`
   if (action === 'changeCluster')
     return `${when}  the members or the protocol were changed: to see by whom, search the nodes' logs for "operated"`
   return printable(`${when}  ${principal || 'somebody'} asked to ${actions[action] ?? action} ${names.join(', ')}`.trimEnd())

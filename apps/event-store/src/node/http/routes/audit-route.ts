@@ -12,7 +12,12 @@ export const auditShape = z
       .array(
         z.object({
           slot: integerFrom(1),
-          time: z.iso.datetime().exactOptional().describe('The approximate time at which the change was requested.'),
+          time: z.iso
+            .datetime()
+            .exactOptional()
+            .describe(
+              'The time of an append. For any other change, the time of the last event or tick before it, which can be much earlier.',
+            ),
           principal: z.string().describe('The name of whoever requested the change. Empty if the log has no record of it.'),
           action: z.string().meta({ enum: [...requestedActions] }),
           names: z.array(z.string()).describe('The streams, or the consumer group.'),
