@@ -175,3 +175,9 @@ test('the names keep their order, even if they are numbers, because the order de
   for (const name of ['guests', '20', '10']) await grant(name, { config, monitor: true })
   expect(readFileSync(file, 'utf8')).toMatch(/"guests": .*"20": .*"10": /s)
 })
+
+test('the name __proto__ is refused, because the nodes would ignore it', async () => {
+  const before = readFileSync(file, 'utf8')
+  expect(await runSynodHere(['access', 'grant', '__proto__', '--all', '--config', config], [])).toMatchObject({ code: 1, out: '' })
+  expect(readFileSync(file, 'utf8')).toBe(before)
+})
