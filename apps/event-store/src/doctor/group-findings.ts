@@ -4,6 +4,15 @@ import type { Finding } from './finding.ts'
 import type { ObservedCluster } from './observe-cluster.ts'
 import type { Site } from './site.ts'
 
+/**
+ * Says which consumer groups the doctor could not see, if the token hides any. This is not a finding, because it says
+ * nothing about the health of the cluster.
+ */
+export function hiddenGroupsNote({ caller }: ObservedCluster): string | undefined {
+  if (caller === undefined || (caller.groups.includes('') && caller.read.includes(''))) return undefined
+  return `consumer groups that ${caller.name} may not use were not checked: to check all of them, the token needs the rights "groups" and "read" for all names`
+}
+
 /** Finds consumer groups that are making no progress. */
 export function groupFindings({ groups }: ObservedCluster, site: Site): readonly Finding[] {
   return groups.flatMap(({ group, consumers, lag, parked, why }) => {

@@ -6,7 +6,9 @@ import { describe, expect, test } from 'vitest'
 import type { NodeConfig } from '../../src/config/node-config.ts'
 import { diagnose } from '../../src/doctor/diagnose.ts'
 import { findingSeverities, type Finding } from '../../src/doctor/finding.ts'
+import { hiddenGroupsNote } from '../../src/doctor/group-findings.ts'
 import type { ObservedCluster, ObservedNode } from '../../src/doctor/observe-cluster.ts'
+import { everything } from '../../src/node/access/rights.ts'
 import { checkUp } from '../../src/node/check-up.ts'
 import { nodeStates } from '../../src/node/node-view.ts'
 
@@ -70,6 +72,14 @@ const unavailable = { state: 'unavailable', why: 'this node cannot reach a quoru
 const linksTo = (peer: string, link: Partial<Checkup['links'][number]>): Checkup['links'] => [
   { peer, addresses: [addressOf(peer)], isUp: false, ...link },
 ]
+
+test('the doctor says so if the token does not let it see all consumer groups', () => {
+  const noteWith = (rights: object): string | undefined =>
+    hiddenGroupsNote({ ...cluster({}), caller: { name: 'ada', ...everything, ...rights } })
+  for (const rights of [{ groups: [], read: [] }, { groups: ['mail'] }, { read: ['order-'] }])
+    expect(noteWith(rights)).toMatch(/^consumer groups that ada may not use were not checked/)
+  expect([noteWith({}), hiddenGroupsNote(cluster({}))]).toEqual([undefined, undefined])
+})
 
 describe('the doctor finds', () => {
   test('nothing in a healthy cluster, also while a group works', () => {

@@ -4,6 +4,7 @@ import { styleText } from 'node:util'
 import { exitCodes } from '../../exit-codes.ts'
 import { diagnose } from '../../doctor/diagnose.ts'
 import { findingSeverities, type Finding } from '../../doctor/finding.ts'
+import { hiddenGroupsNote } from '../../doctor/group-findings.ts'
 import { observeCluster, type ObservedCluster } from '../../doctor/observe-cluster.ts'
 import { describeCluster } from '../describe-cluster.ts'
 import { keepTrying } from '../keep-trying.ts'
@@ -29,8 +30,11 @@ export function doctor(options: DoctorOptions): Promise<number> {
     const { cluster, findings } = await lookUntilSettled(options, run)
     const { output } = run
     const described = findings.map((finding) => ({ severity: findingSeverities[finding.name], ...finding }))
-    if (options.json) await output.line(JSON.stringify({ at: new Date().toISOString(), cluster: cluster.cluster, findings: described }))
-    else await output.line(findings.length === 0 ? healthy(cluster) : findings.map(paragraph).join('\n\n'))
+    const note = hiddenGroupsNote(cluster)
+    const paragraphs = findings.length === 0 ? [healthy(cluster)] : findings.map(paragraph)
+    if (note !== undefined) paragraphs.push(`note: ${printable(note)}`)
+    const json = { at: new Date().toISOString(), cluster: cluster.cluster, findings: described, note }
+    await output.line(options.json ? JSON.stringify(json) : paragraphs.join('\n\n'))
     return findings.length === 0 ? exitCodes.ok : exitCodes.failure
   })
 }
