@@ -9,7 +9,7 @@ interface LiveRound {
   /** The median time from the call that appends an event until the subscriber has parsed that event. */
   readonly p50Milliseconds: number
   readonly p99Milliseconds: number
-  /** The rate that was actually reached. */
+  /** The number of events that arrived, divided by the time that it took to send all events. */
   readonly eventsPerSecond: number
   /** Events that did not arrive, or that could not be appended. */
   readonly missing: number
@@ -80,7 +80,7 @@ async function runLiveRound(door: LiveDoor, { count, perSecond, firstNumber, sig
   return {
     p50Milliseconds: microseconds.percentile(50) / 1000,
     p99Milliseconds: microseconds.percentile(99) / 1000,
-    eventsPerSecond: (count / elapsed) * 1000,
+    eventsPerSecond: (microseconds.count / elapsed) * 1000,
     missing: count - microseconds.count,
   }
 }

@@ -38,6 +38,8 @@ it('reports how many events never arrived, even if others arrived twice', { time
   })
   const [figures] = await liveWork([target], oneRound)
   expect(figures?.rounds[0]?.missing).toBe(5)
+  // Sending 50 events takes at least 98 ms, and only 45 of them count.
+  expect(figures?.rounds[0]?.eventsPerSecond).toBeLessThan(460)
 })
 
 function targetOf(publish: (number: number, deliver: (number: number) => void) => void): Target {
