@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import type { WorkOptions } from './bench-plan.ts'
 import { processTree } from './processor-time.ts'
 import { runRound } from './run-round.ts'
@@ -43,6 +43,8 @@ export async function memoryWork(targets: readonly Target[], { plan, report, sig
   const nodes = await target.nodes()
   const milliseconds = plan.memoryMilliseconds
   report(`memory: ${target.name}, ${inFlight} in flight for ${milliseconds / 1000} s`)
+  // The kernel tracks the peak, because samples would miss one that lies between them.
+  for (const { pid } of nodes) forgetPeak(pid)
   const samples = nodes.map((): number[] => [])
   const sample = (): void => nodes.forEach(({ pid }, index) => samples[index]?.push(residentBytes(pid)))
   const sampling = setInterval(sample, milliseconds / samplesCount)
@@ -58,12 +60,12 @@ export async function memoryWork(targets: readonly Target[], { plan, report, sig
   ]
 }
 
-function nodeMemory({ id, isLeader, postgresPid }: NodeProcess, samples: readonly number[]): NodeMemory {
+function nodeMemory({ id, isLeader, pid, postgresPid }: NodeProcess, samples: readonly number[]): NodeMemory {
   const postgresBytes = sharedOnceBytes(processTree([postgresPid]))
   return {
     id,
     isLeader,
-    mostBytes: Math.max(...samples),
+    mostBytes: Math.max(...samples, kibibytes(`/proc/${pid}/status`, 'VmHWM') ?? 0),
     middleBytes: meanOfTenth(samples, 0.45),
     endBytes: meanOfTenth(samples, 0.9),
     ...(postgresBytes !== undefined && { postgresBytes }),
@@ -74,6 +76,15 @@ function meanOfTenth(samples: readonly number[], from: number): number {
   const first = Math.floor(samples.length * from)
   const part = samples.slice(first, first + Math.max(1, Math.floor(samples.length / 10)))
   return part.reduce((sum, sample) => sum + sample, 0) / part.length
+}
+
+/** Resets `VmHWM`, the peak of the resident memory. */
+function forgetPeak(pid: number): void {
+  try {
+    writeFileSync(`/proc/${pid}/clear_refs`, '5')
+  } catch {
+    // The process has ended, or the system does not allow this. The peak then counts from the start of the process.
+  }
 }
 
 /** Returns 0 if the process has ended. */

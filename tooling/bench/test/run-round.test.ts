@@ -80,6 +80,25 @@ it.skipIf(process.platform !== 'linux')('reports a failure if a node ends or app
   expect(await measure(process.pid, () => Promise.reject(new Error('no quorum')))).toMatchObject([{ failure: 'no quorum' }])
 })
 
+it.runIf(process.platform === 'linux')('finds a peak of memory between two samples, but not one before the measurement', async () => {
+  // A resizable buffer returns its memory to the system as soon as it shrinks.
+  const useBriefly = (bytes: number): void => {
+    const buffer = new ArrayBuffer(bytes, { maxByteLength: bytes })
+    new Uint8Array(buffer).fill(1)
+    buffer.resize(0)
+  }
+  const bytes = 100 * 2 ** 20
+  const node = { id: 'n1', url: '', pid: process.pid, postgresPid: process.pid, isLeader: true }
+  const options = { plan: { memoryMilliseconds: 1 } as BenchPlan, report: () => {}, signal: new AbortController().signal }
+  const measure = async (prepare: () => Promise<void>): Promise<{ mostBytes: number; endBytes: number }> => {
+    const [figures] = await memoryWork([{ ...targetOf(() => setImmediate()), prepare, nodes: () => Promise.resolve([node]) }], options)
+    return figures!.nodes[0]!
+  }
+  const { mostBytes, endBytes } = await measure(async () => useBriefly(bytes))
+  expect(mostBytes).toBeGreaterThan(endBytes + bytes / 2)
+  expect((await measure(async () => {})).mostBytes).toBeLessThan(mostBytes - bytes / 2)
+})
+
 function targetOf(append: (turn: number) => Promise<void>): Target {
   return { key: 'etcd', name: 'none', durable: 'nothing', client: 'none', pids: [], prepare: () => Promise.resolve(), append }
 }
