@@ -151,7 +151,8 @@ export class EventCodec {
       throw new SchemaError(`the data of ${what} does not match the schema of ${type}: ${textOf(result.issues)}`, type, result.issues, at)
     }
     const result = schema['~standard'].validate(data)
-    return result instanceof Promise ? result.then(finish) : finish(result)
+    // The promise may belong to another realm, for example in Jest.
+    return 'then' in result ? Promise.resolve(result).then(finish) : finish(result)
   }
 }
 

@@ -1,3 +1,4 @@
+import { runInNewContext } from 'node:vm'
 import { describe, expect, expectTypeOf } from 'vitest'
 import { z } from 'zod'
 import { connect, SchemaError, type Client, type EventSchemas, type RecordedEvent, type SchemaOptions } from '@synod/client'
@@ -235,6 +236,13 @@ describe('events declared as schemas', () => {
     const messages = client.subscribe()[Symbol.asyncIterator]()
     expect((await messages.next()).value).toMatchObject({ event: { data: { n: 1 } } })
     await messages.return?.()
+  })
+
+  it('may be checked by a schema that returns a promise of another realm', async ({ world }) => {
+    const validate = runInNewContext(`async () => ({ issues: [{ message: 'never' }] })`) as () => Promise<never>
+    const events = { Slow: { '~standard': { version: 1, vendor: 'test', validate } } } as const
+    await using client = withSchemas(await world.nodes(1), { events })
+    expect(await rejection(client.append('s', { type: 'Slow', data: {} }))).toBeInstanceOf(SchemaError)
   })
 
   it('cause no unhandled rejection if an asynchronous and a synchronous check both fail', async ({ world }) => {

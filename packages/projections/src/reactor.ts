@@ -31,7 +31,7 @@ export interface Reaction<In extends EventType = EventType> {
  */
 export interface ReactorDefinition<In extends EventType, Out extends EventType = In, F extends EventFilter = FilterOf<Out>> extends Pick<
   GroupDefinition,
-  'from' | 'partitionBy' | 'ackDeadlineMs' | 'attemptsMax'
+  'from' | 'partitionBy' | 'ackDeadlineMs' | 'attemptsMax' | 'parkedMax'
 > {
   /** The name of the consumer group. */
   readonly name: string
