@@ -12,7 +12,7 @@ interface Run {
   readonly resolve: (report: SeedReport) => void
   readonly reject: (error: Error) => void
   /** The processor time that the thread had used when `#look` first saw this task. */
-  before?: NodeJS.CpuUsage
+  beforeMs?: number
 }
 
 /** A thread that runs one seed after another. */
@@ -63,10 +63,11 @@ export class SeedThread {
    */
   async #look(worker: Worker): Promise<void> {
     const run = this.#run
-    const { user, system } = await worker.cpuUsage(run?.before).catch(() => ({ user: 0, system: 0 }))
-    if (run === undefined || run !== this.#run) return
-    if (run.before === undefined) run.before = { user, system }
-    else if ((user + system) / 1000 > this.#seedMsMax) {
+    const usage = await worker.cpuUsage().catch(() => undefined)
+    if (usage === undefined || run === undefined || run !== this.#run) return
+    const usedMs = (usage.user + usage.system) / 1000
+    run.beforeMs ??= usedMs
+    if (usedMs - run.beforeMs > this.#seedMsMax) {
       await this.close()
       run.resolve(endless(run.task, this.#seedMsMax))
     }
