@@ -20,8 +20,9 @@
  * A write that can be read is also durable: Postgres makes a commit visible only after it has flushed the WAL. After a
  * crash, it flushes what it has recovered before it accepts connections.
  */
-import { setTimeout as sleep } from 'node:timers/promises'
 import { GroupCommit, StoreError, type Epoch, type Index, type StoreCommit, type StoreOperation } from '@synod/log'
+import { retry } from '@synod/postgres-schema'
+import type { ClientBase } from 'pg'
 import { mergeOperations, operationBytes, type Merged } from './operation-merge.ts'
 import { isDamage, isPassing, storeErrorOf } from './postgres-failure.ts'
 import type { CheckedOptions } from './postgres-log-store-options.ts'
@@ -103,7 +104,7 @@ export class FencedWriter {
   async reloadPieces(): Promise<void> {
     const { settings, boot, directory } = this.#options
     try {
-      await this.#onNewConnection(async ({ client }) => {
+      await this.#retried(async (client) => {
         await beginOwned(client, settings.schema, boot, 'update')
         directory.load(await readPieces(client, settings.schema))
         await client.query('rollback')
@@ -158,22 +159,20 @@ export class FencedWriter {
     }
   }
 
-  async #execute(merged: Merged): Promise<void> {
+  #execute(merged: Merged): Promise<void> {
     const statement = this.#statement(this.#sequence + 1, merged)
-    if (!(await this.#tryAtOnce(statement))) await this.#settle(statement)
+    return this.#retried((client, isNew) => (isNew ? this.#settle(client, statement) : this.#tryAtOnce(client, statement)))
   }
 
-  /** Executes the statement. Returns false if the outcome is unknown. */
-  async #tryAtOnce(statement: WriteStatement): Promise<boolean> {
-    if (this.#connection === undefined) return false
+  async #tryAtOnce(client: ClientBase, statement: WriteStatement): Promise<void> {
     try {
-      const { rowCount } = await this.#connection.client.query(statement)
-      return rowCount === 1
+      const { rowCount } = await client.query(statement)
+      if (rowCount === 1) return
     } catch (error) {
-      if (!isPassing(error)) throw error
-      this.#counters.unknown_commits++
-      return false
+      if (isPassing(error)) this.#counters.unknown_commits++
+      throw error
     }
+    throw new Error('the write had no effect') // the next attempt finds out why
   }
 
   /**
@@ -182,62 +181,42 @@ export class FencedWriter {
    */
   async #addPiece(epoch: Epoch, from: Index): Promise<void> {
     const { settings, boot, directory } = this.#options
-    const add = async ({ client }: WriteConnection): Promise<void> => {
-      directory.replace([], [await addPiece(client, settings.schema, boot, epoch, from)])
-    }
-    this.#counters.pieces_added++
     // Each piece has its own prepared statements, which last until the connection is closed. To free them, the
-    // connection is replaced after every `piecesAConnection` new pieces. In all other cases, try the current connection
-    // first.
-    if (this.#counters.pieces_added % piecesAConnection !== 0 && this.#connection !== undefined) {
-      try {
-        await add(this.#connection)
-        return
-      } catch (error) {
-        if (!isPassing(error)) throw error
-      }
-    }
-    await this.#onNewConnection(add)
-  }
-
-  /** Finds out whether the statement was executed, and executes it if not. */
-  #settle(statement: WriteStatement): Promise<void> {
-    return this.#onNewConnection((connection) => this.#settleOn(connection, statement))
+    // connection is replaced after every `piecesAConnection` new pieces.
+    if (++this.#counters.pieces_added % piecesAConnection === 0) this.#cut()
+    await this.#retried(async (client) => directory.replace([], [await addPiece(client, settings.schema, boot, epoch, from)]))
   }
 
   /**
-   * Calls `run` until it succeeds, each time on a new connection. `run` must detect whether an earlier attempt has
-   * already taken effect.
+   * Calls `run` until it succeeds. The connection is replaced after every failure. `run` must detect whether an earlier
+   * attempt has already taken effect.
    */
-  async #onNewConnection(run: (connection: WriteConnection) => Promise<void>): Promise<void> {
-    const { reconnectTimeoutMs, statementTimeoutMs } = this.#options.settings
-    const deadline = performance.now() + reconnectTimeoutMs
-    for (let pauseMs = 10; ; pauseMs = Math.min(pauseMs * 2, 500)) {
+  #retried(run: (client: ClientBase, isNew: boolean) => Promise<void>): Promise<void> {
+    const { settings } = this.#options
+    const attempt = async (): Promise<void> => {
       if (this.commits.failure !== undefined) throw this.commits.failure
-      this.#cut()
+      const isNew = this.#connection === undefined
       try {
-        const left = Math.max(1, Math.ceil(deadline - performance.now()))
-        const options = { ...this.#options.settings, statementTimeoutMs: Math.min(statementTimeoutMs, left) }
-        const connection = await connectForWriting(options)
-        this.#connection = connection
-        this.#counters.reconnects++
-        await run(connection)
-        return
+        this.#connection ??= await connectForWriting(settings)
+        if (isNew) this.#counters.reconnects++
+        await run(this.#connection.client, isNew)
       } catch (error) {
-        if (!isPassing(error)) throw error
-        if (performance.now() + pauseMs > deadline) {
-          throw new StoreError(
-            'unavailable',
-            `a write got no answer, and Postgres could not be reached within ${reconnectTimeoutMs} ms (reconnectTimeoutMs): make sure that it is running, then restart this node: ${String(error)}`,
-            { cause: error },
-          )
-        }
+        this.#cut()
+        throw error
       }
-      await sleep(pauseMs)
     }
+    return retry(attempt, { forMs: settings.reconnectTimeoutMs, mayRetry: isPassing }).catch((error: unknown) => {
+      if (!isPassing(error)) throw error
+      throw new StoreError(
+        'unavailable',
+        `a write got no answer, and Postgres could not be reached within ${settings.reconnectTimeoutMs} ms (reconnectTimeoutMs): make sure that it is running, then restart this node: ${String(error)}`,
+        { cause: error },
+      )
+    })
   }
 
-  async #settleOn({ client }: WriteConnection, statement: WriteStatement): Promise<void> {
+  /** Finds out whether the statement was executed, and executes it if not. */
+  async #settle(client: ClientBase, statement: WriteStatement): Promise<void> {
     const { boot, settings } = this.#options
     const found = await beginOwned(client, settings.schema, boot, 'update')
     if (found === this.#sequence + 1) {

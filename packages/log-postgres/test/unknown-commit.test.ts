@@ -118,6 +118,18 @@ describe('a write whose answer was lost', () => {
     expect(await contents(store)).toEqual(entries(2))
   })
 
+  it('may take as long on the new connection as on the old one', async () => {
+    await openStore({ reconnectTimeoutMs: 200 })
+    await run(
+      database.connectionString,
+      `create function slow() returns trigger language plpgsql as 'begin perform pg_sleep(0.3); return new; end';
+      create trigger slow before insert on synod_log.slots_1 for each row execute function slow()`,
+    )
+    proxy.arm({ fault: 'lostStatement', ...write })
+    await store.write([slot(2)])
+    expect(await contents(store)).toEqual(entries(2))
+  })
+
   it('is fenced if another process has taken the store over', async () => {
     await openStore()
     const other = postgresLogStore({ connectionString: database.connectionString })

@@ -4,7 +4,7 @@ interface RetryOptions {
   /** How long to keep trying, counted from the first failure. The first attempt may take longer than that to fail. */
   readonly forMs: number
   readonly mayRetry: (error: unknown) => boolean
-  readonly onRetry: () => void
+  readonly onRetry?: () => void
 }
 
 /** Calls `attempt` until it succeeds, with growing pauses. Rejects with the error of the last attempt. */
@@ -17,7 +17,7 @@ export async function retry<T>(attempt: () => Promise<T>, { forMs, mayRetry, onR
       deadline ??= performance.now() + forMs
       if (!mayRetry(error) || performance.now() + pauseMs > deadline) throw error
     }
-    onRetry()
+    onRetry?.()
     await sleep(pauseMs)
   }
 }
