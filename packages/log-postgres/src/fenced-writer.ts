@@ -48,7 +48,7 @@ interface WriterOptions {
   readonly connection: WriteConnection
   readonly directory: PieceDirectory
   /** Makes a piece writable again after a write has found a damaged page in it. */
-  readonly salvage: (piece: KnownPiece) => Promise<void>
+  readonly salvage: (client: ClientBase, piece: KnownPiece) => Promise<void>
   /** How full the last piece of each epoch was when the store was opened. */
   readonly fill: ReadonlyMap<Epoch, PieceFill>
   readonly onCommit: (commit: StoreCommit) => void
@@ -154,7 +154,10 @@ export class FencedWriter {
     } catch (error) {
       if (!isDamage(error)) throw error
       const { directory, salvage } = this.#options
-      for (const piece of new Set(merged.slots.map(({ epoch, index }) => directory.holding(epoch, index)!))) await salvage(piece)
+      await this.#retried(async (client) => {
+        // If the commit of an earlier attempt was not answered, the old table still exists, and is copied again.
+        for (const piece of new Set(merged.slots.map(({ epoch, index }) => directory.holding(epoch, index)!))) await salvage(client, piece)
+      })
       await this.#execute(merged)
     }
   }

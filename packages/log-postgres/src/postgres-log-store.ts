@@ -241,7 +241,7 @@ class PostgresLogStore implements LogStore {
         connection,
         directory: this.#directory,
         fill: await this.#lastFill(recovered.epochs),
-        salvage: (piece) => repairer.salvage(piece),
+        salvage: (client, piece) => repairer.salvage(client, piece),
         onCommit: this.#onCommit,
       })
       await Promise.all([this.#measureStorage(), this.#disk.measure()])

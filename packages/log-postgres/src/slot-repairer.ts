@@ -44,10 +44,10 @@ export class SlotRepairer {
 
   /**
    * Makes a damaged piece writable again. Slots that cannot be read are dropped, and count as missing afterwards.
-   * Rejects with a StoreError.
+   * Errors from pg are passed on.
    */
-  salvage(piece: KnownPiece): Promise<void> {
-    return withConnection(this.#settings, (client) => this.#repairPiece(client, piece, undefined))
+  salvage(client: ClientBase, piece: KnownPiece): Promise<void> {
+    return this.#repairPiece(client, piece, undefined)
   }
 
   counters(): Readonly<Record<string, number>> {

@@ -54,15 +54,23 @@ describe('a write whose answer was lost', () => {
   it('was a repair that moved the piece to another table: later writes go to that table', async () => {
     await openStore()
     await store.write([{ op: 'decidedThrough', epoch: 1, index: 1 }])
-    await run(
-      database.connectionString,
-      `create function damaged() returns trigger language plpgsql as $$ begin raise data_corrupted; end $$;
-      create trigger damaged before update on synod_log.slots_1 for each row execute function damaged()`,
-    )
+    await run(database.connectionString, damagingTrigger('update'))
     proxy.arm({ fault: 'lostAnswer', text: 'commit\0' })
     const copy = { index: 1, header: new Uint8Array(0), entry: Buffer.from('entry 1') }
     await expect(store.repair(1, [copy])).rejects.toMatchObject({ code: 'unavailable' })
     await store.write([slot(2)])
+    await store.close()
+    store = postgresLogStore({ connectionString: database.connectionString })
+    await store.open('n1')
+    expect(await contents(store)).toEqual(entries(2))
+  })
+
+  it('found a damaged page: the piece is saved although statements and answers are lost', async () => {
+    await openStore()
+    await run(database.connectionString, damagingTrigger('insert'))
+    proxy.arm({ fault: 'lostStatement', text: 'savepoint' }, { fault: 'lostAnswer', text: 'commit\0' })
+    await store.write([slot(2)])
+    expect(proxy.armed()).toBe(0)
     await store.close()
     store = postgresLogStore({ connectionString: database.connectionString })
     await store.open('n1')
@@ -253,6 +261,10 @@ const countingTrigger = `
   create table written (index bigint);
   create function note() returns trigger language plpgsql as 'begin insert into written values (new.index); return new; end';
   create trigger note after insert or update on synod_log.slots_1 for each row execute function note()`
+
+const damagingTrigger = (event: 'insert' | 'update'): string => `
+  create function damaged() returns trigger language plpgsql as $$ begin raise data_corrupted; end $$;
+  create trigger damaged before ${event} on synod_log.slots_1 for each row execute function damaged()`
 
 function throughProxy(database: TestDatabase, proxy: PostgresProxy): string {
   return database.connectionString.replace(`:${database.port}/`, `:${proxy.port}/`)
