@@ -35,7 +35,9 @@ export async function connectForWriting(
   try {
     await client.connect()
     await refuseUnsafeSettings(client, (message) => new StoreError('unsafe_settings', message), warn)
-    await applySessionSettings(client)
+    // If Postgres does not notice that this connection is lost, its transaction keeps the fence row locked. That
+    // transaction must end before the writer gives up, which it does after 20 seconds by default.
+    await applySessionSettings(client, { idle_in_transaction_session_timeout: '10s' })
     const end = async (): Promise<void> => {
       await Promise.race([client.end().catch(() => {}), sleep(1000, undefined, { ref: false })]) // closed below in any case
       cut()

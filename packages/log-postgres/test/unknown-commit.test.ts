@@ -138,6 +138,16 @@ describe('a write whose answer was lost', () => {
     expect(await contents(store)).toEqual(entries(2))
   })
 
+  it('keeps the fence row locked for at most ten seconds if Postgres has not noticed the loss', async () => {
+    await openStore()
+    await run(
+      database.connectionString,
+      `alter table synod_log.slots_1 add check (current_setting('idle_in_transaction_session_timeout')::interval between '1s' and '10s') not valid`,
+    )
+    await store.write([slot(2)])
+    expect(await contents(store)).toEqual(entries(2))
+  })
+
   it('is fenced if another process has taken the store over', async () => {
     await openStore()
     const other = postgresLogStore({ connectionString: database.connectionString })
