@@ -25,9 +25,9 @@ import { retry } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
 import { mergeOperations, operationBytes, type Merged } from './operation-merge.ts'
 import { isDamage, isPassing, storeErrorOf } from './postgres-failure.ts'
-import type { CheckedOptions } from './postgres-log-store-options.ts'
+import type { StoreSettings } from './postgres-log-store-options.ts'
 import { PieceFiller, type PieceFill } from './piece-filler.ts'
-import type { KnownPiece, PieceDirectory } from './piece-directory.ts'
+import { PieceDirectory, type KnownPiece } from './piece-directory.ts'
 import { addPiece, beginOwned, readPieces } from './piece-tables.ts'
 import { connectForWriting, type WriteConnection } from './write-connection.ts'
 import { writeStatements, type WriteStatement } from './write-statement.ts'
@@ -41,7 +41,7 @@ const piecesAConnection = 64
 const transactionBytesMax = 8 * 1024 * 1024
 
 interface WriterOptions {
-  readonly settings: CheckedOptions
+  readonly settings: StoreSettings
   readonly boot: number
   /** The value of `write_sequence` when the store was opened. */
   readonly sequence: number
@@ -112,6 +112,23 @@ export class FencedWriter {
     } catch (error) {
       throw this.commits.fail(storeErrorOf(error))
     }
+  }
+
+  /**
+   * Makes the store fail if the database lacks a commit that it has acknowledged, as it may after a failover to a
+   * standby. A reader could otherwise take an old vote for the decided entry, or a kept part for a reclaimed one.
+   * Reclaimed slots are counted separately, because storing them does not change `write_sequence`.
+   */
+  async refuseSetBack(client: ClientBase): Promise<void> {
+    const { settings, directory } = this.#options
+    const [sequence, reclaimed] = [this.#sequence, directory.reclaimedSlots]
+    const { rows } = await client.query<{ sequence: string }>(`select write_sequence as sequence from "${settings.schema}".fence`)
+    const found = Number(rows[0]?.sequence)
+    if (found < sequence) throw this.commits.fail(setBackError(`write ${sequence}, but now reports ${found} as its last write`))
+    const stored = new PieceDirectory()
+    stored.load(await readPieces(client, settings.schema))
+    if (stored.reclaimedSlots < reclaimed)
+      throw this.commits.fail(setBackError(`${reclaimed} reclaimed slots, but now has ${stored.reclaimedSlots}`))
   }
 
   counters(): Readonly<Record<string, number>> {
@@ -227,12 +244,7 @@ export class FencedWriter {
       this.#counters.unknown_commits_done++
       return
     }
-    if (found !== this.#sequence) {
-      throw new StoreError(
-        'damaged',
-        `Postgres acknowledged write ${this.#sequence}, but now reports ${found} as its last write: it has lost data, or was restored; replace this node`,
-      )
-    }
+    if (found !== this.#sequence) throw setBackError(`write ${this.#sequence}, but now reports ${found} as its last write`)
     const { rowCount } = await client.query(statement)
     if (rowCount !== 1) {
       throw new StoreError(
@@ -242,4 +254,8 @@ export class FencedWriter {
     }
     await client.query('commit')
   }
+}
+
+function setBackError(what: string): StoreError {
+  return new StoreError('damaged', `Postgres acknowledged ${what}: it has lost data, or was restored; replace this node`)
 }

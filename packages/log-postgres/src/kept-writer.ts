@@ -9,18 +9,18 @@ import type { ClientBase } from 'pg'
 import type { KnownPiece, PieceDirectory, PieceRow } from './piece-directory.ts'
 import { beginOwned, createKeptTable, createSlotsTable, insertParts, nextNumber, replacePieces } from './piece-tables.ts'
 import { storeErrorOf } from './postgres-failure.ts'
-import type { CheckedOptions } from './postgres-log-store-options.ts'
+import type { StoreSettings } from './postgres-log-store-options.ts'
 import { connectForWriting, type WriteConnection } from './write-connection.ts'
 
 type Range = Pick<Piece, 'from' | 'to'>
 
 export class KeptWriter {
-  readonly #settings: CheckedOptions
+  readonly #settings: StoreSettings
   readonly #boot: number
   readonly #directory: PieceDirectory
   #connection: WriteConnection | undefined
 
-  constructor(settings: CheckedOptions, boot: number, directory: PieceDirectory) {
+  constructor(settings: StoreSettings, boot: number, directory: PieceDirectory) {
     this.#settings = settings
     this.#boot = boot
     this.#directory = directory

@@ -39,6 +39,11 @@ export class PieceDirectory {
     return [...this.#epochs.keys()]
   }
 
+  /** The number of reclaimed slots in all epochs. It never decreases. */
+  get reclaimedSlots(): number {
+    return [...this.#epochs.values()].flat().reduce((sum, { from, to, slots }) => (slots === undefined ? sum + to - from + 1 : sum), 0)
+  }
+
   of(epoch: Epoch): readonly KnownPiece[] {
     return this.#epochs.get(epoch) ?? []
   }

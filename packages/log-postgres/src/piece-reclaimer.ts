@@ -15,7 +15,7 @@ import { dropUnlessLocked } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
 import type { KnownPiece, PieceDirectory, PieceRow } from './piece-directory.ts'
 import { beginOwned, createKeptTable, insertParts, nextNumber, replacePieces } from './piece-tables.ts'
-import type { CheckedOptions } from './postgres-log-store-options.ts'
+import type { StoreSettings } from './postgres-log-store-options.ts'
 import { withConnection } from './write-connection.ts'
 
 /** The maximum number of parts and bytes that one transaction copies. */
@@ -31,7 +31,7 @@ interface PartRow {
 }
 
 export class PieceReclaimer {
-  readonly #settings: CheckedOptions
+  readonly #settings: StoreSettings
   readonly #boot: number
   readonly #directory: PieceDirectory
   /** The tables that belong to no piece, but could not be dropped yet. The newest one comes first. */
@@ -43,7 +43,7 @@ export class PieceReclaimer {
   readonly #counters = { pieces_reclaimed: 0, parts_kept: 0, bytes_kept: 0 }
 
   constructor(
-    settings: CheckedOptions,
+    settings: StoreSettings,
     boot: number,
     directory: PieceDirectory,
     unused: readonly string[],

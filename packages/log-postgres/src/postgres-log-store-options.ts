@@ -1,5 +1,6 @@
 import { StoreError } from '@synod/log'
 import { checkOptions as check } from '@synod/postgres-schema'
+import type { ClientBase } from 'pg'
 
 export interface PostgresLogStoreOptions {
   /** `postgres://user:password@host:port/database`. The user must be allowed to create the schema. */
@@ -33,6 +34,11 @@ export interface PostgresLogStoreOptions {
 }
 
 export type CheckedOptions = Required<PostgresLogStoreOptions>
+
+export interface StoreSettings extends CheckedOptions {
+  /** Must be called before a new connection is used. Rejects if the database has lost commits of this process. */
+  readonly refuseSetBack: (client: ClientBase) => Promise<void>
+}
 
 const defaults = {
   schema: 'synod_log',

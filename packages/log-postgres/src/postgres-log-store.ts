@@ -33,7 +33,7 @@ import { PieceDirectory } from './piece-directory.ts'
 import { dropUnnamedTables, PieceReclaimer } from './piece-reclaimer.ts'
 import type { PieceFill } from './piece-filler.ts'
 import { storeErrorOf } from './postgres-failure.ts'
-import { checkOptions, type CheckedOptions, type PostgresLogStoreOptions } from './postgres-log-store-options.ts'
+import { checkOptions, type CheckedOptions, type PostgresLogStoreOptions, type StoreSettings } from './postgres-log-store-options.ts'
 import { migrations } from './schema.ts'
 import { SlotRepairer } from './slot-repairer.ts'
 import { SlotReader } from './slot-reader.ts'
@@ -64,7 +64,7 @@ export const store: LogStoreFactory = {
 }
 
 class PostgresLogStore implements LogStore {
-  readonly #settings: CheckedOptions
+  readonly #settings: StoreSettings
   readonly #warn: NonNullable<LogStoreOptions['warn']>
   readonly #onCommit: NonNullable<LogStoreOptions['onCommit']>
   readonly #directory = new PieceDirectory()
@@ -76,10 +76,10 @@ class PostgresLogStore implements LogStore {
   readonly #disk = new DiskSpace(() => this.#dataFolder())
 
   constructor(settings: CheckedOptions, warn: LogStoreOptions['warn'] = () => {}, onCommit: LogStoreOptions['onCommit'] = () => {}) {
-    this.#settings = settings
+    this.#settings = { ...settings, refuseSetBack: async (client) => this.#opened?.writer.refuseSetBack(client) }
     this.#warn = warn
     this.#onCommit = onCommit
-    this.#reader = new SlotReader(settings, this.#directory)
+    this.#reader = new SlotReader(this.#settings, this.#directory)
   }
 
   async genesis(): Promise<Genesis | undefined> {

@@ -12,7 +12,7 @@ import type pg from 'pg'
 import { slotChecksum } from './checksum.ts'
 import type { KnownPiece, PieceDirectory } from './piece-directory.ts'
 import { isDamage, isPassing, isTableGone, storeErrorOf } from './postgres-failure.ts'
-import type { CheckedOptions } from './postgres-log-store-options.ts'
+import type { StoreSettings } from './postgres-log-store-options.ts'
 
 const rowsMax = 1024
 const slicesMax = 4096
@@ -42,11 +42,11 @@ interface KeptColumns {
 
 export class SlotReader {
   readonly pool: pg.Pool
-  readonly #settings: CheckedOptions
+  readonly #settings: StoreSettings
   readonly #directory: PieceDirectory
   readonly #counters = { rows_read: 0, slices_read: 0, bytes_read: 0, read_retries: 0 }
 
-  constructor(settings: CheckedOptions, directory: PieceDirectory) {
+  constructor(settings: StoreSettings, directory: PieceDirectory) {
     this.#settings = settings
     this.#directory = directory
     this.pool = openPool({
@@ -54,7 +54,7 @@ export class SlotReader {
       max: settings.readConnectionsMax,
       maxLifetimeSeconds: connectionSecondsMax,
       // oxlint-disable-next-line typescript/no-misused-promises -- pg-pool waits for it, though its type does not say so
-      onConnect: (client) => applySessionSettings(client),
+      onConnect: (client) => applySessionSettings(client).then(() => settings.refuseSetBack(client)),
     })
   }
 

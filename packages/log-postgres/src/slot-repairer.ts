@@ -8,19 +8,19 @@ import type { ClientBase } from 'pg'
 import { slotChecksum } from './checksum.ts'
 import type { KnownPiece, PieceDirectory } from './piece-directory.ts'
 import { beginOwned } from './piece-tables.ts'
-import type { CheckedOptions } from './postgres-log-store-options.ts'
+import type { StoreSettings } from './postgres-log-store-options.ts'
 import { replaceTable, salvagePiece, unlessDamaged } from './salvage-piece.ts'
 import { withConnection } from './write-connection.ts'
 
 export class SlotRepairer {
-  readonly #settings: CheckedOptions
+  readonly #settings: StoreSettings
   readonly #boot: number
   readonly #directory: PieceDirectory
   /** Whether the commit that moves a piece to another table was sent, but has not been answered. */
   #isMoveUnanswered = false
   readonly #counters = { slots_repaired: 0, pieces_salvaged: 0 }
 
-  constructor(settings: CheckedOptions, boot: number, directory: PieceDirectory) {
+  constructor(settings: StoreSettings, boot: number, directory: PieceDirectory) {
     this.#settings = settings
     this.#boot = boot
     this.#directory = directory

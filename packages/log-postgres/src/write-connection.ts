@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { StoreError } from '@synod/log'
 import pg from 'pg'
 import { storeErrorOf } from './postgres-failure.ts'
-import type { CheckedOptions } from './postgres-log-store-options.ts'
+import type { StoreSettings } from './postgres-log-store-options.ts'
 
 /**
  * A connection whose session settings have been set explicitly. It can be closed immediately, even while it is waiting
@@ -18,11 +18,8 @@ export interface WriteConnection {
   end(): Promise<void>
 }
 
-/** Opens a connection for writes. Rejects with a pg error, or with a StoreError `unsafe_settings`. */
-export async function connectForWriting(
-  options: Pick<CheckedOptions, 'connectionString' | 'statementTimeoutMs'>,
-  warn?: (message: string) => void,
-): Promise<WriteConnection> {
+/** Opens a connection for writes. Rejects with a pg error, or with a StoreError `unsafe_settings` or `damaged`. */
+export async function connectForWriting(options: StoreSettings, warn?: (message: string) => void): Promise<WriteConnection> {
   const socket = new Socket()
   const client = new pg.Client({
     ...connectionOptions(options, 'synod-log-write'),
@@ -38,6 +35,7 @@ export async function connectForWriting(
     // If Postgres does not notice that this connection is lost, its transaction keeps the fence row locked. That
     // transaction must end before the writer gives up, which it does after 20 seconds by default.
     await applySessionSettings(client, { idle_in_transaction_session_timeout: '10s' })
+    await options.refuseSetBack(client)
     const end = async (): Promise<void> => {
       await Promise.race([client.end().catch(() => {}), sleep(1000, undefined, { ref: false })]) // closed below in any case
       cut()
@@ -52,7 +50,7 @@ export async function connectForWriting(
 /**
  * Calls `run` with a new connection, and closes the connection afterwards. Rejects with a StoreError or a RangeError.
  */
-export async function withConnection(settings: CheckedOptions, run: (client: pg.Client) => Promise<void>): Promise<void> {
+export async function withConnection(settings: StoreSettings, run: (client: pg.Client) => Promise<void>): Promise<void> {
   try {
     const connection = await connectForWriting(settings)
     try {

@@ -1,3 +1,4 @@
+import { Readable } from 'node:stream'
 import type { LogStore } from '@synod/log'
 import { postgresLogStore } from '@synod/log-postgres'
 import { temporaryPostgres, testDatabase, type TestDatabase } from '@synod/local-servers'
@@ -179,6 +180,32 @@ describe('a write whose answer was lost', () => {
   })
 })
 
+describe('a failover to a standby that lacks the last commit', () => {
+  it.each([
+    ['a write', (store: LogStore) => store.write([slot(4, 'another vote')]), 4],
+    ['a reclaim', (store: LogStore) => reclaim(store, 2), 2],
+  ])('kills the store before anything is read, if that commit was %s', async (_, change, index) => {
+    await using primary = await testDatabase()
+    const options = { connectionString: primary.connectionString, pieceBytes: 50 }
+    const first = postgresLogStore(options)
+    await first.open('n1')
+    await first.write([slot(1), slot(2), slot(3), slot(4), { op: 'decidedThrough', epoch: 1, index: 3 }])
+    await reclaim(first, 1)
+    await first.close()
+    await using standby = await testDatabase(primary.database)
+    await run(standby.connectionString, 'update synod_log.fence set boot = boot + 1')
+    const store = postgresLogStore(options)
+    await store.open('n1')
+    await change(store)
+    const server = primary.connectionString.replace(primary.database, 'postgres')
+    await run(server, `drop database ${primary.database} with (force)`)
+    await run(server, `alter database ${standby.database} rename to ${primary.database}`)
+    await expect(store.slices([{ epoch: 1, index, offset: 0, length: 1 }])).rejects.toMatchObject({ code: 'damaged' })
+    await expect(store.write([slot(5)])).rejects.toMatchObject({ code: 'damaged' })
+    await store.close()
+  })
+})
+
 describe('a server that fails under load', () => {
   it('a read is repeated although its connection is only found to be lost after the statement timeout', async () => {
     await using database = await testDatabase()
@@ -275,6 +302,11 @@ const countingTrigger = `
 const damagingTrigger = (event: 'insert' | 'update'): string => `
   create function damaged() returns trigger language plpgsql as $$ begin raise data_corrupted; end $$;
   create trigger damaged before ${event} on synod_log.slots_1 for each row execute function damaged()`
+
+/** Reclaims a piece that has one slot, and keeps the first byte of its entry. */
+function reclaim(store: LogStore, index: number): Promise<void> {
+  return store.reclaim(1, { from: index, to: index }, Readable.from([[{ index, parts: [{ offset: 0, length: 1 }] }]]))
+}
 
 function throughProxy(database: TestDatabase, proxy: PostgresProxy): string {
   return database.connectionString.replace(`:${database.port}/`, `:${proxy.port}/`)
