@@ -30,11 +30,18 @@ export async function takeSnapshot(
   expected: OwnedMark,
   onPage: (page: Bytes) => Promise<void>,
 ): Promise<MachineSnapshot> {
-  const { schema } = options
+  const { schema, statementTimeoutMs } = options
   const { query_timeout: _, ...connection } = connectionOptions(options, 'synod-events-snapshot')
-  // Queries have no timeout, so that copying a table can take as long as it needs.
   const client = new pg.Client(connection)
   client.on('error', () => {}) // the query that is running, or the next one, fails too
+  // Copying a table may take as long as it needs, so the timeout applies to each page and not to each query.
+  const startTimer = (): NodeJS.Timeout =>
+    setTimeout(
+      () =>
+        client.connection.stream.destroy(new Error(`no page of the snapshot came within ${statementTimeoutMs} ms (statementTimeoutMs)`)),
+      statementTimeoutMs,
+    )
+  let timer = startTimer()
   let isInCallback = false
   try {
     await client.connect()
@@ -53,10 +60,12 @@ export async function takeSnapshot(
     let places = 0
     for (const [table, columns] of copiedTables.entries()) {
       for await (const page of copyPages(table, client.query(copyTo(`copy "${schema}".${columns} to stdout (format binary)`)))) {
+        clearTimeout(timer)
         await reads.pool.query(`insert into "${schema}".snapshot_pages (place, bytes) values ($1, $2)`, [places++, page])
         isInCallback = true
         await onPage(page)
         isInCallback = false
+        timer = startTimer()
       }
     }
     const { settings } = rows[0] as { readonly settings: string }
@@ -73,6 +82,7 @@ export async function takeSnapshot(
     throw isInCallback ? error : readSideErrorOf(error)
   } finally {
     await client.end().catch(() => {}) // nothing is lost: every change has been answered
+    clearTimeout(timer)
   }
 }
 

@@ -88,18 +88,21 @@ async function query(connectionString: string, statement: string): Promise<reado
 
 /**
  * A proxy between a client and Postgres. On request, it forwards one more statement and then closes the connection
- * instead of returning the answer. It can also hold a statement back and close only the client's side.
+ * instead of returning the answer. It can also hold a statement back and close only the client's side, or ignore a
+ * statement.
  */
 async function answerEatingProxy(target: string) {
   const url = new URL(target)
   const [port, host] = [Number(url.port), url.hostname]
   let [awaited, eaten] = [undefined as string | undefined, 0]
   let toHold: string | undefined
+  let toIgnore: { readonly statement: string; readonly onIgnored: () => void } | undefined
   let deliverHeld: (() => Promise<unknown>) | undefined
   const server = createServer((client) => {
     const upstream = connect(port, host)
     let [eating, holding] = [false, false]
     client.on('data', (data) => {
+      if (toIgnore !== undefined && data.includes(toIgnore.statement)) return toIgnore.onIgnored()
       if (toHold !== undefined && data.includes(toHold)) {
         ;[holding, toHold] = [true, undefined]
         deliverHeld = () => once(upstream.end(data), 'close')
@@ -128,6 +131,7 @@ async function answerEatingProxy(target: string) {
     eatAnswerTo: (statement: string) => void (awaited = statement),
     eaten: () => eaten,
     holdBack: (statement: string) => void (toHold = statement),
+    ignore: (statement: string) => new Promise<void>((onIgnored) => (toIgnore = { statement, onIgnored })),
     deliverHeld: () => deliverHeld!(),
     [Symbol.asyncDispose]: async () => void server.close(),
   }
@@ -223,6 +227,22 @@ describe('a Postgres read side', () => {
     await side.flush(flush(1))
     expect(side.counters().read_side_flush_retries).toBeGreaterThan(0)
     await expectFlushes(side, 1)
+  })
+
+  test('gives up a snapshot if Postgres does not answer, but not if a page takes long to handle', async () => {
+    const { connectionString } = await testDatabase()
+    await using proxy = await answerEatingProxy(connectionString)
+    const side = postgresReadSide({ connectionString: proxy.connectionString })
+    opened.push(side)
+    await side.open('s')
+    await side.flush(flush(1))
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+    onTestFinished(() => void vi.useRealTimers())
+    const ignored = proxy.ignore('.cells (key, value) to stdout')
+    const taking = side.takeSnapshot(async () => void vi.advanceTimersByTime(30_000))
+    await Promise.race([ignored, taking])
+    vi.advanceTimersByTime(30_000)
+    await expect(taking).rejects.toMatchObject({ code: 'unavailable', message: expect.stringContaining('statementTimeoutMs') })
   })
 
   test('refuses to read and to flush if Postgres has lost unsynced flushes', async () => {
