@@ -24,8 +24,11 @@ export interface PostgresProxy {
   close(): void
 }
 
-/** A proxy between a client and a Postgres server on the loopback interface. */
-export async function postgresProxy(serverPort: number): Promise<PostgresProxy> {
+/**
+ * A proxy between a client and a Postgres server on the loopback interface. While no fault is armed, `draw` may choose
+ * a fault for each message of a client.
+ */
+export async function postgresProxy(serverPort: number, draw?: (message: Buffer) => Fault | undefined): Promise<PostgresProxy> {
   const armed: { readonly fault: Fault; readonly text: string }[] = []
   const sockets = new Set<Socket>()
   const late: (() => Promise<void>)[] = []
@@ -38,16 +41,16 @@ export async function postgresProxy(serverPort: number): Promise<PostgresProxy> 
       socket.on('close', () => sockets.delete(socket))
     }
     client.on('data', (chunk: Buffer) => {
-      const next = armed[0]
-      if (next === undefined || !chunk.includes(next.text)) return void server.write(chunk)
-      armed.shift()
-      if (next.fault === 'lostStatement') {
+      const [next] = armed
+      const fault = next === undefined ? draw?.(chunk) : chunk.includes(next.text) ? armed.shift()?.fault : undefined
+      if (fault === undefined) return void server.write(chunk)
+      if (fault === 'lostStatement') {
         server.destroy()
         return void client.destroy()
       }
-      if (next.fault === 'slowStatement') return void late.push(async () => void server.write(chunk))
-      swallowing = next.fault
-      if (next.fault === 'lateStatement') {
+      if (fault === 'slowStatement') return void late.push(async () => void server.write(chunk))
+      swallowing = fault
+      if (fault === 'lateStatement') {
         const gone = new Promise<void>((resolve) => server.once('close', () => resolve()))
         // Send a Terminate message after the chunk. To the server, these look like the last messages of a client that
         // has since disconnected.
