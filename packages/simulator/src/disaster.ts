@@ -5,6 +5,7 @@
  * simulation destroys the machines at a moment when the survivors have accepted everything that any node has applied.
  */
 import { bytesEqual, type Bytes } from '@synod/codec'
+import { decodeEntry } from '@synod/log'
 import { convergeMsMax, demandServing } from './liveness.ts'
 import { admit, demand, hasVote } from './operator.ts'
 import type { Run } from './run.ts'
@@ -85,6 +86,8 @@ function isAllHeld(run: Run, survivors: readonly SimNode[], lost: readonly SimNo
     const decided = lost.filter(({ serving }) => (serving?.log.status().applied ?? 0) >= slot).map((node) => entryAt(node, slot))[0]
     const held = survivors.flatMap((node) => entryAt(node, slot) ?? [])
     if (decided === undefined || held.length === 0 || held.some((entry) => !bytesEqual(entry, decided))) return false
+    // A forced end replaces a seal that no survivor has applied (surviving-log.ts).
+    if (decodeEntry(decided).kind === 'seal') return false
   }
   return true
 }
