@@ -182,6 +182,7 @@ function begin(options: SeedOptions): Run {
     configuration,
     latest: { configuration, former: configuration },
     onViolation,
+    onOpened: (node) => readEarly(node),
     onDown: (node) => injector.onDown(node),
   }
   const nodes = members.map((id) => new SimNode(id, members, around, dice.named(id)))
@@ -200,6 +201,7 @@ function begin(options: SeedOptions): Run {
   const retention: RetentionHistory = { changes: [], operations: [], refusals: [] }
   const histories = { history, boundaries, retention }
   const who = population(around, dice, histories, () => asked.nodes)
+  const readEarly = earlyReader(around, dice.named('early reader'), history)
   const quorums = quorumsOf(configuration, around)
   return { ...around, quorums, dice, nodes, injector, reconfigurer, ...histories, violations, asked, strangers, ...who }
 }
@@ -252,6 +254,25 @@ function population(
   })
   const readers = { subscribers, consumers, ...(group !== undefined && { group }) }
   return { clients, boundaryClients, retentionClients, subjectClients, ...readers }
+}
+
+/**
+ * Returns a function that reads from a node that has just opened without its vote. Such a node usually catches up within
+ * milliseconds, so the other clients hardly ever meet it before that. Seeds with slow reads are left out: a slow read
+ * draws from the disk's generator, and that would change the seeds of regression tests and planted faults.
+ */
+function earlyReader(
+  { world, plan, trace, tally, onViolation }: Surroundings,
+  dice: Dice,
+  history: HistoryOperation[],
+): (node: SimNode) => void {
+  const own = { world, dice, plan: plan.workload, nodes: () => [], history, trace, tally, onViolation }
+  const client = new Client({ ...own, name: 'c0', number: 0 })
+  // The client starts no operations of its own.
+  client.end()
+  return (node) => {
+    if (node.hasLostVote && plan.disk.readMsMean === 0 && plan.readDisk.readMsMean === 0) client.glance(node)
+  }
 }
 
 function configurationOf(members: readonly NodeId[], plan: SeedPlan): Configuration {

@@ -53,6 +53,7 @@ const misused = ['event_id_conflict', 'idempotency_key_reused']
  * often the client retries.
  */
 const patientMs = 4_000
+const glanceReads = 4
 
 export class Client {
   readonly #options: ClientOptions
@@ -89,10 +90,15 @@ export class Client {
     const { world } = this.#options
     const until = world.now + withinMs
     while (world.now < until) {
-      if (await this.#read(drawRead(this.#options.dice, 'tail', [], this.#mayHide), node, patientMs)) return true
+      if (await this.#read(this.#drawRead('tail'), node, patientMs)) return true
       await world.sleep(100)
     }
     return false
+  }
+
+  /** Makes several local reads at once. */
+  glance(node: SimNode): void {
+    for (let left = glanceReads; left > 0; left--) void this.#read(this.#drawRead('local'), node, patientMs)
   }
 
   get #lossRate(): number {
@@ -129,9 +135,13 @@ export class Client {
 
   async #operateRead(): Promise<void> {
     const { dice, plan } = this.#options
+    await this.#read(this.#drawRead(dice.chance(plan.localShare) ? 'local' : 'linearizable'), this.#choose(), plan.callMsMax)
+  }
+
+  #drawRead(kind: Parameters<typeof drawRead>[1]): ReadDrawn {
+    const { dice, plan } = this.#options
     const streams = Array.from({ length: plan.streams }, (_, at) => `s${at + 1}`)
-    const read = drawRead(dice, dice.chance(plan.localShare) ? 'local' : 'linearizable', streams, this.#mayHide)
-    await this.#read(read, this.#choose(), plan.callMsMax)
+    return drawRead(dice, kind, streams, this.#mayHide)
   }
 
   #drawExpected(stream: string): Expected {

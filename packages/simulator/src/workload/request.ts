@@ -2,7 +2,8 @@
  * A client's request to a node and its answer, over a network that can lose either. If the node dies, the connection
  * breaks. A client that has waited too long gives up, and sometimes tells the node.
  */
-import { EventStoreError, type EventStore } from '@synod/events'
+import { EventStoreError, ReadSideError, type EventStore } from '@synod/events'
+import { StoreError } from '@synod/log'
 import type { Dice } from '../world/dice.ts'
 import type { SimNode } from '../world/sim-node.ts'
 import type { World } from '../world/world.ts'
@@ -27,9 +28,15 @@ const wayMsMean = 1
 /** Errors that a node may return at any time. They do not say whether an append has taken effect. */
 export const temporaryCodes: readonly string[] = ['unavailable', 'busy', 'aborted']
 
-/** Returns the code of an error of the store, or an empty string for any other error. */
+/**
+ * Returns the code of an error of the store, or an empty string for any other error. A node also answers `unavailable`
+ * if its read side does not fit its log. No fault of the simulator excuses that, so such an error has no code here.
+ */
 export function codeOf(error: unknown): string {
-  return error instanceof EventStoreError ? error.code : ''
+  if (!(error instanceof EventStoreError)) return ''
+  const { code, cause } = error
+  const isMisfit = cause instanceof StoreError ? cause.code === 'missing' : cause instanceof ReadSideError && cause.code === 'damaged'
+  return isMisfit ? '' : code
 }
 
 export function isTemporary(error: unknown): boolean {

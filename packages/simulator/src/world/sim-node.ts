@@ -262,6 +262,7 @@ export class SimNode {
     })
     const options = { self: this.id, nonce, life, log: opened, machine, wall: this.#wall }
     this.#serving = { life, log: opened, events, ...startRetaining(this.#around, options) }
+    this.#around.onOpened(this)
   }
 
   /** Wraps the machine, to compare its answers with those of the other nodes. */

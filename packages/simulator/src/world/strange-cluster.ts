@@ -42,6 +42,7 @@ export function beginStrangeCluster(around: Surroundings, dice: Dice): readonly 
     configuration,
     latest: { configuration, former: configuration },
     onViolation: ({ kind, message }) => onViolation({ kind, message: `in the strange cluster: ${message}` }),
+    onOpened: () => {},
     onDown: (node) => void world.after(1_000, () => node.start()),
   }
   for (const { node, incarnation } of voters) {

@@ -30,5 +30,7 @@ export interface Surroundings {
   /** The latest configuration that any node has reached, and the one before. */
   readonly latest: { configuration: Configuration; former: Configuration }
   readonly onViolation: (violation: Violation) => void
+  /** Called when a process of a node begins to answer requests. */
+  readonly onOpened: (node: SimNode) => void
   readonly onDown: (node: SimNode) => void
 }
