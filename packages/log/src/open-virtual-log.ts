@@ -15,7 +15,7 @@ import { divergence } from './history/divergence.ts'
 import { RepairingLogStore } from './repair/repairing-log-store.ts'
 import { SlotSource } from './repair/slot-source.ts'
 import { recoverEpoch } from './epochs/recover-epoch.ts'
-import type { Slot } from './slot.ts'
+import type { Epoch, Index, Slot } from './slot.ts'
 import { completeOptions, defaultLimits, type VirtualLogOptions } from './virtual-log-options.ts'
 import { VirtualLog } from './virtual-log.ts'
 
@@ -23,7 +23,7 @@ import { VirtualLog } from './virtual-log.ts'
  * Opens the store, the machine and the loglet of the current epoch, and begins to apply entries. Closing the log closes
  * all of these, and the transport as well. If the store is empty or belongs to another node, the node takes no part in
  * the cluster, and the status of its log says why. Rejects with a StoreError if the store fails, or with a LogError if
- * the log's saved state has a different format version.
+ * the log's saved state has a different format version, or if the log has to be opened again (`restart`).
  */
 export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<OrderedLog<O>> {
   const options = completeOptions(given)
@@ -72,16 +72,20 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
   try {
     const state = recoverState(recovered, flushed)
     refuseReclaimed(self, recovered, chain, state.slot, flushed)
+    const { base, configuration } = chain.current
+    const hasVote = configuration.voters.some(({ node, incarnation }) => node === self && incarnation === genesis.incarnation)
+    // A slot is durable before it is applied. So a store that lacks a flushed slot was set back, and must not vote.
+    if (hasVote && !holdsThrough(recovered, configuration.epoch, flushed - base)) {
+      const why = `its read side is at slot ${flushed}, but its log lacks slots up to there`
+      await beginIncarnation(store, nextIncarnation(self, genesis.incarnation, boot, options.nonce), why)
+      throw new LogError(
+        'restart',
+        `the store of ${self} was set back (${why}): start it again, and it fetches them from the other nodes. If no node has them, drop the read side, and start ${self} with --keep-history`,
+      )
+    }
     // Read the last decided slot of the epoch now, so that it gets repaired if it is damaged. Doing this later would be
     // risky, because the timeouts that apply once the log is open may be too short for a repair.
-    const { base, configuration } = chain.current
-    const { decidedHeader } = await recoverEpoch(store, recovered, configuration.epoch, Math.max(0, flushed - base))
-    // A slot is durable before it is applied. So if the store lacks a flushed slot, it was set back, and must not vote.
-    if (flushed > base && decidedHeader === undefined && configuration.voters.some((voter) => voter.incarnation === genesis.incarnation)) {
-      const why = `its read side is at slot ${flushed}, which is missing from its log`
-      await beginIncarnation(store, nextIncarnation(self, genesis.incarnation, boot, options.nonce), why)
-      throw new LogError('restart', `the store of ${self} was set back (${why}): start it again, and it will catch up with the other nodes`)
-    }
+    await recoverEpoch(store, recovered, configuration.epoch, Math.max(0, flushed - base))
     const log = new VirtualLog(
       { ...options, store },
       {
@@ -127,6 +131,12 @@ function refuseReclaimed(self: string, { epochs }: Recovered, chain: EpochChain,
     'reclaimed',
     `${self} would have to apply the log again, starting at slot ${saved + 1}, but slots up to ${through} were reclaimed. Its read side is at slot ${flushed}, so it was dropped, emptied, or restored from an older copy. Restore the read side as it was, or replace the node.`,
   )
+}
+
+/** Whether each slot of the epoch up to `through` is either decided in the store, or at least stored. */
+function holdsThrough({ epochs }: Recovered, epoch: Epoch, through: Index): boolean {
+  const { decidedThrough = 0, window = [] } = epochs.find((known) => known.epoch === epoch) ?? {}
+  return decidedThrough + window.filter(({ index }) => index <= through).length >= through
 }
 
 function savedChain(recovered: Recovered): EpochChain | undefined {

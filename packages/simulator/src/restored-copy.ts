@@ -29,7 +29,8 @@ export async function restoreCopy(run: Run): Promise<void> {
   trace.add(world.now, 'world', 'restore', node.id)
   tally.add('copies restored')
   node.setBack(disk)
-  restoreReadSide()
+  // The read side may be in another database, which nobody has restored.
+  if (run.dice.named('read side of the copy').chance(0.7)) restoreReadSide()
   const { incarnation } = node.disk
   node.isKeptUp = true
   node.start()
