@@ -172,7 +172,7 @@ export class LogCluster {
       limits: { saveSlotsMax: 4 },
       warn: (message) => this.warnings.push(message),
       onFailure: (error) => {
-        if ((error as LogError).code === 'restart') this.#restarting.add(this.#restart(id, knows))
+        if ((error as LogError).code === 'restart') this.#restarting.add(this.#restart(id, knows, failures))
         else failures.push(error)
       },
     }).catch(async (error: unknown) => {
@@ -189,9 +189,12 @@ export class LogCluster {
     await this.start(id, knows)
   }
 
-  async #restart(id: string, knows: readonly string[]): Promise<void> {
+  async #restart(id: string, knows: readonly string[], failures: Error[]): Promise<void> {
     await this.#nodes.get(id)?.log.close()
-    await this.start(id, knows)
+    await this.start(id, knows).catch((error: LogError) => {
+      if (error.code !== 'invalid_configuration') throw error
+      failures.push(error)
+    })
   }
 
   /** Acts like `kill -9` together with a power failure. */

@@ -128,6 +128,58 @@ test('the cluster has reused the slots that the machine has applied, so the node
   await expectAll(20)
 })
 
+/** Expects that n2 refuses the snapshot that it needs, and that its next start does so too. */
+async function expectRefusedSnapshot(): Promise<void> {
+  await cluster.until(() => cluster.node('n2').failures.length > 0)
+  const refusal = { code: 'invalid_configuration', message: expect.stringMatching(/another entry in slot \d+ .*empty its store/) }
+  expect(cluster.node('n2').failures).toMatchObject([refusal])
+  await expect(cluster.wait(cluster.start('n2'))).rejects.toMatchObject(refusal)
+}
+
+test('a snapshot does not hide that the log of a node differs too', async () => {
+  await open(200)
+  await append('n1', 1, 5)
+  await cluster.converge()
+  const copies = ['n1', 'n3'].map((id) => ({ id, log: cluster.disks(id).log.copy(), machine: { ...cluster.disks(id).machine } }))
+  await append('n1', 101, 104)
+  await cluster.converge()
+  const later = cluster.disks('n2').log.copy()
+  await append('n1', 105, 120)
+  await cluster.converge()
+  for (const id of cluster.members) await cluster.crash(id)
+  cluster.disks('n2').log.setBack(later, 'a copy was restored')
+  for (const { id, log, machine } of copies) {
+    cluster.disks(id).log.setBack(log, 'a copy was restored')
+    Object.assign(cluster.disks(id).machine, machine)
+    await cluster.wait(cluster.start(id, cluster.members, true))
+  }
+  await append('n1', 6, 40)
+  await cluster.wait(cluster.start('n2'))
+  await expectRefusedSnapshot()
+})
+
+test('a snapshot is not added to slots that a forced end has discarded', async () => {
+  await open(200)
+  await append('n1', 1, 25)
+  await cluster.converge()
+  await cluster.crash('n3')
+  await append('n1', 101, 103)
+  await cluster.converge()
+  for (const id of ['n1', 'n2']) await cluster.crash(id)
+  cluster.disks('n2').log.setBack(cluster.disks('n2').log.copy(), 'its journal is gone')
+  Object.assign(cluster.disks('n2').machine, { slot: 0, list: [] })
+  await cluster.wait(cluster.start('n3'))
+  await cluster.change('n3', { kind: 'force', without: ['n1', 'n2'] })
+  await append('n3', 26, 40)
+  await cluster.reclaim('n3', Infinity)
+  await cluster.wait(cluster.start('n2'))
+  void cluster
+    .node('n3')
+    .log.reconfigure({ kind: 'add', node: 'n2', address: 'n2', url: 'http://n2' })
+    .catch(() => {})
+  await expectRefusedSnapshot()
+})
+
 test('a voter stops if the state of its machine was built from another log', async () => {
   await open()
   await append('n1', 101, 106)

@@ -5,12 +5,14 @@
  * the store has a value under the key `installing`. If the node restarts in the meantime, it resumes the installation.
  * This node's promises and votes are left unchanged, and so is every slot after the snapshot.
  */
-import { MalformedError, type Bytes } from '@synod/codec'
+import { bytesEqual, MalformedError, type Bytes } from '@synod/codec'
 import { pause, type Scheduler, systemScheduler } from '@synod/scheduler'
 import { EpochChain } from '../epochs/epoch-chain.ts'
-import type { LogStore, Recovered, RecoveredEpoch, StoreOperation } from '../log-store.ts'
-import { chainKey, installingKey, logValue } from '../store/log-values.ts'
-import type { Epoch, Slot } from '../slot.ts'
+import { LogState } from '../entries/log-state.ts'
+import { StoreError, type LogStore, type Recovered, type RecoveredEpoch, type StoreOperation } from '../log-store.ts'
+import { LogError } from '../ordered-log.ts'
+import { chainKey, installingKey, logValue, snapshotNeeded, stateKey } from '../store/log-values.ts'
+import type { Epoch, Index, Slot } from '../slot.ts'
 import { decodeLogPage, type LogPage } from './log-page.ts'
 import type { MachineSnapshots } from './machine-snapshots.ts'
 import type { LogPageDigest, Manifest } from './manifest.ts'
@@ -63,8 +65,9 @@ export function isInstalling(recovered: Recovered): boolean {
 /**
  * Installs a peer's snapshot. Resolves when the machine and the log hold the snapshot's state and can be opened. The
  * result is what `LogStore.open` would return now. Rejects with a SnapshotError if no peer has sent a usable snapshot,
- * with the error of the store or the machine if one of them fails, or with the reason of the signal if it was aborted.
- * In all of these cases, the installed pages are kept, and the next call continues from there.
+ * with a LogError if the store has other entries than the snapshot, with the error of the store or the machine if one
+ * of them fails, or with the reason of the signal if it was aborted. In all of these cases, the installed pages are
+ * kept, and the next call continues from there.
  */
 export async function installSnapshot(options: InstallSnapshotOptions): Promise<Recovered> {
   const { scheduler = systemScheduler, failuresMax = 60, signal, ask } = options
@@ -103,7 +106,7 @@ class Installation {
   constructor(options: InstallSnapshotOptions) {
     this.#options = options
     this.#epochs = new Map(options.recovered.epochs.map((known) => [known.epoch, known]))
-    this.#isMarked = isInstalling(options.recovered)
+    this.#isMarked = !bytesEqual(logValue(options.recovered, installingKey) ?? snapshotNeeded, snapshotNeeded)
   }
 
   recovered(): Recovered {
@@ -118,6 +121,7 @@ class Installation {
     const manifest = await peer.latest()
     if (manifest === undefined) return false
     this.#check(manifest)
+    if (!this.#isMarked) await this.#compareLog(peer, manifest)
     if (!this.#isMarked) await this.#writeMeta(new Map([[installingKey, this.#options.mark ?? Uint8Array.of(1)]]))
     this.#isMarked = true
     await this.#installLog(peer, manifest)
@@ -149,6 +153,30 @@ class Installation {
         throw new SnapshotError(
           'outdated',
           `a peer sent a snapshot of slot ${slot} that requires the slots of epoch ${epoch} starting at ${wholeFrom}, but this node has reclaimed its slots up to ${reclaimedThrough}: it needs a newer snapshot`,
+        )
+    }
+  }
+
+  /**
+   * Throws a LogError if this node has decided other entries than the snapshot. The installation would keep those
+   * entries, but replace the hash that reveals them. The comparison begins at the slot of the log's saved state: if two
+   * histories have parted earlier, they differ in that slot too.
+   */
+  async #compareLog(peer: PeerSnapshot, { slot, meta, logPages }: Manifest): Promise<void> {
+    const saved = logValue(this.#options.recovered, stateKey)
+    const first = Math.min(slot, saved === undefined ? 0 : LogState.decode(saved).slot)
+    const [, chain] = this.#chains(meta)
+    for (const [place, digest] of logPages.entries()) {
+      const { base = 0 } = chain?.of(digest.epoch) ?? {}
+      const { decidedThrough, reclaimedThrough = 0 } = this.#epoch(digest.epoch)
+      const [from, to] = [Math.max(digest.from, first - base, reclaimedThrough + 1), Math.min(digest.to, decidedThrough)]
+      if (from > to) continue
+      this.#options.signal?.throwIfAborted()
+      const index = await firstDifference(this.#options.store, decoded(await peer.page('log', place, digest), digest), from, to)
+      if (index !== undefined)
+        throw new LogError(
+          'invalid_configuration',
+          `this node needs a snapshot, but has another entry in slot ${base + index} than its peer: empty its store, and replace the node`,
         )
     }
   }
@@ -233,6 +261,22 @@ class Installation {
     const copies = Array.from(values, ([key, value]) => [key, Uint8Array.from(value)] as const)
     this.#epochs.set(0, { ...known, meta: new Map([...known.meta, ...copies]) })
   }
+}
+
+/** Compares the stored slots from `from` to `to` with a page. Stops at a damaged slot, which proves nothing. */
+async function firstDifference(store: LogStore, page: LogPage, from: Index, to: Index): Promise<Index | undefined> {
+  const given =
+    page.kind === 'whole' ? page.slots.map(({ index, entry }) => ({ index, parts: [{ offset: 0, bytes: entry }] })) : page.entries
+  const partsAt = new Map(given.map(({ index, parts }) => [index, parts]))
+  try {
+    for await (const batch of store.read(page.epoch, from, to))
+      for (const { index, entry } of batch)
+        if (partsAt.get(index)?.some(({ offset, bytes }) => !bytesEqual(entry.subarray(offset, offset + bytes.length), bytes)) === true)
+          return index
+  } catch (error) {
+    if (!(error instanceof StoreError && error.code === 'damaged')) throw error
+  }
+  return undefined
 }
 
 /** Decodes a page. Its hash has already been verified, so an invalid page is the sender's fault. */

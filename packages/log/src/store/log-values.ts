@@ -11,6 +11,8 @@ export const chainKey = 'chain'
 export const stateKey = 'log'
 /** This key has a value while a snapshot is being installed. */
 export const installingKey = 'installing'
+/** The value of `installingKey` from the moment when a snapshot is needed until its installation begins. */
+export const snapshotNeeded: Bytes = Uint8Array.of(0)
 
 /** Returns the value that a key had when the store was opened, or undefined if it had none or an empty one. */
 export function logValue({ epochs }: Recovered, key: string): Bytes | undefined {
@@ -25,5 +27,5 @@ export function writeLogValue(store: Pick<LogStore, 'write'>, key: string, value
 
 /** Makes the node install a snapshot, or continue an installation, the next time it starts. */
 export function installAtNextStart(store: Pick<LogStore, 'write'>): Promise<void> {
-  return writeLogValue(store, installingKey, Uint8Array.of(1))
+  return writeLogValue(store, installingKey, snapshotNeeded)
 }
