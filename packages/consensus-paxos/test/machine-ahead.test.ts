@@ -225,6 +225,23 @@ test('the log is closed while the node waits for the slots', async () => {
   expect(failures).toEqual([])
 })
 
+test('nothing is reclaimed before the machine has been checked, because it may hide events that the cluster shows', async () => {
+  await open()
+  await append('n1', 1, 8)
+  await cluster.converge()
+  const copy = cluster.disks('n2').log.copy()
+  await append('n1', 9, 20)
+  await cluster.converge()
+  for (const id of cluster.members) await cluster.crash(id)
+  cluster.disks('n2').log.setBack(copy, 'a copy was restored')
+  await cluster.wait(cluster.start('n2'))
+  await cluster.scheduler.run(1000)
+  expect(cluster.node('n2').log.space.reclaimableThrough()).toBe(0)
+  for (const id of ['n1', 'n3']) await cluster.wait(cluster.start(id))
+  await expectAll(20)
+  expect(cluster.node('n2').log.space.reclaimableThrough()).toBeGreaterThan(0)
+})
+
 test('a slot cannot be read before it has been fetched, because the store may hold a vote for another entry', async () => {
   await open()
   await append('n1', 1, 8)

@@ -206,7 +206,8 @@ export class VirtualLog<O> implements OrderedLog<O> {
     this.space = logSpace(
       store,
       () => this.#epochs.chain,
-      () => this.#applier.savedSlot,
+      // The machine decides what is kept, so nothing is reclaimed until its state has been checked.
+      () => (this.#readableThrough === Infinity ? this.#applier.savedSlot : 0),
       () => this.#snapshots?.isHeld === true,
     )
     const { space } = this
