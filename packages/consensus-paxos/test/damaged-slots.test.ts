@@ -102,6 +102,25 @@ test('a node waits at its start for a slot that its epoch needs, if only a peer 
   await cluster.converge()
 })
 
+test('a node can start although its last decided slot is damaged, if that slot is void and no peer provides it', async () => {
+  await filled()
+  await cluster.crash('n2')
+  await cluster.change('n1', { kind: 'switch', protocol: 'paxos', protocolOptions: 'basic' })
+  await cluster.converge()
+  // n2 died after it had stored the seal and a void entry, and before it had saved its chain of epochs.
+  const { log } = cluster.disks('n2')
+  const stored = cluster.disks('n1').log.slots(1, 1, Infinity, Infinity)
+  const index = stored.at(-1)!.index + 1
+  const slots = [...stored, { ...stored[0]!, index }].map((slot) => ({ op: 'slot', epoch: 1, ...slot }) as const)
+  log.apply(log.takeOver('n2', undefined).boot, [...slots, { op: 'decidedThrough', epoch: 1, index }])
+  damage('n2', [index])
+  await expect(cluster.wait(cluster.start('n2'))).rejects.toMatchObject({ code: 'restart' })
+  await cluster.wait(cluster.start('n2'))
+  await cluster.until(() => cluster.node('n2').log.status().state === 'serving')
+  await cluster.converge()
+  expect(cluster.node('n2').list).toEqual(cluster.node('n1').list)
+})
+
 /** Reclaims the first piece, except for a few bytes of each slot. Returns the last slot of the piece. */
 async function reclaim(id: string): Promise<number> {
   const { space } = cluster.node(id).log

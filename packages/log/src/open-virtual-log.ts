@@ -12,7 +12,7 @@ import { machinePeers } from './peers/machine-peers.ts'
 import { LogError, type OrderedLog } from './ordered-log.ts'
 import { answerJoin, answerPrepare } from './members/reconfiguration.ts'
 import { divergence } from './history/divergence.ts'
-import { RepairingLogStore } from './repair/repairing-log-store.ts'
+import { IrreparableError, RepairingLogStore } from './repair/repairing-log-store.ts'
 import { SlotSource } from './repair/slot-source.ts'
 import { recoverEpoch } from './epochs/recover-epoch.ts'
 import type { Epoch, Index, Slot } from './slot.ts'
@@ -72,20 +72,13 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
   try {
     const state = recoverState(recovered, flushed)
     refuseReclaimed(self, recovered, chain, state.slot, flushed)
-    const { base, configuration } = chain.current
-    const hasVote = configuration.voters.some(({ node, incarnation }) => node === self && incarnation === genesis.incarnation)
-    // A slot is durable before it is applied. So a store that lacks a flushed slot was set back, and must not vote.
-    if (hasVote && !holdsThrough(recovered, configuration.epoch, flushed - base)) {
-      const why = `its read side is at slot ${flushed}, but its log lacks slots up to there`
+    const { voters: current } = chain.current.configuration
+    const hasVote = current.some(({ node, incarnation }) => node === self && incarnation === genesis.incarnation)
+    const why = hasVote ? await whyUnfitToVote(store, recovered, chain, flushed) : undefined
+    if (why !== undefined) {
       await beginIncarnation(store, nextIncarnation(self, genesis.incarnation, boot, options.nonce), why)
-      throw new LogError(
-        'restart',
-        `the store of ${self} was set back (${why}): start it again, and it fetches them from the other nodes. If no node has them, drop the read side, and start ${self} with --keep-history`,
-      )
+      throw new LogError('restart', `the store of ${self} was set back (${why}): start it again, and it will catch up with the other nodes`)
     }
-    // Read the last decided slot of the epoch now, so that it gets repaired if it is damaged. Doing this later would be
-    // risky, because the timeouts that apply once the log is open may be too short for a repair.
-    await recoverEpoch(store, recovered, configuration.epoch, Math.max(0, flushed - base))
     const log = new VirtualLog(
       { ...options, store },
       {
@@ -103,6 +96,25 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
     return log
   } catch (error) {
     await machine.close()
+    throw error
+  }
+}
+
+/**
+ * Reads the last decided slot of the epoch, which a voter needs, so that it gets repaired if it is damaged. Doing this
+ * later would be risky, because the timeouts that apply once the log is open may be too short for a repair. Returns the
+ * reason why the node must give up its vote, if there is one.
+ */
+async function whyUnfitToVote(store: LogStore, recovered: Recovered, chain: EpochChain, flushed: Slot): Promise<string | undefined> {
+  const { base, configuration } = chain.current
+  // A slot is durable before it is applied. So a store that lacks a flushed slot was set back.
+  if (!holdsThrough(recovered, configuration.epoch, flushed - base))
+    return `its read side is at slot ${flushed}, but its log lacks slots up to there`
+  try {
+    await recoverEpoch(store, recovered, configuration.epoch, Math.max(0, flushed - base))
+    return undefined
+  } catch (error) {
+    if (error instanceof IrreparableError) return 'its last decided slot is damaged, and no peer has it any more'
     throw error
   }
 }

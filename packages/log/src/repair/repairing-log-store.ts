@@ -36,6 +36,9 @@ interface RepairingLogStoreOptions {
  */
 const cautiousSlots = 256
 
+/** A slot is damaged, and waiting does not help, because every peer has reclaimed it or knows that it is void. */
+export class IrreparableError extends StoreError {}
+
 export class RepairingLogStore implements LogStore {
   readonly #options: RepairingLogStoreOptions
   readonly #store: LogStore
@@ -318,7 +321,7 @@ export class RepairingLogStore implements LogStore {
       // The peers have reclaimed the piece, and this node is allowed to reclaim it too.
       if (fetched === 'reclaimed' && piece !== undefined && this.#isUnneeded(epoch, piece)) return this.#replacePiece(epoch, piece, why)
       this.#reportLost(`slot ${index} of epoch ${epoch}`, why)
-      throw why
+      throw fetched === undefined ? why : new IrreparableError(why.code, why.message)
     }
     const slots = fetched.slots.slice(0, 1)
     for (const slot of fetched.slots.slice(1)) {
