@@ -21,8 +21,8 @@ import { recordBytes, type Tail } from './tail.ts'
  */
 const idleSlots = 4096
 
-/** The cell that holds the hash of the log up to the mark. */
-const hashCell = 'log-hash'
+/** The cell that holds the slot of the mark, and the hash of the log up to that slot. */
+const pointCell = 'log-point'
 
 /** A slot, and the hash of the log up to that slot. */
 interface LogPoint {
@@ -88,7 +88,7 @@ export class Flusher {
     return this.#mark
   }
 
-  /** The hash of the log up to the mark. Undefined if nothing has been flushed. */
+  /** The hash of the log up to the mark. Undefined if the read side has none. */
   get hash(): Bytes | undefined {
     return this.#hash
   }
@@ -101,7 +101,9 @@ export class Flusher {
 
   async open(mark: ReadSideMark): Promise<void> {
     this.#mark = mark
-    this.#hash = await readCell(this.#options.readSide, hashCell, (reader) => reader.bytes())
+    const point = await readCell(this.#options.readSide, pointCell, (reader) => ({ slot: reader.u53(), hash: reader.bytes() }))
+    // An older build advances the mark without writing the cell.
+    this.#hash = point?.slot === mark.slot ? point.hash : undefined
     this.#applied = { slot: mark.slot, hash: this.#hash ?? new Uint8Array(0) }
   }
 
@@ -188,7 +190,7 @@ export class Flusher {
       keys: batch.flatMap((applied) => applied.keys),
       keysForgotten: last?.keysForgotten ?? 0,
       postings: postings(from.position + 1, to.position),
-      cells: [...lastCells(batch), { key: hashCell, value: encodeCell((writer) => writer.bytes(hash)) }],
+      cells: [...lastCells(batch), { key: pointCell, value: encodeCell((writer) => writer.u53(slot).bytes(hash)) }],
     })
     this.#mark = to
     this.#hash = hash
