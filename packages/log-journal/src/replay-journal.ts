@@ -16,6 +16,7 @@ export interface Replayed {
 }
 
 const batchBytes = 8 * 1024 * 1024
+const unknownJournal = 'its database does not know its journal: the database is an older copy, or a different database'
 
 export async function replayJournal(store: LogStore, opened: Recovered, segments: readonly FoundSegment[]): Promise<Replayed> {
   const state = new RecoveredState(opened)
@@ -36,17 +37,14 @@ export async function replayJournal(store: LogStore, opened: Recovered, segments
   if (link === undefined) {
     // A journal gets no records until the store contains the journal's name. So if there are records but the store has
     // no journal name, the store has lost data.
-    const isLost = segments.some(hasRecords)
-    return {
-      recovered: withoutLink(
-        isLost ? 'its database does not know its journal: the database is an older copy, or a different database' : undefined,
-      ),
-      link,
-    }
+    return { recovered: withoutLink(segments.some(hasRecords) ? unknownJournal : undefined), link }
   }
   if (own.length === 0) return { recovered: withoutLink('the journal of its database is gone'), link: undefined }
   const replay = new Replay(store, state, link)
-  const why = await replay.run(own)
+  // A journal whose boot is later has replaced this one, although the files of this one have not been released yet.
+  const { boot } = ordered(own).at(-1)!.header
+  const isReplaced = segments.some((segment) => segment.header.boot > boot && hasRecords(segment))
+  const why = (await replay.run(own)) ?? (isReplaced ? unknownJournal : undefined)
   return why === undefined ? { recovered: withoutLink(), link: replay.link } : { recovered: withoutLink(why), link: undefined }
 }
 

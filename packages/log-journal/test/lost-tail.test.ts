@@ -103,6 +103,21 @@ describe('the database forgot its last commits', () => {
     expect((await open()).recovered.setBack).toMatch(/older copy/)
   })
 
+  it('is set back if it is a copy from before its journal was replaced, although the old journal is still there', async () => {
+    await writeAndDie(1, 20)
+    await stores.pop()!.close()
+    const right = database
+    // The node runs on a wrong copy for a while, and so begins another journal.
+    database = new StoreWithHistory(genesis)
+    await writeAndDie(21, 25)
+    await stores.pop()!.close()
+    database = right
+    const { store, recovered } = await open()
+    expect(recovered.setBack).toMatch(/older copy/)
+    await store.write([slot(21)])
+    expect((await open()).recovered.setBack).toBeUndefined()
+  })
+
   it('remains set back until something is written, even if it is opened again', async () => {
     await writeAndDie(1, 20)
     database.setBack(0)
