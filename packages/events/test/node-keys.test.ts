@@ -107,6 +107,21 @@ test('a forgotten key leaves the disk if the node crashed after saving its part 
   expect(crashed).toEqual(disk)
 })
 
+test('the keys in a snapshot replace all that is left of them, even if the node has forgotten more in a discarded history', async () => {
+  const disk = new Map<string, Bytes>()
+  const a = await new Members().open('a', keyStoreOf(disk))
+  const tree = await a.keys.offer(['a'])
+  a.keys.use(tree)
+  const [pages, key] = [a.keys.pages(), a.keys.key('customer-7', 0)]
+  a.keys.forget('customer-7', 0)
+  await a.keys.close()
+  // A snapshot is installed before the keys are opened.
+  const keys = new NodeKeys({ store: keyStoreOf(disk), forgotten: new Map(), scheduler: systemScheduler, onFailure: () => {} })
+  for (const page of pages) await keys.addPage(page)
+  await keys.open(tree)
+  expect(keys.key('customer-7', 0)).toEqual(key)
+})
+
 test('keys from a node that lags behind are forgotten again', async () => {
   const members = new Members()
   const a = await members.open('a')

@@ -296,12 +296,25 @@ export class NodeKeys {
       if (this.#trees.has(id) && !replaces) return
       // Save the trunk last. Until the trunk is on disk, the saved tree counts as incomplete.
       for (const part of [...tree.parts.keys()].toSorted((one, other) => other - one)) await this.#savePart(id, tree, part)
+      if (replaces) await this.#removeOtherParts(id, tree)
       this.#trees.set(id, tree)
       // Subjects may have been forgotten while this node did not have the tree.
       if (this.#used === id) this.use(id)
     })
     this.#keeping = keeping.catch(() => {}) // the caller gets the error
     return keeping
+  }
+
+  /**
+   * Removes the saved parts that the tree does not have. They would override its trunk, and they may lack keys that were
+   * only forgotten in a history that has been discarded.
+   */
+  async #removeOtherParts(id: string, { parts }: KeyTree): Promise<void> {
+    const { store } = this.#options
+    for (const [name] of (await store?.load()) ?? []) {
+      const [tree, part] = name.split('-')
+      if (tree === id && !parts.has(Number(part))) await store?.remove(name)
+    }
   }
 
   async #savePart(id: string, tree: KeyTree, part: number): Promise<void> {
