@@ -122,6 +122,15 @@ test('the keys in a snapshot replace all that is left of them, even if the node 
   expect(keys.key('customer-7', 0)).toEqual(key)
 })
 
+test('a node keeps its keys if it is started with the read side of another cluster', async () => {
+  const disk = new Map<string, Bytes>()
+  const { keys } = await new Members().open('a', keyStoreOf(disk))
+  const tree = await keys.offer(['a'])
+  keys.use('ab'.repeat(16))
+  await keys.close()
+  expect([...disk.keys()]).toEqual([`${tree}-0`])
+})
+
 test('keys from a node that lags behind are forgotten again', async () => {
   const members = new Members()
   const a = await members.open('a')
@@ -216,9 +225,10 @@ test('closing waits for a tree that is being saved, because the node may open it
 
 test('closing waits until a tree that the log did not choose has been removed', async () => {
   const removal = Promise.withResolvers<void>()
-  const { keys } = await new Members().open('a', { ...memoryKeyStore(), remove: () => removal.promise })
+  const members = new Members()
+  const { keys } = await members.open('a', { ...memoryKeyStore(), remove: () => removal.promise })
   await keys.offer(['a'])
-  keys.use('ab'.repeat(16))
+  keys.use(await (await members.open('b')).keys.offer(['a', 'b']))
   const closing = keys.close().then(() => 'closed')
   expect(await Promise.race([closing, new Promise((resolve) => setImmediate(resolve, 'waiting'))])).toBe('waiting')
   removal.resolve()
