@@ -307,8 +307,8 @@ export class NodeKeys {
   }
 
   /**
-   * Removes the saved parts that the tree does not have. They would override its trunk, and they may lack keys that were
-   * only forgotten in a history that has been discarded.
+   * Removes the saved parts that the tree does not have. They would override its trunk, and they may lack keys that
+   * were only forgotten in a history that has been discarded.
    */
   async #removeOtherParts(id: string, { parts }: KeyTree): Promise<void> {
     const { store } = this.#options
