@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { EventStoreError, type SubscribeOptions, type SubscriptionMessage } from '@synod/events'
 import type { NodeMessage } from '@synod/client-protocol'
 import { ask, type ScriptedStore, serve, stored, storedWith, type Served } from '../http/served.ts'
@@ -39,6 +39,22 @@ function eventsOf(messages: readonly NodeMessage[]): number {
 }
 
 describe('a subscription', () => {
+  test.each([
+    ['diverged', undefined, 503],
+    ['unavailable', 'an epoch was ended by force at n2 without n1', 503],
+    ['serving', 'an epoch that continues here was ended by force at n2', 200],
+    ['unavailable', undefined, 200],
+  ] as const)('is refused only by a node whose events may be discarded: %s, %s', async (state, split, status) => {
+    Object.assign(served, { state, split })
+    onTestFinished(() => void Object.assign(served, { state: 'serving', split: undefined }))
+    client.send(subscribe(5))
+    const messages = await client.until(({ kind }) => kind === 'caughtUp' || kind === 'refused')
+    expect(messages.at(-1)).toMatchObject(status === 200 ? { kind: 'caughtUp' } : { kind: 'refused', code: 'unavailable' })
+    const response = await fetch(`${served.url}/events/subscription`)
+    await response.body?.cancel()
+    expect(response.status).toBe(status)
+  })
+
   test('passes the messages of the store on', async () => {
     served.store.onSubscribe = async function* ({ signal }): AsyncGenerator<SubscriptionMessage> {
       yield { kind: 'events', events: [stored, { ...stored, revision: 8, position: 43 }] }

@@ -124,6 +124,8 @@ export interface Served extends AsyncDisposable {
   readonly operatingUrl: string
   readonly store: ScriptedStore
   state: 'serving' | 'unavailable' | 'wiped' | 'foreign' | 'diverged'
+  /** Set while the log is split. */
+  split: string | undefined
   leader: string | null
   appliedSlot: number
   /** All changes of the cluster that were requested. */
@@ -173,16 +175,18 @@ export async function serve(
 ): Promise<Served> {
   const store = new ScriptedStore()
   const changes: Change[] = []
-  const served: { -readonly [Key in 'store' | 'state' | 'leader' | 'appliedSlot' | 'changes' | 'onReconfigure' | 'changed']: Served[Key] } =
-    {
-      store,
-      state: 'serving',
-      leader: 'n1',
-      appliedSlot: 2,
-      changes,
-      onReconfigure: async () => configuration,
-      changed: () => {},
-    }
+  const served: {
+    -readonly [Key in 'store' | 'state' | 'split' | 'leader' | 'appliedSlot' | 'changes' | 'onReconfigure' | 'changed']: Served[Key]
+  } = {
+    store,
+    state: 'serving',
+    split: undefined,
+    leader: 'n1',
+    appliedSlot: 2,
+    changes,
+    onReconfigure: async () => configuration,
+    changed: () => {},
+  }
   const place = { operatingUrl: '' }
   const options: Parameters<typeof openHttpServer>[0] = {
     host: '127.0.0.1',
@@ -205,6 +209,7 @@ export async function serve(
       status: () => ({
         state: served.state,
         ...(served.state !== 'serving' && { why: 'no quorum answers' }),
+        ...(served.split !== undefined && { split: served.split }),
         role: 'leader',
         leader: served.leader,
         protocol: 'none',

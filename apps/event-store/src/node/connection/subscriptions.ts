@@ -5,7 +5,7 @@
 import type { ClientMessage, NodeMessage, RequestNumber, Start } from '@synod/client-protocol'
 import type { EventStore, GroupConsumer, GroupMessage, SubscribeOptions, SubscriptionMessage } from '@synod/events'
 import { busy, unavailable } from '../http/http-error.ts'
-import { requireLog, servingStore } from '../http/routes/serving.ts'
+import { requireLog, servingStore, subscribedStore } from '../http/routes/serving.ts'
 import type { ConnectionParts } from './connection-parts.ts'
 import { CreditRoom } from './credit-room.ts'
 import { checkFilterSize } from './filter-size.ts'
@@ -29,7 +29,7 @@ export class Subscriptions {
   }
 
   begin(message: SubscribeMessage): void {
-    const { requests, refuse, limits, subscriptions, node, caller } = this.#parts
+    const { requests, refuse, limits, subscriptions, node } = this.#parts
     const { connectionRequestsMax, connectionSubscriptionsMax } = limits
     const { request } = message
     try {
@@ -37,7 +37,7 @@ export class Subscriptions {
       if (this.#open.size >= connectionSubscriptionsMax)
         throw busy(`${connectionSubscriptionsMax} subscriptions are open on this connection: open another connection, or end some`)
       if (message.kind === 'subscribeFiltered') checkFilterSize(message.filter)
-      const store = message.kind === 'consume' ? servingStore(this.#parts) : node.store(caller)
+      const store = message.kind === 'consume' ? servingStore(this.#parts) : subscribedStore(this.#parts)
       if (message.kind !== 'consume' && message.start.kind === 'afterPosition') requireLog(message.start.log, node.log)
       const controller = subscriptions.open()
       const feed =

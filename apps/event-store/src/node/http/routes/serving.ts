@@ -16,6 +16,16 @@ export function servingStore({ node, caller }: NodeAccess): EventStore {
   return node.store(caller)
 }
 
+/**
+ * Returns the node's store, for a subscription. A subscriber later resumes at other nodes after the same position, so
+ * it must not get events that the other nodes do not have.
+ * @throws HttpError 503 if the node has diverged, or is in a branch of a split log that does not continue
+ */
+export function subscribedStore(access: NodeAccess): EventStore {
+  const { state, split } = access.node.status()
+  return state === 'diverged' || split !== undefined ? servingStore(access) : access.node.store(access.caller)
+}
+
 /** @throws HttpError 409 `unknown_position` if the position was saved from another log */
 export function requireLog(given: string | undefined, log: string): void {
   if (given === undefined || given === log) return

@@ -17,7 +17,7 @@ import type { App } from '../http-listener.ts'
 import type { OpenSubscriptions } from '../open-subscriptions.ts'
 import { filterParameters, fromPosition, fromRevision, streamPath, toFilter } from './parameters.ts'
 import { piecesOf } from '../pieces-of.ts'
-import { requireLog } from './serving.ts'
+import { requireLog, subscribedStore } from './serving.ts'
 import { toHttpError } from '../to-http-error.ts'
 
 /**
@@ -52,7 +52,7 @@ export function subscriptionRoutes(app: App, node: NodeView, limits: HttpLimits,
     if (reply.raw.destroyed) return
     const { from, ...followed } = given
     const options = { ...followed, ...(resumption(request, node.log) ?? (from !== undefined && { from })) }
-    const store = node.store(request.caller)
+    const store = subscribedStore({ node, caller: request.caller })
     const controller = subscriptions.open()
     reply.raw.once('close', () => subscriptions.close(controller))
     const messages = store.subscribe({ ...options, signal: controller.signal })[Symbol.asyncIterator]()
