@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import {
   handleEvent,
   InvalidArgumentError,
+  UnknownPositionError,
   type Client,
   type EventFilter,
   type EventType,
@@ -153,12 +154,16 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
    * event keeps failing, the events before it still get saved.
    */
   async #follow(lease: ProjectionLease<Db>, signal: AbortSignal, succeeded: () => void): Promise<void> {
-    const { client, filter, leaseMs } = this.#options
-    const after = lease.start.checkpoint
-    const queue = new MessageQueue(client.subscribe({ after, signal, ...(filter !== undefined && { filter }) }), batchMax)
+    const { leaseMs } = this.#options
+    const queue = new MessageQueue(this.#subscribe(lease.start.checkpoint, signal), batchMax)
+    let hasSaved = false
     let hasCaughtUp = false
     for (let size = 1; !signal.aborted;) {
-      const messages = await queue.take(size, leaseMs / 3)
+      const messages = await queue.take(size, leaseMs / 3).catch(async (error: unknown) => {
+        if (error instanceof UnknownPositionError && !hasSaved) await this.#markAsLost(lease, signal)
+        throw error
+      })
+      hasSaved ||= messages.length > 0
       // If one stored event was upcast to several events, they are all saved together.
       while (isPartial(messages.at(-1))) messages.push(...(await queue.take(1, leaseMs)))
       const begun = performance.now()
@@ -170,6 +175,22 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
       if (isSlow) size = Math.ceil(size / 2)
       else if (messages.length >= size) size = Math.min(size * 2, batchMax)
     }
+  }
+
+  #subscribe(after: string | undefined, signal: AbortSignal): AsyncIterable<SubscriptionMessage<Out>> {
+    const { client, filter } = this.#options
+    return client.subscribe({ after, signal, ...(filter !== undefined && { filter }) })
+  }
+
+  /**
+   * Called when the saved checkpoint was refused. If the log has lost its last events, it will soon have other events
+   * at their positions, and would then accept the checkpoint. So the checkpoint is replaced by one that no log accepts.
+   */
+  async #markAsLost(lease: ProjectionLease<Db>, signal: AbortSignal): Promise<void> {
+    const { position, checkpoint } = lease.start
+    // This throws if the checkpoint is from another log. The client may be connected to the wrong cluster by mistake.
+    for await (const _ of this.#subscribe(checkpoint?.replace(/^\d+/, '0'), signal)) break
+    await lease.save({ position, checkpoint: `${position}@0` }, false, () => Promise.resolve())
   }
 
   async #save(lease: ProjectionLease<Db>, messages: readonly SubscriptionMessage<Out>[], hasCaughtUp: boolean): Promise<void> {

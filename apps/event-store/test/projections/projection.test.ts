@@ -209,6 +209,47 @@ test('a new version replaces one that is further ahead in another log', async ()
   expect(await amounts(await next.table())).toEqual([9])
 })
 
+test('a projection that is ahead of a log that lost events does not continue when the log has grown again', async () => {
+  const errors: Error[] = []
+  const options = booked({ onError: (error) => void errors.push(error) })
+  await using projection = project(options)
+  projection.start()
+  const position = await book(options.stream, 1)
+  await projection.waitFor(position)
+  await projection.stop()
+  // This is what a forced end leaves behind: the projection has seen two events that the log no longer has.
+  const ahead = `update synod_projection set position = $2::text::bigint, checkpoint = $2 || substring(checkpoint from '@.*') where name = $1`
+  await pool.query(ahead, [options.name, position + 2n])
+  projection.start()
+  await expect.poll(() => errors.length).toBeGreaterThan(0)
+  await projection.stop()
+
+  await book(options.stream, 2, 3, 4)
+  errors.length = 0
+  await using restarted = project(options)
+  restarted.start()
+  await expect.poll(async () => errors.length > 0 || (await amounts(await restarted.table())).length > 1).toBe(true)
+  expect(await amounts(await restarted.table())).toEqual([1])
+})
+
+test('a projection that was connected to another cluster by mistake continues in its own', async () => {
+  const errors: Error[] = []
+  const options = booked({ onError: (error) => void errors.push(error) })
+  await using projection = project(options)
+  projection.start()
+  await projection.waitFor(await book(options.stream, 1))
+  await projection.stop()
+  await using otherNode = await openSoloNode({ cluster: 'd40b7f92c6e1483a95f0e27b8c1a6d35' })
+  await using other = connect<Booked>({ nodes: [otherNode.url] })
+  await using astray = project({ ...options, client: other })
+  astray.start()
+  await expect.poll(() => errors.length).toBeGreaterThan(0)
+  await astray.stop()
+  projection.start()
+  await projection.waitFor(await book(options.stream, 2))
+  expect(await amounts(await projection.table())).toEqual([1, 2])
+})
+
 test('a projection that is behind handles many events in one transaction', async () => {
   const options = booked()
   const count = 400
