@@ -180,6 +180,17 @@ test.each(['remaining', 'abandoned'] as const)(
   },
 )
 
+test.each([2, 4])('backups from before the nodes were set back to older copies are not used for position %i', async (position) => {
+  // Both nodes have the same cluster and the same chain of epochs, as after `--keep-history`.
+  await using before = await openSoloNode(memory())
+  await using after = await openSoloNode(memory())
+  for (const number of [15, 18, 21]) await append(before, number)
+  await backUp(before)
+  for (const number of [6, 9, 12, 24]) await append(after, number)
+  await backUp(after)
+  expect((await restore({ position })).events).toEqual((await all(after.events)).slice(0, position))
+})
+
 test('if the file of an older backup is damaged, the refusal says how to restore without it', async () => {
   await using node = await openSoloNode(memory())
   await append(node, 1)

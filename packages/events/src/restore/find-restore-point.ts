@@ -5,7 +5,7 @@
  * log and the encryption keys for personal data. So any data that had been forgotten by the time of this later backup
  * stays forgotten.
  */
-import type { Bytes } from '@synod/codec'
+import { bytesEqual, type Bytes } from '@synod/codec'
 import { recordTimeOf } from '@synod/event-record'
 import {
   backedUpLog,
@@ -36,7 +36,7 @@ export type RestoreUntil =
 
 export interface FindRestorePointOptions {
   readonly folder: BackupFolder
-  /** The newest backup to consider. Later backups, and backups of other clusters, are ignored. */
+  /** The newest backup to consider. Later backups, and backups of other clusters or histories, are ignored. */
   readonly newest: Backup
   readonly readSide: Pick<ReadSide, 'slotsIn'>
 }
@@ -90,10 +90,13 @@ class History {
     const { folder, newest } = options
     const last = await folder.manifest(newest)
     const backups: KnownBackup[] = []
-    for (const backup of await folder.backups()) {
+    for (const backup of (await folder.backups()).toReversed()) {
       if (backup.takenAt > newest.takenAt) continue
       const manifest = await folder.manifest(backup)
-      if (isOneHistory(manifest, last)) backups.push({ backup, manifest, position: positionOf(manifest) })
+      if (!isOneHistory(manifest, last)) continue
+      // The next backup is the one that is least likely to lack the slots of this one because they were reclaimed.
+      const next = backups.find((each) => each.manifest.slot >= manifest.slot)?.manifest ?? last
+      if (!(await endDifferently(folder, manifest, next))) backups.unshift({ backup, manifest, position: positionOf(manifest) })
     }
     return new History(options, backups)
   }
@@ -162,7 +165,7 @@ class History {
     for await (const row of this.#rows(backup)) {
       const event = position - row.firstPosition
       if (event < 0 || event >= row.count) continue
-      const entry = await this.#entry(backup, row.slot)
+      const entry = await entryIn(this.#options.folder, backup.manifest, row.slot)
       // If the slot was reclaimed, `pointBetween` refuses it.
       if (entry === undefined) return { slot: row.slot, commands: 0 }
       const offset = decodeSlotIndex(row).offsets[event]
@@ -202,16 +205,27 @@ class History {
     while (end > 0 && isKeyPage(await this.#options.folder.page(machinePages[end - 1]!))) end--
     return { state: machinePages.slice(0, end), keys: machinePages.slice(end) }
   }
-
-  /** Reads a slot's entry from a backup. Returns undefined if the slot was reclaimed. */
-  async #entry({ manifest }: KnownBackup, slot: Slot): Promise<Bytes | undefined> {
-    for await (const { page, base } of backedUpLog(this.#options.folder, manifest, slot, slot))
-      if (page.kind === 'whole') return page.slots[slot - base - page.from]?.entry
-    return undefined
-  }
 }
 
-/** Whether the log in one of the two backups is a prefix of the log in the other. */
+/** Reads a slot's entry from a backup. Returns undefined if the slot was reclaimed. */
+async function entryIn(folder: BackupFolder, manifest: Manifest, slot: Slot): Promise<Bytes | undefined> {
+  for await (const { page, base } of backedUpLog(folder, manifest, slot, slot))
+    if (page.kind === 'whole') return page.slots[slot - base - page.from]?.entry
+  return undefined
+}
+
+/**
+ * Whether two backups have different entries in the last slot that both have. If the nodes were set back to older
+ * copies and kept their history, nothing else shows that the slots were used again.
+ */
+async function endDifferently(folder: BackupFolder, one: Manifest, other: Manifest): Promise<boolean> {
+  const slot = Math.min(one.slot, other.slot)
+  // A damaged page must only stop the restores that need it.
+  const [left, right] = await Promise.all([one, other].map((each) => entryIn(folder, each, slot).catch(() => undefined)))
+  return left !== undefined && right !== undefined && !bytesEqual(left, right)
+}
+
+/** Whether the chains of epochs allow that the log in one of the two backups is a prefix of the log in the other. */
 function isOneHistory(one: Manifest, other: Manifest): boolean {
   if (one.cluster !== other.cluster) return false
   const [left, right] = [chainOf(one), chainOf(other)]
