@@ -65,8 +65,8 @@ test('a new cluster has the events, streams and groups that the old one had at a
   // The original node continues, although somebody tries to restore the backup over it.
   expect(await original.run('n1', 'restore', folder)).toMatchObject({
     code: 1,
-    // If the node is too busy to answer, the lock on its journal still prevents the restore.
-    printed: expect.stringMatching(/n1 is running at|in use by process/) as string,
+    // If the node is too busy to answer, the old ids in its config still prevent the restore.
+    printed: expect.stringMatching(/n1 is running at|needs new ones/) as string,
   })
   expect(await original.seen('n1', 'n2')).toMatchObject({ state: 'serving' })
   for (const id of restored.ids) restored.start(id)

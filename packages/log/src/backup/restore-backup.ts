@@ -13,6 +13,7 @@ import { encodeLogPage, type LogPage } from '../snapshot/log-page.ts'
 import { installSnapshot, type InstallProgress } from '../snapshot/install-snapshot.ts'
 import type { MachineSnapshots } from '../snapshot/machine-snapshots.ts'
 import { digestOf, encodeManifest, nameOf, type Manifest } from '../snapshot/manifest.ts'
+import { SnapshotError } from '../snapshot/snapshot-error.ts'
 import { decodeRequest, encodeReply, manifestPartBytes, type SnapshotReply, type SnapshotRequest } from '../snapshot/snapshot-messages.ts'
 import type { BackupFolder } from './backup-folder.ts'
 import { chainOf, type RestorePoint } from './restore-point.ts'
@@ -38,6 +39,12 @@ export interface RestoreBackupOptions {
  */
 export async function restoreBackup({ folder, point, genesis, store, machine, signal, onProgress }: RestoreBackupOptions): Promise<void> {
   const { node, configuration } = genesis
+  // Clients tell from the identity that their checkpoints are from another log, and nodes that their peers are.
+  if (point.manifest.cluster === bytesToHex(clusterIdentity(configuration)))
+    throw new SnapshotError(
+      'wrong_cluster',
+      `${node} has the ids of the cluster that the backup was taken from, but a restored cluster needs new ones: restore the first node with --new, and copy its ids to the others (docs/backups.md)`,
+    )
   await store.writeGenesis(genesis)
   const recovered = await store.open(node, configuration.cluster)
   const begun = logValue(recovered, installingKey)
