@@ -109,7 +109,7 @@ function withoutLost(nodes: readonly ObservedNode[], lost: readonly ObservedNode
   return [
     site.on(
       survivor.id,
-      `continue without the stores of ${namesOf(lost)}, but only if they are gone for good. Events that were only in those stores will be lost:`,
+      `continue without the stores of ${namesOf(lost)}, but only if they are gone for good. Events that were only in those stores will be lost, so first stop your services (docs/reconfiguration.md#clients-after-events-were-lost):`,
       site.synod(force, survivor),
     ),
     ...lost.flatMap((node) => [

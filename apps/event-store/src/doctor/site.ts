@@ -127,7 +127,7 @@ export class Site {
   /** The steps that make these nodes keep their stored histories as they are, and take part in consensus again. */
   keepHistory(ids: readonly string[]): readonly Step[] {
     const accept = (id: string): string =>
-      `accept the history of ${id} as it is, but only if no newer copy of its store exists. Events that were only in the newer copy will be lost.`
+      `accept the history of ${id} as it is, but only if no newer copy of its store exists. Events that were only in the newer copy will be lost, so first stop your services (docs/reconfiguration.md#clients-after-events-were-lost).`
     if (this.#data !== undefined)
       return [
         this.on(
