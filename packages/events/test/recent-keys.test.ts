@@ -24,6 +24,18 @@ test('the keys of the last numbers are found, whether they were added in front o
   )
 })
 
+test('a client that knows the numbers of its streams cannot choose ids that all have the same hash', () => {
+  const keys = new RecentKeys(1_000_000)
+  const id = Buffer.alloc(16)
+  // An earlier hash function had a random seed, but these ids cancelled out the number of the stream. Each key was then
+  // compared with all earlier ones, and this loop ran into the time limit of the test.
+  for (let stream = 1; stream <= 150_000; stream++) {
+    id.writeInt32BE(Math.imul(stream, 0xc2b2_ae35))
+    keys.add(id, 0, stream, 0)
+  }
+  expect(keys.find(id, 0, 150_000)).toBe(150_000)
+})
+
 function run(
   steps: readonly { readonly kind: 'add' | 'addBefore' | 'setRevision'; readonly key: Key }[],
   window: number,

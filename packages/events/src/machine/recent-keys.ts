@@ -5,8 +5,8 @@
  *
  * A ring buffer holds the keys in the order of their numbers, and an open-addressing hash table maps each key to its
  * place in the ring. Both consist of typed arrays, which take 44 bytes per key and grow by doubling. Each process
- * chooses its hash seed at random, but this does not affect the results of lookups. They depend only on the keys that
- * were added.
+ * chooses its hash function at random, but this does not affect the results of lookups. They depend only on the keys
+ * that were added.
  */
 import type { Bytes } from '@synod/codec'
 
@@ -14,7 +14,7 @@ const initialCapacity = 64
 
 export class RecentKeys {
   readonly #window: number
-  readonly #seed = crypto.getRandomValues(new Uint32Array(1))[0]!
+  readonly #factors = crypto.getRandomValues(new Int32Array(10))
   #capacity = initialCapacity
   /** Four 32-bit words per key, indexed by the key's place in the ring. */
   #keys = new Uint32Array(initialCapacity * 4)
@@ -170,13 +170,18 @@ export class RecentKeys {
     }
   }
 
+  /**
+   * Multiplies every 16 bits of the key and of the stream's number by a random factor of their own. Clients choose
+   * event ids, and with fixed factors they could make the ids collide whatever the seed is.
+   */
   #hash(words: Uint32Array, from: number, stream: number): number {
-    let hash = this.#seed ^ Math.imul(stream, 0xc2b2_ae35)
-    for (let word = 0; word < 4; word++) {
-      hash = Math.imul(hash ^ (words[from + word] ?? 0), 0x9e37_79b1)
-      hash ^= hash >>> 15
+    const factors = this.#factors
+    let hash = 0
+    for (let at = 0; at < 5; at++) {
+      const word = at < 4 ? words[from + at]! : stream
+      hash = (hash + Math.imul(word & 0xffff, factors[at]!) + Math.imul(word >>> 16, factors[at + 5]!)) | 0
     }
-    hash = Math.imul(hash, 0x85eb_ca6b)
+    hash = Math.imul(hash ^ (hash >>> 16), 0x85eb_ca6b)
     return (hash ^ (hash >>> 13)) >>> 0
   }
 }
