@@ -168,6 +168,19 @@ describe('a call', () => {
     expect(await client.next('refused')).toMatchObject({ request: 4, code: 'too_large' })
   })
 
+  test.each([
+    ['the name of a stream', (request: number) => read(request, { stream: 'x'.repeat(120_000) })],
+    ['a filter', (request: number) => query(request, { filter: { prefixes: ['x'.repeat(120_000)] } })],
+    ['the name of a method', (request: number) => call(request, 'x'.repeat(120_000), {})],
+  ])('shares the bytes in flight with %s in a request that waits', async (_what, large) => {
+    await using own = await serve({ bodyBytesInFlightMax: 200_000 })
+    own.store.groups.onAny = () => new Promise(() => {})
+    await using waiting = await FrameClient.connect(own.port)
+    waiting.send(...[1, 2, 3, 4].map((request) => call(request, 'listGroups', {})), large(5))
+    waiting.send(large(6))
+    expect(await waiting.next('refused')).toMatchObject({ request: 6, code: 'busy' })
+  })
+
   test('is refused if its result does not fit into a frame, and the connection stays open', async () => {
     served.store.groups.onAny = async () => ({ ...groupStatus, why: 'x'.repeat(13_000_000) })
     client.send(call(1, 'listGroups', {}), call(2, 'deleteGroup', { group: 'g' }))

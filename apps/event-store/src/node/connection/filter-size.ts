@@ -10,12 +10,13 @@ const filterSizeMax = 131_072
 
 /**
  * A rough size check that protects the node's memory. The store checks the filter again later, with stricter limits and
- * more precise errors.
+ * more precise errors. Returns the size.
  * @throws HttpError 413
  */
-export function checkFilterSize({ items = [], prefixes = [], categories = [] }: EventFilter): void {
+export function checkFilterSize({ items = [], prefixes = [], categories = [] }: EventFilter): number {
   let size = 16 * items.length
   for (const texts of [prefixes, categories, ...items.flatMap(({ types = [], tags = [] }) => [types, tags])])
     for (const text of texts) size += 16 + text.length
   if (size > filterSizeMax) throw tooLarge('the filter is too large: split it over several requests, or filter in the client')
+  return size
 }

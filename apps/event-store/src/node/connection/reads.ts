@@ -47,16 +47,13 @@ export class Reads {
   }
 
   /**
-   * Checks the request against the limits, and reserves memory for the argument of a call until the call ends. Returns
-   * the number of bytes reserved, which is 0 for any other read. Throws an HttpError if a limit is exceeded.
+   * Checks the request against the limits, and reserves memory for its texts until it ends, because thousands of
+   * requests may be waiting. Returns the number of bytes reserved. Throws an HttpError if a limit is exceeded.
    */
   #admit(message: ReadMessage): number {
     const { requests, limits, bytes } = this.#parts
     if (requests.size >= limits.connectionRequestsMax) throw tooManyRequests(limits.connectionRequestsMax)
-    if (message.kind === 'query') checkFilterSize(message.filter)
-    if (message.kind !== 'call') return 0
-    const { length } = message.argument
-    if (length > argumentLengthMax) throw tooLarge(`the argument has ${length} characters: at most ${argumentLengthMax} are allowed`)
+    const length = checkedLength(message)
     if (!bytes.take(length)) throw busy(tooMuchInFlight)
     return length
   }
@@ -83,6 +80,15 @@ export class Reads {
       this.#pump()
     })
   }
+}
+
+/** Returns the number of characters in a request. @throws HttpError 413 */
+function checkedLength(message: ReadMessage): number {
+  if (message.kind === 'read') return message.stream?.length ?? 0
+  if (message.kind === 'query') return checkFilterSize(message.filter)
+  const { length } = message.argument
+  if (length > argumentLengthMax) throw tooLarge(`the argument has ${length} characters: at most ${argumentLengthMax} are allowed`)
+  return message.method.length + length
 }
 
 class Read {
