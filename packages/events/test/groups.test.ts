@@ -131,6 +131,19 @@ describe('a group', () => {
     await reader.end()
   })
 
+  test('does not copy an ever longer notice for each stale acknowledgement', async () => {
+    const { store } = await open({ partitions: 1 })
+    const reader = new Reader(store)
+    await reader.assigned(1)
+    const positions = Array.from({ length: 600 }, (_, at) => at + 1)
+    for (const position of positions) reader.consumer.acknowledge(reader.generation, [position])
+    await reader.until('stale', 600)
+    const stale = reader.told.flatMap((told) => (told.kind === 'stale' ? [told.positions] : []))
+    expect(stale.flat()).toEqual(positions)
+    expect(stale.map(({ length }) => length)).toEqual([256, 256, 88])
+    await reader.end()
+  })
+
   // Found by `simulate --protocol basic --seed 3000`: an event that had failed was hidden before it was delivered
   // again.
   test('passes over failed events that have become hidden', async () => {

@@ -108,12 +108,15 @@ export class LocalConsumer {
     this.late.clear()
   }
 
-  /** Adds a notice, or merges it with the previous one if both have the same kind and generation. */
+  /**
+   * Adds a notice, or merges it with the previous one if both have the same kind and generation. Merging copies the
+   * previous notice, so a long one is left as it is.
+   */
   notify(notice: GroupNotice): void {
     const last = this.#notices.at(-1)
     if (notice.kind === 'assigned') this.assignedGeneration = notice.generation
     else if (notice.positions.length === 0) return
-    else if (last !== undefined && last.kind === notice.kind && last.generation === notice.generation) {
+    else if (last?.kind === notice.kind && last.generation === notice.generation && last.positions.length < this.#windowMax) {
       this.#notices[this.#notices.length - 1] = { ...notice, positions: [...last.positions, ...notice.positions] }
       return
     }
