@@ -229,6 +229,19 @@ test('every consumer that cannot join gives up, even while an earlier one is sti
   expect(world.scheduler.now()).toBeLessThan(15_000)
 })
 
+test('lists of groups are built one after the other, and one that has waited too long is refused', async () => {
+  const world = await World.open({}, [])
+  const lists = [1, 2, 3].map(() => world.groups.list({ consistency: 'local' }))
+  // The first list takes its caller four seconds to encode.
+  const now = world.scheduler.now()
+  void lists[0]!.then(() => (world.scheduler.now = () => now + 4000))
+  expect(await world.ask(Promise.allSettled(lists))).toMatchObject([
+    { value: [{ group: 'g' }] },
+    { reason: { code: 'busy' } },
+    { reason: { code: 'busy' } },
+  ])
+})
+
 test('a read of a group that no quorum answers in time is unavailable', async () => {
   const world = await World.open({}, [])
   world.log.read = ({ signal }: { readonly signal?: AbortSignal } = {}) =>

@@ -53,6 +53,8 @@ const stillMs = 10_000
 const leaveMs = 1000
 /** The maximum number of group consumers on this node. Any further consumer is refused as `busy`. */
 const groupConsumersMax = 4096
+/** A list of groups yields to other work after this many groups. */
+const groupsPerTurn = 64
 
 export class StoreGroups implements ConsumerGroups {
   readonly #options: StoreGroupsOptions
@@ -63,6 +65,8 @@ export class StoreGroups implements ConsumerGroups {
   readonly #liveness: GroupLiveness
   readonly #progress = new ProgressWatch()
   readonly #stopListening: () => void
+  /** Resolves when all lists of groups that have been asked for are finished. */
+  #listed = Promise.resolve()
   #consumers = 0
   #number = 0
   #closed = false
@@ -128,7 +132,21 @@ export class StoreGroups implements ConsumerGroups {
   async list({ consistency = 'linearizable' }: { readonly consistency?: Consistency } = {}): Promise<readonly GroupStatus[]> {
     this.#checkOpen()
     await this.#reach(consistency)
-    const status = await Promise.all([...this.#index.groups.all()].map((view) => this.#status(view)))
+    // A list may describe a million partitions, so only one list is built at a time.
+    const deadline = this.#scheduler.now() + answerMs
+    const list = this.#listed.then(() => this.#list(deadline))
+    this.#listed = Promise.allSettled([list]).then(() => {})
+    return list
+  }
+
+  async #list(deadline: number): Promise<readonly GroupStatus[]> {
+    if (this.#scheduler.now() > deadline) throw new EventStoreError('busy', 'this node is asked for too many lists of groups: try again')
+    const views = [...this.#index.groups.all()]
+    const status: GroupStatus[] = []
+    while (views.length > 0) {
+      await new Promise<void>((resolve) => this.#scheduler.defer(resolve))
+      status.push(...(await Promise.all(views.splice(0, groupsPerTurn).map((view) => this.#status(view)))))
+    }
     return status.toSorted((a, b) => (a.group < b.group ? -1 : 1))
   }
 
