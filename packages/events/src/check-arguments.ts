@@ -82,8 +82,8 @@ export function checkItems(owner: string, items: readonly QueryItem[], limits: E
   })
 }
 
-export function termCount(items: readonly Required<QueryItem>[]): number {
-  return items.reduce((sum, { types, tags }) => sum + types.length + tags.length, 0)
+export function termCount(items: readonly QueryItem[]): number {
+  return items.reduce((sum, { types = [], tags = [] }) => sum + types.length + tags.length, 0)
 }
 
 export function describe(value: unknown): string {

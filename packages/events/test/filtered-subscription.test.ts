@@ -6,7 +6,7 @@
  */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { EventFilter, SubscribeOptions, SubscriptionMessage } from '@synod/events'
+import type { EventFilter, QueryItem, SubscribeOptions, SubscriptionMessage } from '@synod/events'
 import { memoryReadSide } from '@synod/events/memory'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
 import { drawnEvent, drawnFilter, oddReadSide, passes, streams, type DrawnEvent, type KnownEvent } from './filter-fixtures.ts'
@@ -244,6 +244,31 @@ describe('a filtered subscription', () => {
     expect(fired).toEqual([[4], [3], [2], [4], [5]])
     expect(watches.map(({ position }) => position)).toEqual([4, 3, 2, 4, 5])
     for (const watch of watches) watch.cancel()
+  })
+
+  test('is not compared with each of many events that match only a part of its filter', async () => {
+    const node = await openNode()
+    let looks = 0
+    const counted = (item: QueryItem): QueryItem => new Proxy(item, { get: (own, field) => (looks++, own[field as keyof QueryItem]) })
+    const filters = [{ items: [counted({ tags: ['common', 'mine'] })] }, { items: [counted({ tags: ['common'] })], prefixes: ['none'] }]
+    const tickets = filters.map((filter) => node.machine.index.advance.ticket({ filter }, () => {}))
+    await append(node, 1000, ['common'])
+    expect(looks).toBeLessThan(100)
+    await append(node, 1, ['common', 'mine'])
+    expect(tickets.map(({ position }) => position)).toEqual([1001, undefined])
+  })
+
+  test('is woken early if events keep matching different parts of its filter, and still gets exactly its events', async () => {
+    const node = await openNode()
+    const filter = { items: [{ tags: ['one', 'other'] }] }
+    const reading = take(node.store.subscribe({ filter }), ({ kind }) => kind === 'events')
+    const ticket = node.machine.index.advance.ticket({ filter }, () => {})
+    await wait(2)
+    const events = Array.from({ length: 1000 }, (_, at) => event('x', {}, { tags: [at % 2 === 0 ? 'one' : 'other'] }))
+    await appendEvents(node.store, { stream: 's', events })
+    expect(ticket.position).toBeLessThan(1000)
+    await append(node, 1, ['one', 'other'])
+    expect(eventsOf(await reading).map(({ position }) => position)).toEqual([1001])
   })
 
   test('falls behind and catches up like any other', async () => {

@@ -9,9 +9,14 @@
  * An item without tags contributes all its types. A filter without items uses its categories as keys or, failing that,
  * its prefixes. Looking up an event's keys gives the candidate filters, and the event is then checked against each
  * candidate in full.
+ *
+ * These checks hold up the whole node. So a filter that an event does not pass moves to keys that this event does not
+ * have, and similar events no longer find it. If a filter has to move too often, its ticket fires early, and the reader
+ * does the filtering itself.
  */
-import { categoryOf, contentMatches, streamMatches, type TypeAndTags } from '@synod/event-record'
+import { categoryOf, contentMatches, streamMatches } from '@synod/event-record'
 import type { Scheduler } from '@synod/scheduler'
+import { termCount } from '../check-arguments.ts'
 import { typeAndTagsOf } from '../read/event-filter.ts'
 import type { EventFilter } from '../event-store.ts'
 import type { SlotRecord } from './slot-builder.ts'
@@ -25,7 +30,10 @@ export interface Interest {
 
 /** Tells a reader whether an event that it is waiting for has been applied since the ticket was taken. */
 export interface Ticket {
-  /** The position of the first matching event since the ticket was taken, or undefined if there has been none yet. */
+  /**
+   * The position at which the ticket fired, or undefined if it has not fired yet. No earlier event has matched since
+   * the ticket was taken.
+   */
   readonly position: number | undefined
   /** Releases the ticket. Must always be called, whether or not the ticket has fired. */
   cancel(): void
@@ -34,10 +42,13 @@ export interface Ticket {
 type Group = Set<Waiting>
 
 const noKeys: readonly string[] = []
+/** A ticket fires early once it has moved this many types, tags, prefixes and categories in all. */
+const movedTermsMax = 128
 
 class Waiting implements Ticket {
   readonly interest: Interest
-  readonly keys: readonly string[]
+  keys: readonly string[]
+  movedTerms = 0
   position: number | undefined
   readonly #wake: () => void
   readonly #leave: (waiting: Waiting) => void
@@ -123,29 +134,39 @@ export class Advance {
 
   #fireKeyed({ entry, streams, offsets, lengths, firstPosition }: SlotRecord): void {
     const fired: Waiting[] = []
+    let streamKeys = noKeys
     for (const [event, { name }] of streams.entries()) {
       const content = typeAndTagsOf(entry.subarray(offsets[event]!, offsets[event]! + lengths[event]!))
-      for (const key of this.#keysOf(name, content)) {
+      if (event === 0 || streams[event] !== streams[event - 1]) streamKeys = this.#streamKeys(name)
+      for (const key of content === undefined ? streamKeys : [typeKey(content.type), ...content.tags.map(tagKey), ...streamKeys]) {
         for (const waiting of this.#keyed.get(key) ?? []) {
           const { filter = {} } = waiting.interest
-          if (!streamMatches(filter, name) || !contentMatches(filter, content)) continue
-          waiting.position = firstPosition + event
           this.#leave(waiting)
-          fired.push(waiting)
+          if (waiting.movedTerms >= movedTermsMax || (streamMatches(filter, name) && contentMatches(filter, content))) {
+            waiting.position = firstPosition + event
+            fired.push(waiting)
+          } else this.#move(waiting, filter, { stream: name, tags: content?.tags ?? [] })
         }
       }
     }
     if (fired.length > 0) this.#fire(fired)
   }
 
-  /** Yields every key under which a reader that is interested in this event could be registered. */
-  *#keysOf(stream: string, content: TypeAndTags | undefined): Generator<string> {
-    if (content !== undefined) {
-      yield typeKey(content.type)
-      for (const tag of content.tags) yield tagKey(tag)
-    }
-    yield categoryKey(categoryOf(stream))
-    for (const length of this.#prefixLengths.keys()) if (length <= stream.length) yield prefixKey(stream.slice(0, length))
+  /**
+   * Returns the keys of the stream's category and prefixes under which readers are registered. The result also serves
+   * for further events of this stream, because they never move a reader to a key that they have.
+   */
+  #streamKeys(stream: string): readonly string[] {
+    const keys = [categoryKey(categoryOf(stream))]
+    for (const length of this.#prefixLengths.keys()) if (length <= stream.length) keys.push(prefixKey(stream.slice(0, length)))
+    return keys.filter((key) => this.#keyed.has(key))
+  }
+
+  #move(waiting: Waiting, filter: EventFilter, missed: Missed): void {
+    const { items = [], categories = [], prefixes = [] } = filter
+    waiting.movedTerms += termCount(items) + categories.length + prefixes.length
+    waiting.keys = keysOf(filter, missed)
+    for (const key of waiting.keys) this.#enter(key, waiting)
   }
 
   #enter(key: string, waiting: Waiting): void {
@@ -186,16 +207,27 @@ const categoryKey = (category: string): string => `c${category}`
 const prefixKey = (prefix: string): string => `p${prefix}`
 const prefixLength = (key: string): number => (key.startsWith('p') ? key.length - 1 : 0)
 
+/** An event that did not pass a filter. */
+interface Missed {
+  readonly stream: string
+  readonly tags: readonly string[]
+}
+
 /**
  * Returns the keys under which the filter is registered. Every event that passes the filter has at least one of these
- * keys. If the result is empty, any event may pass.
+ * keys, and `missed` has none of them. If the result is empty, any event may pass.
  */
-function keysOf({ items = [], categories = [], prefixes = [] }: EventFilter): readonly string[] {
-  if (items.length > 0) {
-    const keys = items.flatMap(({ types = [], tags = [] }) => (tags[0] === undefined ? types.map(typeKey) : [tagKey(tags[0])]))
+function keysOf(filter: EventFilter, missed?: Missed): readonly string[] {
+  const { items = [], categories = [], prefixes = [] } = filter
+  if (items.length > 0 && (missed === undefined || streamMatches(filter, missed.stream))) {
+    const keys = items.flatMap(({ types = [], tags = [] }) => {
+      const tag = tags.find((wanted) => missed?.tags.includes(wanted) !== true)
+      return tag === undefined ? types.map(typeKey) : [tagKey(tag)]
+    })
     return [...new Set(keys)]
   }
-  return categories.length > 0 ? categories.map(categoryKey) : prefixes.map(prefixKey)
+  const isByCategory = categories.length > 0 && (missed === undefined || !categories.includes(categoryOf(missed.stream)))
+  return isByCategory ? categories.map(categoryKey) : prefixes.map(prefixKey)
 }
 
 function enter(groups: Map<string, Group>, key: string, waiting: Waiting): void {
