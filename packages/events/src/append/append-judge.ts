@@ -44,8 +44,6 @@ type Violation = Extract<Verdict, { kind: 'violated' }>['revisions'][number]
 type Unanswered = Extract<Verdict, { kind: 'malformed' | 'conditionOutdated' | 'keyOutdated' }>
 type JudgedAppend = AppendVerdict | Unanswered
 
-const none = [] as const
-
 /** The state that `AppendJudge` reads and changes. */
 export interface AppendState {
   readonly streams: StreamTable
@@ -147,12 +145,12 @@ export class AppendJudge implements CommandPart<AppendCommand> {
    * not sealed.
    */
   #sealed(blobs: readonly Bytes[]): readonly SealedData[] | undefined {
-    let sealed: readonly SealedData[] = none
+    const sealed: SealedData[] = []
     for (let event = 0; event < blobs.length; event++) {
       if (!hasSubject(blobs[event]!)) continue
       const data = unlessMalformed(() => sealedData(blobs[event]!, this.#tagsAt[event]!))
       if (data === undefined) return undefined
-      sealed = sealed.concat(data)
+      sealed.push(data)
     }
     return sealed
   }
@@ -264,10 +262,10 @@ export class AppendJudge implements CommandPart<AppendCommand> {
     states: readonly StreamState[],
     first: number,
   ): readonly Violation[] {
-    let violations: readonly Violation[] = none
+    const violations: Violation[] = []
     for (let at = 0; at < expectations.length; at++) {
       const actual = this.#visibility.lastRevision(states[at]!)
-      if (!isAsExpected(expectations[at]!.expected, states[at]!, actual)) violations = violations.concat({ place: first + at, actual })
+      if (!isAsExpected(expectations[at]!.expected, states[at]!, actual)) violations.push({ place: first + at, actual })
     }
     return violations
   }
