@@ -3,6 +3,12 @@ import { recordIdOffset } from '@synod/event-record'
 import type { CommandWrite } from './append-command.ts'
 
 /**
+ * A random odd factor. A Set hashes numbers without a seed, so with a fixed factor, a client could choose ids that all
+ * land in one of its buckets.
+ */
+const factor = crypto.getRandomValues(new Int32Array(1))[0]! | 1
+
+/**
  * Two events in one append that have the same id and go to the same stream. `first` and `second` are their indexes,
  * counted from 0 across all writes of the append.
  */
@@ -50,7 +56,7 @@ function mayHaveDuplicate(records: readonly Bytes[], counts: (record: Bytes) => 
   for (const record of records) {
     if (!counts(record)) continue
     let hash = 0
-    for (let at = recordIdOffset; at < recordIdOffset + 16; at += 4) hash = Math.imul(hash, 31) ^ u32At(record, at)
+    for (let at = recordIdOffset; at < recordIdOffset + 16; at += 4) hash = Math.imul(hash ^ u32At(record, at), factor)
     if (hashes.has(hash)) return true
     hashes.add(hash)
   }
