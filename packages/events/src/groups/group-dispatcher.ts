@@ -130,7 +130,9 @@ export class GroupDispatcher implements EventSource {
   }
 
   acknowledge(consumer: LocalConsumer, generation: number, positions: readonly number[]): void {
-    const stale = [...new Set(positions)].filter((position) => this.#take(consumer, generation, position)?.settle(position) !== true)
+    // A Set would take quadratic time for positions that a client has chosen to collide.
+    const distinct = positions.toSorted((a, b) => a - b).filter((position, at, sorted) => position !== sorted[at - 1])
+    const stale = distinct.filter((position) => this.#take(consumer, generation, position)?.settle(position) !== true)
     this.#answered(consumer, generation, stale)
   }
 

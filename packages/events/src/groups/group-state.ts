@@ -5,7 +5,7 @@
  *
  * Until its first report, a partition counts as settled up to the group's `start`.
  */
-import { list, record, u53, type Bytes, text } from '@synod/codec'
+import { firstWhere, list, record, u53, type Bytes, text } from '@synod/codec'
 import { decodeCell, encodeCell } from '../read-side/cells.ts'
 import type { GroupDefinition } from './consumer-groups.ts'
 import { assign } from './assignment.ts'
@@ -24,6 +24,16 @@ export interface GroupMember {
 
 export function memberId(instance: string, number: number): string {
   return `${instance}/${number}`
+}
+
+/**
+ * Returns a function that says whether a replay covers a position. It uses no Set, because V8 hashes numbers without a
+ * seed, so a client could choose positions that take quadratic time.
+ */
+export function replayFilter(positions: readonly number[] | undefined): (position: number) => boolean {
+  if (positions === undefined) return () => true
+  const sorted = Float64Array.from(positions).sort()
+  return (position) => sorted[firstWhere(0, sorted.length, (at) => sorted[at]! >= position)] === position
 }
 
 const membersShape = list(record<Omit<GroupMember, 'id'>>({ instance: text(), number: u53, consumer: text() }), 16)
@@ -142,10 +152,10 @@ export class GroupState implements GroupView {
    * were replayed.
    */
   replay(positions: readonly number[] | undefined): number {
-    const wanted = positions === undefined ? undefined : new Set(positions)
+    const isWanted = replayFilter(positions)
     let replayed = 0
     for (const [partition, state] of this.partitions()) {
-      const found = [...state.parked.keys()].filter((position) => wanted === undefined || wanted.has(position))
+      const found = [...state.parked.keys()].filter(isWanted)
       if (found.length === 0) continue
       for (const position of found) state.reopen(position, this.generation + 1)
       state.order()

@@ -28,7 +28,7 @@ import { GroupDispatcher } from './group-dispatcher.ts'
 import { groupFormat } from './group-format.ts'
 import { GroupLiveness } from './group-liveness.ts'
 import { GroupPages } from './group-pages.ts'
-import type { GroupView } from './group-state.ts'
+import { replayFilter, type GroupView } from './group-state.ts'
 import { ProgressWatch, groupStatus } from './group-status.ts'
 import type { LocalConsumer } from './local-consumer.ts'
 import { parkedEvents, parkedPlaces } from './parked-events.ts'
@@ -170,8 +170,8 @@ export class StoreGroups implements ConsumerGroups {
       for (const position of positions as readonly number[]) checkInteger('a position', position)
     }
     const view = this.#index.groups.get(group)
-    const wanted = positions && new Set(positions)
-    const parked = view === undefined ? [] : [...parkedPlaces(view)].filter(({ position }) => wanted?.has(position) ?? true)
+    const isWanted = replayFilter(positions)
+    const parked = view === undefined ? [] : [...parkedPlaces(view)].filter(({ position }) => isWanted(position))
     const verdict = found(group, await this.#propose({ kind: 'replay', group, ...(positions !== undefined && { positions }) }, principal))
     if (verdict.result !== 'done') return { replayed: 0 }
     // The verdict also counts hidden events, which are not delivered again. Another command may have removed some of
