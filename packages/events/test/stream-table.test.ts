@@ -1,5 +1,5 @@
 // A change of retention stays in memory until it is flushed, however small the cache is.
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { memoryReadSide, memoryReadSideStorage } from '@synod/events/memory'
 import { encodeRetentionState, keepsEverything, retentionCell } from '../src/retention/retention-state.ts'
 import { StreamTable } from '../src/machine/stream-table.ts'
@@ -117,4 +117,14 @@ test('a damaged cell is reported with its name', async () => {
   await expect(table.findAny('s')).rejects.toMatchObject({ code: 'damaged', message: expect.stringContaining('stream/s') as unknown })
   storage.cells.set(retentionCell('t'), { key: retentionCell('t'), value: Uint8Array.of(2) })
   await expect(table.findAny('t')).rejects.toMatchObject({ code: 'unknown_version' })
+})
+
+test('very many streams are loaded with several questions, so that none of them runs into a timeout', async () => {
+  const readSide = memoryReadSide()
+  await readSide.open('')
+  const asked = vi.spyOn(readSide, 'streamsNamed')
+  const table = new StreamTable(readSide, 1, 1)
+  await table.load(Array.from({ length: 5000 }, (_, at) => `s${at}`))
+  expect(asked.mock.calls.map(([names]) => names.length)).toEqual([4096, 904])
+  expect([table.get('s0')?.name, table.get('s4999')?.name]).toEqual(['s0', 's4999'])
 })

@@ -14,7 +14,7 @@ import { decodeRetentionState, keepsEverything, retentionCell, type RetentionSta
 import { KnownStreams } from './known-streams.ts'
 import { StreamState } from './stream-state.ts'
 
-/** How many stream names `learnNames` requests from the read side at a time. */
+/** How many streams are requested from the read side at a time. */
 const namesMax = 4096
 
 /** The maximum number of streams in a cluster. The read side stores a stream's number as a signed 32-bit integer. */
@@ -153,7 +153,9 @@ export class StreamTable {
   async load(names: readonly string[]): Promise<void> {
     // If an earlier command or another reader has loaded a stream in the meantime, keep the state that is in memory,
     // because it is newer.
-    for (const state of await this.#read(names)) if (this.get(state.name) === undefined) this.#young.set(state.name, state)
+    for (let from = 0; from < names.length; from += namesMax)
+      for (const state of await this.#read(names.slice(from, from + namesMax)))
+        if (this.get(state.name) === undefined) this.#young.set(state.name, state)
   }
 
   /**
