@@ -109,12 +109,16 @@ test('the machine has applied slots that a forced end has discarded, so the node
   await expectAll(20)
 })
 
-test('the cluster has reused the slots that the machine has applied, so the node starts again from a snapshot', async () => {
+test.each([
+  ['has reused the slots that the machine has applied', 110, 20],
+  ['has fewer slots than the machine has applied', 110, 6],
+  ['has fewer slots than the machine has applied, and many more than the log', 190, 75],
+])('the cluster %s, so the node starts again from a snapshot', async (_, lost, last) => {
   await open()
   await append('n1', 1, 5)
   await cluster.converge()
   const copies = cluster.members.map((id) => ({ id, log: cluster.disks(id).log.copy(), machine: { ...cluster.disks(id).machine } }))
-  await append('n1', 101, 110)
+  await append('n1', 101, lost)
   await cluster.converge()
   for (const { id } of copies) await cluster.crash(id)
   for (const { id, log, machine } of copies) {
@@ -123,9 +127,9 @@ test('the cluster has reused the slots that the machine has applied, so the node
     Object.assign(cluster.disks(id).machine, machine)
     await cluster.wait(cluster.start(id, cluster.members, true))
   }
-  await append('n1', 6, 20)
+  await append('n1', 6, last)
   await cluster.wait(cluster.start('n2'))
-  await expectAll(20)
+  await expectAll(last)
 })
 
 /** Expects that n2 refuses the snapshot that it needs, and that its next start does so too. */

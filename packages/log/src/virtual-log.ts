@@ -111,7 +111,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
     }
     this.#snapshots = machine.snapshots && this.#offerSnapshots(this.identity, machine.snapshots)
     const known = knownFormats(machine)
-    answerJoin(exchange, genesis, known, () => state.slot)
+    answerJoin(exchange, genesis, known, () => this.#epochs.filled ?? state.slot)
     this.#epochs = new Epochs(
       {
         ...options,
@@ -382,8 +382,9 @@ export class VirtualLog<O> implements OrderedLog<O> {
     const { isFollowed } = this.#epochs.running
     // The store may have been set back. It may then hold other entries than those that the machine has applied.
     if (isFollowed) this.#readableThrough = saved
-    if (!(await this.#epochs.fillUp(saved, flushed))) return
-    if (!(await this.#applier.replay())) {
+    const filled = await this.#epochs.fillUp(saved, flushed)
+    if (filled === undefined) return
+    if (filled < flushed || !(await this.#applier.replay())) {
       const why = `the state of ${this.#options.self} at slot ${flushed} was built from another log`
       if (isFollowed) throw await this.#needSnapshot(why)
       throw new LogError('invalid_configuration', `${why}: restore the read side that belongs to this store, or replace the node`)

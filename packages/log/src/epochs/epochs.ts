@@ -165,24 +165,27 @@ export class Epochs {
 
   /**
    * Fetches the slots that are missing at the end of a store that was set back, up to the last slot that the state
-   * machine has flushed. These slots are needed because the flushed events refer to their entries. Resolves with false
-   * if the log was closed before all of them were fetched. `saved` is the slot of the log's saved state.
+   * machine has flushed. These slots are needed because the flushed events refer to their entries. `saved` is the slot
+   * of the log's saved state. Resolves with the slot that was reached, or with undefined if the log was closed first.
+   * That slot is before `flushed` if the machine has applied more slots than the cluster has.
    */
-  async fillUp(saved: Slot, flushed: Slot): Promise<boolean> {
+  async fillUp(saved: Slot, flushed: Slot): Promise<Slot | undefined> {
     const { base, configuration } = this.#chain.current
     const { recovered, halted } = this.#options
-    if (halted !== undefined || !this.running.isFollowed) return true
+    if (halted !== undefined || !this.running.isFollowed) return flushed
     const decided = base + (recovered.epochs.find(({ epoch }) => epoch === configuration.epoch)?.decidedThrough ?? 0)
     // The store may contain a seal that is missing from its chain, and void entries after that seal.
     const stored = (await this.#sealStored(Math.max(saved, base) + 1, Math.min(decided, flushed))) ?? decided
-    if (stored >= flushed) return true
+    // The seal that gives this node its vote is newer than all that the machine has flushed, so it ends the search.
+    const isDone = (slot: Slot): boolean => slot >= flushed || (this.#chain.current.base > base && this.#hasVote(this.#chain.current))
+    if (isDone(stored)) return stored
     let filled = (this.#filled = stored)
     for await (const batch of this.decided(stored + 1)) {
       filled = this.#filled = batch.at(-1)!.slot
-      if (filled >= flushed) break
+      if (isDone(filled)) break
     }
     this.#filled = undefined
-    return filled >= flushed
+    return isDone(filled) ? filled : undefined
   }
 
   /** Reads the slots from `from` to `to`, both inclusive, from this node's own store. */
@@ -343,6 +346,11 @@ export class Epochs {
     }
   }
 
+  #hasVote({ configuration }: EpochRecord): boolean {
+    const { self, incarnation } = this.#options
+    return configuration.voters.some((voter) => voter.node === self && voter.incarnation === incarnation)
+  }
+
   #isOver(epoch: Epoch): boolean {
     return this.#shownEnd !== undefined && this.#shownEnd.seal.current > epoch
   }
@@ -368,10 +376,10 @@ export class Epochs {
   }
 
   #follow(record: EpochRecord, why: string): RunningEpoch {
-    const { self, incarnation, store, exchange, scheduler, peers, halted, onFailure } = this.#options
-    const { epoch, voters } = record.configuration
+    const { self, store, exchange, scheduler, peers, halted, onFailure } = this.#options
+    const { epoch } = record.configuration
     const first = this.#shownEnd?.peer
-    const hasVote = voters.some((voter) => voter.node === self && voter.incarnation === incarnation)
+    const hasVote = this.#hasVote(record)
     // This node has stopped voting because a peer has proved that the epoch has ended. If that peer stops answering,
     // this node's vote may be needed to end the epoch. To vote again, the node must restart, because its promises are
     // loaded only when the store is opened.
