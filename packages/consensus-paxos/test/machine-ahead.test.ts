@@ -201,16 +201,16 @@ test('a voter stops if the state of its machine was built from another log', asy
 })
 
 test.each([
-  ['the store does not notice it', undefined],
-  ['an operator vouches for the store', 'a copy was restored'],
-])('a machine that is ahead shows that the log was set back, even if %s', async (_, why) => {
+  ['the store does not notice it', undefined, /its read side is at slot \d+.*start it again/],
+  ['an operator vouches for the store', 'a copy was restored', /its read side is at slot \d+.*drop its read side/],
+])('a machine that is ahead shows that the log was set back, even if %s', async (_, why, message) => {
   await open()
   const copy = cluster.disks('n2').log.copy()
   await append('n1', 1, 10)
   await cluster.converge()
   await cluster.crash('n2')
   cluster.disks('n2').log.setBack(copy, why)
-  await expect(cluster.wait(cluster.start('n2', cluster.members, why !== undefined))).rejects.toThrow(/its read side is at slot \d+/)
+  await expect(cluster.wait(cluster.start('n2', cluster.members, why !== undefined))).rejects.toThrow(message)
   await cluster.wait(cluster.start('n2'))
   await expectAll(10)
 })

@@ -77,7 +77,11 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
     const why = hasVote ? await whyUnfitToVote(store, recovered, chain, flushed) : undefined
     if (why !== undefined) {
       await beginIncarnation(store, nextIncarnation(self, genesis.incarnation, boot, options.nonce), why)
-      throw new LogError('restart', `the store of ${self} was set back (${why}): start it again, and it will catch up with the other nodes`)
+      const advice =
+        options.keepsHistory === true
+          ? 'to keep its history, drop its read side (the schema synod_events), and start it with --keep-history again'
+          : 'start it again, and it will catch up with the other nodes'
+      throw new LogError('restart', `the store of ${self} was set back (${why}): ${advice}`)
     }
     const log = new VirtualLog(
       { ...options, store },
