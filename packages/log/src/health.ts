@@ -15,12 +15,12 @@ function splitText(self: NodeId, { members, isOurs }: Split, isAvailable: boolea
   const others = members.join(' and ')
   const discarded = isOurs ? [self] : members
   const commands = discarded.map((id) => `synod members replace ${id}`).join('; ')
-  const advice = `stop ${discarded.join(' and ')}, and start ${discarded.length === 1 ? 'it' : 'each'} with an empty database to copy the log again (${commands})`
+  const advice = `stop ${discarded.join(' and ')}, and start ${discarded.length === 1 ? 'it' : 'each'} with an empty database and journal folder to copy the log again (${commands})`
   if (isOurs)
     return `the epoch that ${self} ended by force continues at ${others}, so ${self} accepts no appends: the log is split, and one branch has to be discarded. To keep what ${others} acknowledged, ${advice}. To keep what ${self} has instead, stop ${others}`
   if (isAvailable)
     return `an epoch that continues here was ended by force at ${others}, which has events of its own: the log is split, and one branch has to be discarded. To keep what was acknowledged here, ${advice}`
-  return `an epoch was ended by force at ${others} without ${self}, which still has its entries but serves no requests: give it an empty database, start it, and add it to the cluster again (synod members add ${self})`
+  return `an epoch was ended by force at ${others} without ${self}, which still has its entries but serves no requests: give it an empty database and journal folder, start it, and add it to the cluster again (synod members add ${self})`
 }
 
 /** Determines whether this node can serve in the running epoch, and if not, why. */

@@ -137,7 +137,7 @@ function withoutSurvivor(nodes: readonly ObservedNode[], site: Site): readonly S
   return [
     { what: 'Find out which node has the right history:', commands: others.map((other) => site.compare(first, other)) },
     {
-      what: `Save the events that you need from the other nodes (GET /events?consistency=local), and give those nodes empty databases. ${askAgain}`,
+      what: `Save the events that you need from the other nodes (GET /events?consistency=local), and give those nodes empty databases and journal folders. ${askAgain}`,
       commands: [],
     },
   ]

@@ -225,7 +225,7 @@ export class Reconfiguration {
     for (let said = `${node} has not answered yet`; ; await pause(scheduler, pauseMs * 2)) {
       if (signal?.aborted === true || hasEnded()) throw new LogError('unavailable', said)
       if (epochs.split?.members.includes(node) === true) {
-        said = `${node} has accepted different events since an epoch was ended by force: stop it, give it an empty database, and start it`
+        said = `${node} has accepted different events since an epoch was ended by force: stop it, give it an empty database and journal folder, and start it`
         continue
       }
       try {
