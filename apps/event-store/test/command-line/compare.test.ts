@@ -20,3 +20,11 @@ test('compare tells numbers apart that JavaScript rounds to the same value', asy
   expect(out).toMatch(/"same":false,"position":1,.*9007199254740992.*9007199254740993/)
   expect(code).toBe(1)
 })
+
+test('compare says so if only one node has forgotten the data of an event', async () => {
+  await using one = await openNodeWith('1')
+  await using other = await openNodeWith('null,"forgotten":true')
+  const urls = [one, other].map((server) => `http://127.0.0.1:${(server.address() as AddressInfo).port}`)
+  const { out } = await runSynodHere(['compare', ...urls], urls)
+  expect(out).toContain(`${urls[0]}: 1 s T 0a1b\n  ${urls[1]}: 1 s T 0a1b (forgotten)`)
+})

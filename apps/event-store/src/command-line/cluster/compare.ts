@@ -88,6 +88,7 @@ function firstDifference(left: Page, right: Page): readonly [EventJson, EventJso
   return at < 0 ? undefined : [mine[at]!, theirs[at]!]
 }
 
-function described({ position, stream, type, id }: EventJson): string {
-  return printable(`${position} ${stream} ${type} ${id}`)
+function described(event: EventJson): string {
+  const { position, stream, type, id } = event
+  return printable(`${position} ${stream} ${type} ${id}${'forgotten' in event ? ' (forgotten)' : ''}`)
 }
