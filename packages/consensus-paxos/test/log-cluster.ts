@@ -64,6 +64,8 @@ export class LogCluster {
   readonly faults = new Faults({ kindOf: (frame) => `${epochOf(frame)}` })
   /** How long a write takes at each node. Defaults to one millisecond. */
   readonly writeMs = new Map<string, number>()
+  /** How long a read of slots takes at each node after its next start. Defaults to 0. */
+  readonly readMs = new Map<string, number>()
   /** How long each node takes to load a consensus package. Defaults to 0. */
   readonly loadMs = new Map<string, number>()
   /** The nodes that cannot load any consensus package. */
@@ -134,6 +136,14 @@ export class LogCluster {
     const founders = ['n1', 'n2', 'n3']
     const scheduler = this.#clockOf(id)
     const store = memoryLogStore(disk, { defer: (run) => void this.scheduler.at(this.scheduler.now() + (this.writeMs.get(id) ?? 1), run) })
+    const readMs = this.readMs.get(id)
+    if (readMs !== undefined) {
+      const read = store.read.bind(store)
+      store.read = async function* (...range) {
+        await pause(scheduler, readMs)
+        yield* read(...range)
+      }
+    }
     const { mode = 'multi', scrubBytesPerSecond = 0, keptSlotsMin, foundsTogether = false } = this.#options
     const voters = founders.map((node) => ({ node, incarnation: node === id ? (incarnation ?? '') : incarnationOf(node) }))
     const configuration: Configuration = { cluster, epoch: 1, protocol: 'paxos', protocolOptions: mode, voters }

@@ -198,6 +198,17 @@ test('a member of a copy that has continued separately gives none of its history
   for (const id of ['n1', 'n2']) expect(cluster.node(id).list).toEqual(numbers(14))
 })
 
+test('a member of a copy is not judged by the saved state from which it replays its log', async () => {
+  // The machine of the copy has flushed three slots, but its log has not saved a state yet.
+  const copies = await openWithCopies({ shared: 1, other: 4 })
+  for (const id of ['n1', 'n3']) await cluster.crash(id)
+  cluster.takeDisks('n3', copies)
+  cluster.readMs.set('n3', 20)
+  await cluster.wait(cluster.start('n3'))
+  await cluster.scheduler.run(10_000)
+  expect(cluster.node('n2').list).toEqual(numbers(3))
+})
+
 test('after a member with a different history gets its own disk back, the histories are no longer compared every second', async () => {
   const copies = await openWithCopies({ shared: 2, other: 5 })
   for (const id of cluster.members) await cluster.crash(id)

@@ -40,6 +40,11 @@ interface HistoryComparisonOptions {
   readonly state: Readonly<Pick<LogState, 'slot' | 'hash'>>
   readonly hashes: RecentHashes
   /**
+   * Whether `state` is still catching up with the slots that this node applied before it started. Until it has, the
+   * node neither asks nor answers, because histories that differ in those slots would seem to be equal.
+   */
+  readonly isReplaying: () => boolean
+  /**
    * Whether this node already knows that its history is wrong. If so, it does not ask the other members for
    * comparisons.
    */
@@ -119,6 +124,7 @@ export class HistoryComparison {
   constructor(options: HistoryComparisonOptions) {
     this.#options = options
     options.peers.exchange.answer('history', async (from, body) => {
+      if (options.isReplaying()) return undefined
       const question = decode(questionShape, body)
       const member = this.#member(from)
       if (!member.isMet) this.#askSoon(from)
@@ -200,7 +206,8 @@ export class HistoryComparison {
   }
 
   async #ask(peer: NodeId): Promise<void> {
-    const { peers, scheduler } = this.#options
+    const { peers, scheduler, isReplaying } = this.#options
+    if (isReplaying()) return
     this.#member(peer).askedAt = scheduler.now()
     const claim = this.#claim()
     const question = encode(questionShape, { ...claim, tail: await this.#tail(claim.slot) })
