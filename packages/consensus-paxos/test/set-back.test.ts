@@ -3,7 +3,7 @@
  * its vote back under a new incarnation, which has promised nothing.
  */
 import { afterEach, expect, test, vi } from 'vitest'
-import { epochOf, LogCluster } from './log-cluster.ts'
+import { epochOf, LogCluster, to } from './log-cluster.ts'
 
 let cluster: LogCluster
 
@@ -161,9 +161,10 @@ test('if nothing reveals it, the different histories are found, and that of the 
 
 /**
  * Opens the cluster, and returns closed copies of its members, with the same node ids. Both have `shared` entries in
- * common. After those, the cluster has decided two entries, and the copies have decided `other` different ones.
+ * common. After those, the cluster has decided two entries, and the copies have decided `other` different ones. If
+ * `seals` is set, the copies have then begun another epoch.
  */
-async function openWithCopies({ shared, other }: { readonly shared: number; readonly other: number }): Promise<LogCluster> {
+async function openWithCopies({ shared, other, seals = false }: { shared: number; other: number; seals?: boolean }): Promise<LogCluster> {
   cluster = await LogCluster.open()
   await append('n1', 1, shared)
   await cluster.converge()
@@ -172,6 +173,7 @@ async function openWithCopies({ shared, other }: { readonly shared: number; read
   await cluster.converge()
   const copies = await LogCluster.of(disks)
   for (let sequence = 1; sequence <= other; sequence++) await copies.propose('n1', `other ${sequence}`)
+  if (seals) await copies.change('n1', to('basic'))
   await copies.converge()
   await copies.close()
   return copies
@@ -207,6 +209,19 @@ test('a member of a copy is not judged by the saved state from which it replays 
   await cluster.wait(cluster.start('n3'))
   await cluster.scheduler.run(10_000)
   expect(cluster.node('n2').list).toEqual(numbers(3))
+})
+
+test.each([0, 5])('the majority does not follow a member of a copy into the epoch that it began after %i entries', async (other) => {
+  const copies = await openWithCopies({ shared: 4, other, seals: true })
+  await cluster.crash('n3')
+  cluster.takeDisks('n3', copies)
+  await cluster.wait(cluster.start('n3'))
+  await cluster.scheduler.run(5_000)
+  for (const id of ['n1', 'n2']) {
+    expect(cluster.node(id).list).toEqual(numbers(6))
+    expect(cluster.node(id).log.status()).toMatchObject({ state: 'serving', epoch: 1 })
+  }
+  expect(cluster.node('n3').log.status().state).toBe('diverged')
 })
 
 test('after a member with a different history gets its own disk back, the histories are no longer compared every second', async () => {

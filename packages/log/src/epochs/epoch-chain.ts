@@ -148,6 +148,16 @@ export class EpochChain {
     return this.of(epoch + 1)?.base
   }
 
+  /**
+   * The last slot that a node with the same history can have applied while it is on this branch. Undefined if the
+   * branch is not in this chain, or if its epoch was ended by force, which may have discarded slots.
+   */
+  endOfBranch(branch: Bytes): Slot | undefined {
+    const at = this.#records.findLastIndex((each) => bytesEqual(each.branch, branch))
+    const next = this.#records[at + 1]
+    return at < 0 || next?.taken !== undefined ? undefined : (next?.base ?? Infinity)
+  }
+
   place(slot: Slot): { readonly epoch: Epoch; readonly index: Index } {
     const { base, configuration } = this.#records.findLast((each) => each.base < slot) ?? this.first
     return { epoch: configuration.epoch, index: slot - base }

@@ -28,6 +28,8 @@ interface OtherEpochsOptions {
   readonly chain: () => EpochChain
   /** Whether this node has a vote in the running epoch, and whether a quorum of the epoch answers. */
   readonly part: () => { readonly hasVote: boolean; readonly isAvailable: boolean }
+  /** False until this node has compared histories with the peer, and if they differ (history-comparison.ts). */
+  readonly accepts: (peer: NodeId) => boolean
   /** False if this node has voted since its votes were collected to end the epoch by force (taken-votes.ts). */
   readonly isTakenOver: (taken: TakenVotes) => Promise<boolean>
   /** Called when a member in a later epoch has proved that this node's current epoch has ended. */
@@ -139,7 +141,7 @@ export class OtherEpochs {
   }
 
   async #askForSeal(peer: NodeId): Promise<void> {
-    const { exchange, chain, isTakenOver, onOver } = this.#options
+    const { exchange, chain, accepts, isTakenOver, onOver } = this.#options
     const { current } = chain()
     const { epoch } = current.configuration
     const question = encode(questionShape, { epoch, branch: current.branch })
@@ -162,6 +164,8 @@ export class OtherEpochs {
     // epoch's remaining entries, so its votes no longer match those that the forced end took into account. That
     // mismatch must not be mistaken for a split.
     if (answer === undefined || current !== chain().current || current === this.#over) return
+    // The seal may belong to another history, for example to that of a copy of the cluster.
+    if (isOver && !accepts(peer)) return
     if (isOver) this.#over = current
     if (isOver) onOver(peer, answer.seal!)
     else if (answer.isApart || next?.taken !== undefined) this.#setApart(peer, answer)

@@ -142,12 +142,12 @@ export class HistoryComparison {
   }
 
   /**
-   * Whether to accept protocol messages from a member. `opening` identifies the member's process. If the result is
-   * false, this node also asks the member about its history, unless it has just done so.
+   * Whether to accept protocol messages from a member. `opening` identifies the member's process, by default its latest
+   * one. If the result is false, this node also asks the member about its history, unless it has just done so.
    */
-  accepts(peer: NodeId, opening: Opening): boolean {
+  accepts(peer: NodeId, opening?: Opening): boolean {
     const member = this.#member(peer)
-    if (member.isMet && isSameOpening(member.opening, opening)) return true
+    if (member.isMet && (opening === undefined || isSameOpening(member.opening, opening))) return true
     this.#askSoon(peer)
     return false
   }
@@ -228,7 +228,8 @@ export class HistoryComparison {
   }
 
   #onClaim(member: Member, claim: Claim): void {
-    const own = this.#isComparable(claim) ? this.#options.hashes.at(claim.slot) : undefined
+    const { epochs, hashes } = this.#options
+    const own = epochs.chain.endOfBranch(claim.branch) === undefined ? undefined : hashes.at(claim.slot)
     if (own !== undefined) this.#onCompared(member, bytesEqual(own, claim.hash))
     // If the member is ahead, save its slot and hash for a later comparison. If the member is so far behind that this
     // node no longer has the hash of its slot, the member makes the comparison itself. It does so when it reaches the
@@ -245,19 +246,15 @@ export class HistoryComparison {
     this.#later(shortPauseMs)
   }
 
-  /** Whether the member reported its slot and hash from the same branch of the log that this node is on. */
-  #isComparable({ branch }: Claim): boolean {
-    return bytesEqual(branch, this.#options.epochs.chain.current.branch)
-  }
-
   /**
    * Returns whether a member's history matches this node's, up to the member's last slot. Returns undefined if this
    * node cannot tell.
    */
-  async #judge({ tail, ...claim }: Question): Promise<boolean | undefined> {
-    const { slot, hash } = claim
+  async #judge({ branch, slot, hash, tail }: Question): Promise<boolean | undefined> {
     if (slot === 0) return true
-    if (!this.#isComparable(claim)) return undefined
+    const end = this.#options.epochs.chain.endOfBranch(branch)
+    if (end === undefined) return undefined
+    if (slot > end) return false
     const own = this.#options.hashes.at(slot)
     if (own !== undefined) return bytesEqual(own, hash)
     if (slot > this.#options.state.slot) return undefined
