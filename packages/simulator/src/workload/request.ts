@@ -30,13 +30,14 @@ export const temporaryCodes: readonly string[] = ['unavailable', 'busy', 'aborte
 
 /**
  * Returns the code of an error of the store, or an empty string for any other error. A node also answers `unavailable`
- * if its read side does not fit its log. No fault of the simulator excuses that, so such an error has no code here.
+ * if its read side does not fit its log, or if it cannot decrypt an event. No fault of the simulator excuses that, so
+ * such an error has no code here.
  */
 export function codeOf(error: unknown): string {
   if (!(error instanceof EventStoreError)) return ''
-  const { code, cause } = error
+  const { code, cause, message } = error
   const isMisfit = cause instanceof StoreError ? cause.code === 'missing' : cause instanceof ReadSideError && cause.code === 'damaged'
-  return isMisfit ? '' : code
+  return isMisfit || message.includes('cannot decrypt') ? '' : code
 }
 
 export function isTemporary(error: unknown): boolean {
