@@ -71,10 +71,11 @@ test('the last slot of the machine is the end of an epoch', async () => {
 })
 
 test.each([
-  ['the seal is the last stored slot', 11, 0],
-  ['void entries follow the seal', 14, 2],
-  ['void entries follow the seal, and reach beyond the last slot of the machine', 14, 8],
-])('the node died after it had stored the end of an epoch, and before it had saved it: %s', async (_, last, voidEntries) => {
+  ['the seal is the last stored slot', 11, 0, [newLife]],
+  ['void entries follow the seal', 14, 2, [newLife]],
+  ['void entries follow the seal, and reach beyond the last slot of the machine', 14, 8, [newLife]],
+  ['nothing else shows that the store is an older copy', 11, 0, []],
+])('the node died after it had stored the end of an epoch, and before it had saved it: %s', async (_, last, voidEntries, marks) => {
   await setBackBehindTheEnd(last)
   const { log } = cluster.disks('n2')
   const { boot, epochs } = log.takeOver('n2', undefined)
@@ -83,12 +84,13 @@ test.each([
   const [first] = cluster.disks('n1').log.slots(1, 1, 1, Number.MAX_SAFE_INTEGER)
   for (let added = 0; added < voidEntries; added++) fetched.push({ ...first!, index: fetched.at(-1)!.index + 1 })
   log.apply(boot, [
-    newLife,
+    ...marks,
     ...fetched.map((slot): StoreOperation => ({ op: 'slot', epoch: 1, ...slot })),
     { op: 'decidedThrough', epoch: 1, index: fetched.at(-1)!.index },
   ])
   await cluster.wait(cluster.start('n2'))
   await expectAll(last)
+  expect(cluster.node('n2').log.status().epoch, 'the node has got a new vote').toBe(3)
 })
 
 test('the machine has applied slots that a forced end has discarded, so the node starts again from a snapshot', async () => {

@@ -386,7 +386,10 @@ export class VirtualLog<O> implements OrderedLog<O> {
     if (isFollowed) this.#readableThrough = saved
     const filled = await this.#epochs.fillUp(saved, flushed)
     if (filled === undefined) return
-    if (filled < flushed || !(await this.#applier.replay())) {
+    const replayed = filled < flushed ? 'foreign' : await this.#applier.replay()
+    if (replayed === 'setBack' && !isFollowed)
+      return this.#histories.onSetBack(`the read side has applied the end of an epoch that the log still continues`)
+    if (replayed !== 'matching') {
       const why = `the state of ${this.#options.self} at slot ${flushed} was built from another log`
       if (isFollowed) throw await this.#needSnapshot(why)
       throw new LogError('invalid_configuration', `${why}: restore the read side that belongs to this store, or replace the node`)

@@ -36,6 +36,12 @@ interface ApplierOptions<O> {
   readonly onFailure: (error: unknown) => void
 }
 
+/**
+ * How the machine's state relates to the log. It is `foreign` if it was built from other entries. `setBack` means that
+ * the store is an older copy, which does not know that its epoch has ended.
+ */
+type Replayed = 'matching' | 'foreign' | 'setBack'
+
 /** After working for about this long, the applier pauses, so that frames and timers can be handled. */
 const turnMs = 10
 /** The state of the log is saved after this many bytes of entries, even if `saveSlotsMax` has not been reached. */
@@ -85,20 +91,22 @@ export class Applier<O> {
 
   /**
    * Brings the saved state of the log up to date by replaying the slots that the machine flushed after that state was
-   * saved. The machine does not execute these slots again. Resolves with false if the machine's state was built from
-   * other entries than these.
+   * saved. The machine does not execute these slots again.
    */
-  async replay(): Promise<boolean> {
+  async replay(): Promise<Replayed> {
+    const { epochs, onAdvance } = this.#options
     const flushed = this.#machine.flushed()
-    if (flushed === 0) return true
+    if (flushed === 0) return 'matching'
     for await (const { slot, entry, bytes } of this.#stored(this.#state.slot + 1, flushed)) {
+      // A seal is saved in the chain before it is applied.
+      if (entry.kind === 'seal' && slot > epochs.chain.current.base && epochs.chain.leadsTo(entry.next)) return 'setBack'
       this.#judge(slot, entry)
       this.#advance(slot, bytes)
     }
     const { hash } = this.#state
-    if (!bytesEqual(this.#machine.flushedHash?.() ?? hash, hash)) return false
-    this.#options.onAdvance(flushed)
-    return true
+    if (!bytesEqual(this.#machine.flushedHash?.() ?? hash, hash)) return 'foreign'
+    onAdvance(flushed)
+    return 'matching'
   }
 
   /** Applies entries until the epochs are closed. Call `replay` first. Rejects if the store is damaged or the machine halts. */

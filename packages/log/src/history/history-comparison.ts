@@ -152,6 +152,15 @@ export class HistoryComparison {
     return false
   }
 
+  /** Begins a new incarnation, and requests a restart. `evidence` says what shows that the disk is an older copy. */
+  async onSetBack(evidence: string): Promise<void> {
+    if (this.#closed) return
+    const { self, store, opening, onFailure } = this.#options
+    const why = `${evidence}, so the disk of ${self} is an older copy`
+    const { incarnation, boot, nonce } = opening
+    await this.#restart(() => beginIncarnation(store, nextIncarnation(self, bytesToHex(incarnation), boot, nonce), why), why, onFailure)
+  }
+
   close(): void {
     this.#closed = true
     this.#cancel()
@@ -214,7 +223,7 @@ export class HistoryComparison {
     const answer = await peers.exchange.ask(peer, 'history', question, answerMs).catch(() => undefined)
     const answered = answer && unlessMalformed(() => decode(answerShape, answer))
     if (answered === undefined || this.#closed) return
-    if (this.#isLaterThanOwn(answered.seen)) return this.#onSetBack(peer)
+    if (this.#isLaterThanOwn(answered.seen)) return this.onSetBack(`${peer} knows of a later start of ${this.#options.self}`)
     const member = this.#member(peer)
     if (answered.isSame !== undefined) this.#onCompared(member, answered.isSame)
     this.#onClaim(member, answered)
@@ -282,14 +291,6 @@ export class HistoryComparison {
     const { opening } = this.#options
     if (!bytesEqual(incarnation, opening.incarnation)) return false
     return boot > opening.boot || (boot === opening.boot && nonce !== opening.nonce)
-  }
-
-  async #onSetBack(peer: NodeId): Promise<void> {
-    if (this.#closed) return
-    const { self, store, opening, onFailure } = this.#options
-    const why = `${peer} knows of a later start of ${self}, so the disk of ${self} is an older copy`
-    const { incarnation, boot, nonce } = opening
-    await this.#restart(() => beginIncarnation(store, nextIncarnation(self, bytesToHex(incarnation), boot, nonce), why), why, onFailure)
   }
 
   async #onDifference(peer: NodeId, members: readonly Member[]): Promise<void> {
