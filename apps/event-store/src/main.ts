@@ -7,8 +7,8 @@ import { enableCompileCache } from 'node:module'
 import { constants } from 'node:os'
 import { stopSignals } from './stop-signals.ts'
 
-// Process 1 of a container ignores a signal that has no handler. So it has to end itself as any other process would,
-// unless the command has installed its own handler by then.
+// PID 1 in a container ignores any signal that has no handler. So this handler exits, as any other process would by
+// default. It does nothing if the command has installed its own handler by then.
 if (process.pid === 1)
   for (const name of stopSignals)
     process.on(name, () => {

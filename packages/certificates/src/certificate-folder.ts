@@ -85,7 +85,7 @@ export class CertificateFolder {
   }
 }
 
-/** The name of a file has at most 255 bytes. That includes `client-`, and `.pem.new` while the file is written. */
+/** A file name has at most 255 bytes. That includes the prefix `client-` and the temporary suffix `.pem.new`. */
 const encodedLengthMax = 240
 
 /** Encodes the name of a client for use in a file name. If the result is too long, a hash replaces its end. */

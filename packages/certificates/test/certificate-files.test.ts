@@ -119,7 +119,7 @@ test.each(['orders', "Ann's shop", 'a, "b" \\ é/%41 (c)*!~'])('the certificate 
   expect(clientIn(subjectAltName, cluster)).toBe(client)
 })
 
-test('clients with long names get their own files, although the name of a file has at most 255 bytes', async () => {
+test('clients with long names get their own files, although a file name has at most 255 bytes', async () => {
   const clients = ['я'.repeat(64), `${'я'.repeat(63)}ю`, '𠀀'.repeat(64), 'я'.repeat(40)]
   const paths = await Promise.all(clients.map((client) => certificates.issueToClient(client, 1)))
   expect(paths.map((path) => clientIn(new X509Certificate(readFileSync(path)).subjectAltName, cluster))).toEqual(clients)

@@ -1,5 +1,5 @@
 /** The interface of a client. `connect` creates one. */
-// A project without Node's types may not know `AsyncDisposable`.
+// A project without Node's types may have no declaration of `AsyncDisposable`.
 /// <reference lib="esnext.disposable" preserve="true" />
 import type { SubscriptionNotice } from '@synod/event-record'
 import type { ClientStatus } from './client-status.ts'

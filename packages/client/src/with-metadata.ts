@@ -51,7 +51,8 @@ export function withCorrelation<T>(run: () => T): T {
 export function mergeMetadata(given: unknown, added: AddedMetadata | undefined): unknown {
   if (added === undefined) return given
   if (given === undefined || given === null) return Object.keys(added).length === 0 ? undefined : added
-  // A plain object has one prototype at most. In Jest, that may be the `Object.prototype` of another realm.
+  // A plain object has at most one prototype in its chain. In Jest, that may be the `Object.prototype` of another
+  // realm.
   const isPlain = typeof given === 'object' && Object.getPrototypeOf(Object.getPrototypeOf(given) ?? given) === null
   return isPlain ? { ...added, ...given } : given
 }

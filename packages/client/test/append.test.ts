@@ -262,7 +262,7 @@ describe('connect', () => {
   })
 })
 
-// Jest and jsdom give the code under test other classes than those that Node itself uses.
+// Jest and jsdom give the code under test its own built-in classes, which differ from Node's.
 describe('a value from another realm', () => {
   it('gets the added metadata if it is a plain object', async ({ world }) => {
     const client = world.client(await world.nodes(1))

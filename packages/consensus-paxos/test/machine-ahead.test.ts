@@ -75,7 +75,7 @@ test.each([
   ['void entries follow the seal', 14, 2, [newLife]],
   ['void entries follow the seal, and reach beyond the last slot of the machine', 14, 8, [newLife]],
   ['nothing else shows that the store is an older copy', 11, 0, []],
-])('the node died after it had stored the end of an epoch, and before it had saved it: %s', async (_, last, voidEntries, marks) => {
+])('the node died after it had stored a seal, and before it had saved its chain of epochs: %s', async (_, last, voidEntries, marks) => {
   await setBackBehindTheEnd(last)
   const { log } = cluster.disks('n2')
   const { boot, epochs } = log.takeOver('n2', undefined)
@@ -134,10 +134,10 @@ test.each([
   await expectAll(last)
 })
 
-/** Expects that n2 refuses the snapshot that it needs, and that its next start does so too. */
+/** Expects that n2 refuses the snapshot that it needs, and refuses it again at its next start. */
 async function expectRefusedSnapshot(): Promise<void> {
   await cluster.until(() => cluster.node('n2').failures.length > 0)
-  const refusal = { code: 'invalid_configuration', message: expect.stringMatching(/another entry in slot \d+ .*empty its store/) }
+  const refusal = { code: 'invalid_configuration', message: expect.stringMatching(/its entry in slot \d+ differs .*empty its store/) }
   expect(cluster.node('n2').failures).toMatchObject([refusal])
   await expect(cluster.wait(cluster.start('n2'))).rejects.toMatchObject(refusal)
 }
@@ -231,7 +231,7 @@ test('the log is closed while the node waits for the slots', async () => {
   expect(failures).toEqual([])
 })
 
-test('nothing is reclaimed before the machine has been checked, because it may hide events that the cluster shows', async () => {
+test('nothing is reclaimed before the machine has been checked, because the machine may hide events that the cluster shows', async () => {
   await open()
   await append('n1', 1, 8)
   await cluster.converge()

@@ -200,7 +200,7 @@ test('a member of a copy that has continued separately gives none of its history
   for (const id of ['n1', 'n2']) expect(cluster.node(id).list).toEqual(numbers(14))
 })
 
-test('a member of a copy is not judged by the saved state from which it replays its log', async () => {
+test('the history of a member of a copy is not compared until that member has replayed its log', async () => {
   // The machine of the copy has flushed three slots, but its log has not saved a state yet.
   const copies = await openWithCopies({ shared: 1, other: 4 })
   for (const id of ['n1', 'n3']) await cluster.crash(id)

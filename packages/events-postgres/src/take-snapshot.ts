@@ -34,7 +34,7 @@ export async function takeSnapshot(
   const { query_timeout: _, ...connection } = connectionOptions(options, 'synod-events-snapshot')
   const client = new pg.Client(connection)
   client.on('error', () => {}) // the query that is running, or the next one, fails too
-  // Copying a table may take as long as it needs, so the timeout applies to each page and not to each query.
+  // Copying a table may take arbitrarily long, so the timeout applies to each page and not to each query.
   const startTimer = (): NodeJS.Timeout =>
     setTimeout(
       () =>

@@ -229,7 +229,7 @@ describe('a Postgres read side', () => {
     await expectFlushes(side, 1)
   })
 
-  test('gives up a snapshot if Postgres does not answer, but not if a page takes long to handle', async () => {
+  test('aborts a snapshot if Postgres does not answer, but not if a page takes a long time to handle', async () => {
     const { connectionString } = await testDatabase()
     await using proxy = await answerEatingProxy(connectionString)
     const side = postgresReadSide({ connectionString: proxy.connectionString })

@@ -52,7 +52,7 @@ describe('the machine', () => {
     expect(machine.flushed()).toBe(1)
   })
 
-  test('stores the hash of the log with every flush, also with one that takes only some of the applied slots', async () => {
+  test('stores the hash of the log with every flush, even if the flush covers only some of the applied slots', async () => {
     const storage = memoryReadSideStorage()
     const machine = createEventMachine({ readSide: memoryReadSide({ storage }), limits: { flushEventsMax: 1 } })
     await machine.open()

@@ -107,7 +107,7 @@ test('a forgotten key leaves the disk if the node crashed after saving its part 
   expect(crashed).toEqual(disk)
 })
 
-test('the keys in a snapshot replace all that is left of them, even if the node has forgotten more in a discarded history', async () => {
+test('the keys in a snapshot replace the saved keys, even if the node has forgotten more keys in a discarded history', async () => {
   const disk = new Map<string, Bytes>()
   const a = await new Members().open('a', keyStoreOf(disk))
   const tree = await a.keys.offer(['a'])

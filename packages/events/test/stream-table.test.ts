@@ -119,7 +119,7 @@ test('a damaged cell is reported with its name', async () => {
   await expect(table.findAny('t')).rejects.toMatchObject({ code: 'unknown_version' })
 })
 
-test('very many streams are loaded with several questions, so that none of them runs into a timeout', async () => {
+test('a large number of streams is loaded in several queries, so that no query times out', async () => {
   const readSide = memoryReadSide()
   await readSide.open('')
   const asked = vi.spyOn(readSide, 'streamsNamed')

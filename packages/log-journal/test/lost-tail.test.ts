@@ -107,7 +107,7 @@ describe('the database forgot its last commits', () => {
     await writeAndDie(1, 20)
     await stores.pop()!.close()
     const right = database
-    // The node runs on a wrong copy for a while, and so begins another journal.
+    // The node runs on the wrong copy for a while, and so begins another journal.
     database = new StoreWithHistory(genesis)
     await writeAndDie(21, 25)
     await stores.pop()!.close()

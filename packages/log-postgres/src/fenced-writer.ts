@@ -115,9 +115,9 @@ export class FencedWriter {
   }
 
   /**
-   * Makes the store fail if the database lacks a commit that it has acknowledged, as it may after a failover to a
-   * standby. A reader could otherwise take an old vote for the decided entry, or a kept part for a reclaimed one.
-   * Reclaimed slots are counted separately, because storing them does not change `write_sequence`.
+   * Makes the store fail if the database has lost a commit that it had acknowledged. This can happen after a failover
+   * to a standby. A reader could otherwise mistake an old vote for the decided entry, or a kept part for a reclaimed
+   * one. Reclaimed slots are counted separately, because storing them does not change `write_sequence`.
    */
   async refuseSetBack(client: ClientBase): Promise<void> {
     const { settings, directory } = this.#options

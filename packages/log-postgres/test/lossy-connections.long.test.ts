@@ -37,7 +37,7 @@ it.each([7, 8])('seed %i: nothing that was acknowledged is lost', async (seed) =
   let delivery: NodeJS.Timeout | undefined
   const proxy = await postgresProxy(database.port, (message) => {
     const text = message.toString('latin1')
-    // Only statements get faults. Those that make a change final get more of them.
+    // Only statements get faults. Statements that make a change final get faults more often.
     if (!isLossy || !/^[QPB]/.test(text) || rollFault(text.includes('commit\0') || text.includes('delete') ? 4 : 100) > 0) return undefined
     const fault = faults[rollFault(faults.length)]
     if (fault === 'lateStatement') {
@@ -85,7 +85,7 @@ it.each([7, 8])('seed %i: nothing that was acknowledged is lost', async (seed) =
     })
     if (!(await succeeds(store.reclaim(1, piece, Readable.from([keep]))))) await reclaim()
   }
-  /** Lets a repair or a write find the last piece damaged, so that the piece is moved to another table. */
+  /** Makes the last piece appear damaged to a repair or a write, so that the piece is moved to another table. */
   const damage = async (): Promise<void> => {
     const isRepair = roll(3) > 0
     const [piece] = await run(database.connectionString, 'select slots from synod_log.pieces order by from_index desc limit 1')

@@ -105,15 +105,15 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
 }
 
 /**
- * Reads the last decided slot of the epoch, which a voter needs, so that it gets repaired if it is damaged. Doing this
- * later would be risky, because the timeouts that apply once the log is open may be too short for a repair. Returns the
- * reason why the node must give up its vote, if there is one.
+ * A voter needs the last decided slot of the epoch. This function reads that slot, which triggers a repair if the slot
+ * is damaged. Reading it later would be risky, because the timeouts that apply once the log is open may be too short
+ * for a repair. Returns the reason why the node must give up its vote, if there is one.
  */
 async function whyUnfitToVote(store: LogStore, recovered: Recovered, chain: EpochChain, flushed: Slot): Promise<string | undefined> {
   const { base, configuration } = chain.current
   // A slot is durable before it is applied. So a store that lacks a flushed slot was set back.
   if (!holdsThrough(recovered, configuration.epoch, flushed - base))
-    return `its read side is at slot ${flushed}, but its log lacks slots up to there`
+    return `its read side is at slot ${flushed}, but its log lacks some of the slots up to that one`
   try {
     await recoverEpoch(store, recovered, configuration.epoch, Math.max(0, flushed - base))
     return undefined

@@ -58,8 +58,8 @@ export interface StateMachine<O> {
   flushed(): Slot
   /**
    * Returns the hash that `slotApplied` was given for the flushed slot. The log compares it with its own hash at every
-   * start, and so notices a state that was built from other entries. Without this method, such a state goes unnoticed.
-   * Not called while nothing is flushed.
+   * start, and so notices a state that was built from different entries. Without this method, such a state goes
+   * unnoticed. The method is not called until something has been flushed.
    */
   flushedHash?(): Bytes | undefined
   /**

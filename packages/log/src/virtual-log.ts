@@ -382,7 +382,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
   async #apply(): Promise<void> {
     const [saved, flushed] = [this.#state.slot, this.#machine.flushed()]
     const { isFollowed } = this.#epochs.running
-    // The store may have been set back. It may then hold other entries than those that the machine has applied.
+    // The store may have been set back. It may then hold different entries from those that the machine has applied.
     if (isFollowed) this.#readableThrough = saved
     const filled = await this.#epochs.fillUp(saved, flushed)
     if (filled === undefined) return

@@ -188,7 +188,8 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
    */
   async #markAsLost(lease: ProjectionLease<Db>, signal: AbortSignal): Promise<void> {
     const { position, checkpoint } = lease.start
-    // This throws if the checkpoint is from another log. The client may be connected to the wrong cluster by mistake.
+    // This throws if the checkpoint is from another log. Such a checkpoint is kept, because the client may be connected
+    // to the wrong cluster by mistake.
     for await (const _ of this.#subscribe(checkpoint?.replace(/^\d+/, '0'), signal)) break
     await lease.save({ position, checkpoint: `${position}@0` }, false, () => Promise.resolve())
   }

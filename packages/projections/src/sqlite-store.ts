@@ -42,7 +42,7 @@ async function inTransaction<R>(database: DatabaseSync, run: (db: DatabaseSync) 
       database.exec('rollback')
     } catch {
       // After some errors, such as a full disk, SQLite has already rolled back the transaction. `isTransaction` would
-      // say so, but Node has it only since 22.16.
+      // say so, but it needs Node 22.16 or newer.
     }
     throw error
   }

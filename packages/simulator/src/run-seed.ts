@@ -257,9 +257,10 @@ function population(
 }
 
 /**
- * Returns a function that reads from a node that has just opened without its vote. Such a node usually catches up within
- * milliseconds, so the other clients hardly ever meet it before that. Seeds with slow reads are left out: a slow read
- * draws from the disk's generator, and that would change the seeds of regression tests and planted faults.
+ * Returns a function that reads from a node that has just opened without its vote. Such a node usually catches up
+ * within milliseconds, so the other clients rarely reach it while it is behind. Seeds with slow reads are excluded,
+ * because a slow read draws from the disk's generator, and that would change the seeds of regression tests and planted
+ * faults.
  */
 function earlyReader(
   { world, plan, trace, tally, onViolation }: Surroundings,

@@ -110,7 +110,7 @@ describe('simulation', () => {
     ['fast', 12518, 'an acknowledgement from an earlier generation does not answer the delivery of a later one'],
     ['raft', 13547, 'a small page does not look at thousands of events that it cannot hold'],
     ['fast', 17454, 'a store that was set back holds void entries after a seal that is missing from its chain'],
-    ['raft', 20524, 'a majority is not lost just when only one of its nodes has applied a seal'],
+    ['raft', 20524, 'the simulator does not destroy a majority at a moment when only one of its nodes has applied a seal'],
     ['multi', 23755, 'only a seal that is missing from the chain shows that a store is an older copy'],
   ] as const)('%s %i: %s', async (mode, seed, _why) => {
     expect((await runSeed({ mode, seed, isShort: true })).violations).toEqual([])

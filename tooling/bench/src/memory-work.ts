@@ -43,7 +43,7 @@ export async function memoryWork(targets: readonly Target[], { plan, report, sig
   const nodes = await target.nodes()
   const milliseconds = plan.memoryMilliseconds
   report(`memory: ${target.name}, ${inFlight} in flight for ${milliseconds / 1000} s`)
-  // The kernel tracks the peak, because samples would miss one that lies between them.
+  // The kernel tracks the peak, because sampling would miss a peak between two samples.
   for (const { pid } of nodes) forgetPeak(pid)
   const samples = nodes.map((): number[] => [])
   const sample = (): void => nodes.forEach(({ pid }, index) => samples[index]?.push(residentBytes(pid)))

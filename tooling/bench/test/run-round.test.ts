@@ -80,7 +80,7 @@ it.skipIf(process.platform !== 'linux')('reports a failure if a node ends or app
   expect(await measure(process.pid, () => Promise.reject(new Error('no quorum')))).toMatchObject([{ failure: 'no quorum' }])
 })
 
-it.runIf(process.platform === 'linux')('finds a peak of memory between two samples, but not one before the measurement', async () => {
+it.runIf(process.platform === 'linux')('finds a memory peak between two samples, but ignores a peak before the measurement', async () => {
   // A resizable buffer returns its memory to the system as soon as it shrinks.
   const useBriefly = (bytes: number): void => {
     const buffer = new ArrayBuffer(bytes, { maxByteLength: bytes })

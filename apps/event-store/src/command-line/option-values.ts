@@ -87,7 +87,7 @@ export function moment(value: string): Date {
     throw new InvalidArgumentError('It must be a time with a time zone, such as 2026-12-24T14:05:00Z or 2026-12-24T15:05:00+01:00.')
   // `Date` accepts up to 31 days in every month, and carries the excess over into the next month.
   const day = value.slice(0, 10)
-  if (!new Date(day).toISOString().startsWith(day)) throw new InvalidArgumentError(`There is no day ${day}.`)
+  if (!new Date(day).toISOString().startsWith(day)) throw new InvalidArgumentError(`The date ${day} does not exist.`)
   return time
 }
 

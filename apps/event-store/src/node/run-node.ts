@@ -276,7 +276,7 @@ const refusals = new Set([
   'unknown_version',
 ])
 
-/** The errors of the system that may pass, and say nothing about the file that could not be read. */
+/** These system errors may be transient. They do not mean that anything is wrong with the file being read. */
 const passing = new Set<unknown>(['EIO', 'ESTALE', 'EMFILE', 'ENFILE', 'ENOMEM'])
 
 function exitCodeOf(error: Error): number {

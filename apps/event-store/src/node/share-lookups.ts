@@ -1,14 +1,15 @@
 import dns from 'node:dns'
 
 /**
- * Makes all connections of this process share their lookups of a host name. Node.js runs only two lookups at a time,
- * and cannot cancel one. If every attempt to connect had its own lookup, the attempts to reach one name that gets no
- * answer would pile up, and no other name could be looked up in time any more.
+ * Makes all connections in this process share their DNS lookups. Node.js runs only two lookups at a time, and cannot
+ * cancel one. If every connection attempt had its own lookup, the lookups for one unresponsive name would pile up. No
+ * other name could then be resolved in time.
  *
- * A slow answer arrives after the attempt that asked for it has given up. So an answer is kept for twice as long as it
- * took, which lets a later attempt use it.
+ * A slow answer arrives after the attempt that asked for it has given up. So each answer is cached for twice as long as
+ * its lookup took, and a later attempt can use it.
  *
- * This replaces `dns.lookup`, because `fetch` and pg use the same threads as the transport, and have no option for it.
+ * This function replaces `dns.lookup` globally. `fetch` and pg use the same threads as the transport, and they have no
+ * option for a custom lookup.
  */
 export function shareLookups(): void {
   const { lookup } = dns

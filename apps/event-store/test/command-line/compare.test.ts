@@ -12,7 +12,7 @@ async function openNodeWith(data: string): Promise<Server> {
   return server
 }
 
-test('compare tells numbers apart that JavaScript rounds to the same value', async () => {
+test('compare distinguishes numbers that JavaScript rounds to the same value', async () => {
   await using one = await openNodeWith('9007199254740992')
   await using other = await openNodeWith('9007199254740993')
   const urls = [one, other].map((server) => `http://127.0.0.1:${(server.address() as AddressInfo).port}`)

@@ -35,7 +35,7 @@ describe('usage errors', () => {
     [['limits', 'set', 'tagMax=3'], /there is no limit "tagMax": did you mean tagsMax\?/],
     [['limits', 'set', 'tagsMax=0'], /tagsMax must be an integer from 1 to 256/],
     [['limits', 'set', 'tagsMax'], /tagsMax must be an integer .*name=value/],
-    [['restore', 'backups', '--config', 'n1.json', '--to-time', '2026-04-31T10:00:00Z'], /There is no day 2026-04-31/],
+    [['restore', 'backups', '--config', 'n1.json', '--to-time', '2026-04-31T10:00:00Z'], /The date 2026-04-31 does not exist/],
     [['completion', 'tcsh'], /bash, zsh, fish/],
     [['status', '--config', '/nowhere/node.json'], /\/nowhere\/node\.json cannot be read \(ENOENT\)/],
   ])('%j', async (given, message) => {
@@ -172,8 +172,8 @@ test(
   },
 )
 
-test('process 1 of a container ends if it receives SIGTERM while it loads its code', async () => {
-  // An event without a listener has no effect, just like a signal that process 1 does not handle.
+test('PID 1 in a container exits if it receives SIGTERM while it is loading its code', async () => {
+  // An event without a listener has no effect, just like a signal that PID 1 does not handle.
   const preload = `import { registerHooks } from 'node:module'
     Object.defineProperty(process, 'pid', { value: 1 })
     registerHooks({ resolve(specifier, context, next) {

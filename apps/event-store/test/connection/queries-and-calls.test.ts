@@ -172,7 +172,7 @@ describe('a call', () => {
     ['the name of a stream', (request: number) => read(request, { stream: 'x'.repeat(120_000) })],
     ['a filter', (request: number) => query(request, { filter: { prefixes: ['x'.repeat(120_000)] } })],
     ['the name of a method', (request: number) => call(request, 'x'.repeat(120_000), {})],
-  ])('shares the bytes in flight with %s in a request that waits', async (_what, large) => {
+  ])('shares the limit on bytes in flight with %s in a waiting request', async (_what, large) => {
     await using own = await serve({ bodyBytesInFlightMax: 200_000 })
     own.store.groups.onAny = () => new Promise(() => {})
     await using waiting = await FrameClient.connect(own.port)

@@ -62,7 +62,7 @@ describe('the command line', { timeout: 60_000 }, () => {
   })
 
   // On Linux, reading the beginning of this file always fails with EIO.
-  test.skipIf(process.platform !== 'linux')('a node exits with 1 after an I/O error that may pass, so it is started again', async () => {
+  test.skipIf(process.platform !== 'linux')('a node exits with 1 after a transient I/O error, so that it gets restarted', async () => {
     const { code, err } = await run(['node', '--config', '/proc/self/mem'])
     expect(err).toMatch(/cannot be read \(EIO\)/)
     expect(code).toBe(1)

@@ -39,7 +39,7 @@ test('a peer whose name gets no answer occupies only one thread, however often i
   expect(held).toHaveLength(1)
 })
 
-test('a slow answer serves the next attempts for twice as long as it took, and a failure serves none', async () => {
+test('a slow answer is cached for twice as long as its lookup took, and a failure is not cached', async () => {
   vi.useFakeTimers()
   const held = holdLookups()
   const first = lookUp('n2.test')

@@ -245,7 +245,7 @@ test('what was forgotten before the next backup stays forgotten, and its subject
   expect(texts((await restore({ position: 4 })).events)).toEqual(['forgotten', 'forgotten', 'customer-9', 'customer-7'])
 })
 
-test('a backup is not restored under the identity of its own cluster, which would accept old checkpoints', async () => {
+test('a backup is not restored under its original cluster identity, because old checkpoints would then be accepted', async () => {
   await using node = await openSoloNode(memory())
   await append(node, 1)
   // The fixture's snapshots have a made-up identity. Those of a real node have the identity of its log.

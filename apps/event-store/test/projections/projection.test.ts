@@ -209,7 +209,7 @@ test('a new version replaces one that is further ahead in another log', async ()
   expect(await amounts(await next.table())).toEqual([9])
 })
 
-test('a projection that is ahead of a log that lost events does not continue when the log has grown again', async () => {
+test('a projection that has seen lost events does not continue when the log grows past its position', async () => {
   const errors: Error[] = []
   const options = booked({ onError: (error) => void errors.push(error) })
   await using projection = project(options)
@@ -232,7 +232,7 @@ test('a projection that is ahead of a log that lost events does not continue whe
   expect(await amounts(await restarted.table())).toEqual([1])
 })
 
-test('a projection that was connected to another cluster by mistake continues in its own', async () => {
+test('a projection that was connected to another cluster by mistake can continue in its own cluster', async () => {
   const errors: Error[] = []
   const options = booked({ onError: (error) => void errors.push(error) })
   await using projection = project(options)

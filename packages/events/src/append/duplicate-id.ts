@@ -3,8 +3,8 @@ import { recordIdOffset } from '@synod/event-record'
 import type { CommandWrite } from './append-command.ts'
 
 /**
- * A random odd factor. A Set hashes numbers without a seed, so with a fixed factor, a client could choose ids that all
- * land in one of its buckets.
+ * A random odd factor. A Set hashes numbers without a seed. If this factor were fixed, a client could choose ids that
+ * all land in the same bucket.
  */
 const factor = crypto.getRandomValues(new Int32Array(1))[0]! | 1
 

@@ -110,7 +110,7 @@ export class LocalConsumer {
 
   /**
    * Adds a notice, or merges it with the previous one if both have the same kind and generation. Merging copies the
-   * previous notice, so a long one is left as it is.
+   * previous notice, so nothing is merged into a notice that is already long.
    */
   notify(notice: GroupNotice): void {
     const last = this.#notices.at(-1)

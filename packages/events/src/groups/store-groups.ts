@@ -53,7 +53,7 @@ const stillMs = 10_000
 const leaveMs = 1000
 /** The maximum number of group consumers on this node. Any further consumer is refused as `busy`. */
 const groupConsumersMax = 4096
-/** A list of groups yields to other work after this many groups. */
+/** While the node lists groups, it yields to other work after this many groups. */
 const groupsPerTurn = 64
 
 export class StoreGroups implements ConsumerGroups {
@@ -65,7 +65,7 @@ export class StoreGroups implements ConsumerGroups {
   readonly #liveness: GroupLiveness
   readonly #progress = new ProgressWatch()
   readonly #stopListening: () => void
-  /** Resolves when all lists of groups that have been asked for are finished. */
+  /** Resolves when all pending requests to list groups have finished. */
   #listed = Promise.resolve()
   #consumers = 0
   #number = 0
@@ -140,7 +140,7 @@ export class StoreGroups implements ConsumerGroups {
   }
 
   async #list(deadline: number): Promise<readonly GroupStatus[]> {
-    if (this.#scheduler.now() > deadline) throw new EventStoreError('busy', 'this node is asked for too many lists of groups: try again')
+    if (this.#scheduler.now() > deadline) throw new EventStoreError('busy', 'this node has too many requests to list groups: try again')
     const views = [...this.#index.groups.all()]
     const status: GroupStatus[] = []
     while (views.length > 0) {

@@ -10,9 +10,9 @@
  * its prefixes. Looking up an event's keys gives the candidate filters, and the event is then checked against each
  * candidate in full.
  *
- * These checks hold up the whole node. So a filter that an event does not pass moves to keys that this event does not
- * have, and similar events no longer find it. If a filter has to move too often, its ticket fires early, and the reader
- * does the filtering itself.
+ * These checks block the whole node. So when an event fails a filter, the filter is moved to keys that this event does
+ * not have. Similar events then no longer find the filter. If a filter has to move too often, its ticket fires early,
+ * and the reader does the filtering itself.
  */
 import { categoryOf, contentMatches, streamMatches } from '@synod/event-record'
 import type { Scheduler } from '@synod/scheduler'
@@ -31,8 +31,8 @@ export interface Interest {
 /** Tells a reader whether an event that it is waiting for has been applied since the ticket was taken. */
 export interface Ticket {
   /**
-   * The position at which the ticket fired, or undefined if it has not fired yet. No earlier event has matched since
-   * the ticket was taken.
+   * The position at which the ticket fired, or undefined if it has not fired yet. No event has matched between the time
+   * when the ticket was taken and this position.
    */
   readonly position: number | undefined
   /** Releases the ticket. Must always be called, whether or not the ticket has fired. */
@@ -42,7 +42,7 @@ export interface Ticket {
 type Group = Set<Waiting>
 
 const noKeys: readonly string[] = []
-/** A ticket fires early once it has moved this many types, tags, prefixes and categories in all. */
+/** A ticket fires early once its moves add up to this many terms (types, tags, prefixes and categories). */
 const movedTermsMax = 128
 
 class Waiting implements Ticket {
@@ -153,8 +153,8 @@ export class Advance {
   }
 
   /**
-   * Returns the keys of the stream's category and prefixes under which readers are registered. The result also serves
-   * for further events of this stream, because they never move a reader to a key that they have.
+   * Returns the stream's category and prefix keys, but only those that have registered readers. The result can be
+   * reused for further events of this stream, because an event never moves a reader to one of that event's own keys.
    */
   #streamKeys(stream: string): readonly string[] {
     const keys = [categoryKey(categoryOf(stream))]

@@ -171,8 +171,8 @@ export class RecentKeys {
   }
 
   /**
-   * Multiplies every 16 bits of the key and of the stream's number by a random factor of their own. Clients choose
-   * event ids, and with fixed factors they could make the ids collide whatever the seed is.
+   * Multiplies each 16-bit part of the key and of the stream's number by a separate random factor. Clients choose event
+   * ids. If the factors were fixed, a client could make the ids collide regardless of the seed.
    */
   #hash(words: Uint32Array, from: number, stream: number): number {
     const factors = this.#factors

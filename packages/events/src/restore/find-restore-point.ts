@@ -94,7 +94,7 @@ class History {
       if (backup.takenAt > newest.takenAt) continue
       const manifest = await folder.manifest(backup)
       if (!isOneHistory(manifest, last)) continue
-      // The next backup is the one that is least likely to lack the slots of this one because they were reclaimed.
+      // Compare this backup with the next one, in which its slots are least likely to have been reclaimed.
       const next = backups.find((each) => each.manifest.slot >= manifest.slot)?.manifest ?? last
       if (!(await endDifferently(folder, manifest, next))) backups.unshift({ backup, manifest, position: positionOf(manifest) })
     }
@@ -216,7 +216,7 @@ async function entryIn(folder: BackupFolder, manifest: Manifest, slot: Slot): Pr
 
 /**
  * Whether two backups have different entries in the last slot that both have. If the nodes were set back to older
- * copies and kept their history, nothing else shows that the slots were used again.
+ * copies and kept their history, this is the only sign that the slots were reused.
  */
 async function endDifferently(folder: BackupFolder, one: Manifest, other: Manifest): Promise<boolean> {
   const slot = Math.min(one.slot, other.slot)
@@ -225,7 +225,7 @@ async function endDifferently(folder: BackupFolder, one: Manifest, other: Manife
   return left !== undefined && right !== undefined && !bytesEqual(left, right)
 }
 
-/** Whether the chains of epochs allow that the log in one of the two backups is a prefix of the log in the other. */
+/** Whether one backup's log can be a prefix of the other's, judging by their chains of epochs. */
 function isOneHistory(one: Manifest, other: Manifest): boolean {
   if (one.cluster !== other.cluster) return false
   const [left, right] = [chainOf(one), chainOf(other)]

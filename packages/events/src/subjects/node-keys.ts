@@ -206,7 +206,8 @@ export class NodeKeys {
     this.#used = id
     this.#offered = undefined
     void this.fetch(id)
-    // If nobody has this tree, the read side may belong to another cluster, and another tree may be the right one.
+    // Keep the other trees until this node has the chosen one. If no node has it, the read side may belong to another
+    // cluster, and one of the other trees may be the right one.
     if (this.isComplete) for (const other of this.#trees.keys()) if (other !== id) this.#drop(other)
     // A tree that was fetched from a peer may still contain keys that this node has forgotten. So remove every
     // forgotten key from the tree again.

@@ -39,7 +39,8 @@ export interface RestoreBackupOptions {
  */
 export async function restoreBackup({ folder, point, genesis, store, machine, signal, onProgress }: RestoreBackupOptions): Promise<void> {
   const { node, configuration } = genesis
-  // Clients tell from the identity that their checkpoints are from another log, and nodes that their peers are.
+  // The identity must change. Clients use it to detect checkpoints from another log, and nodes use it to detect peers
+  // from another log.
   if (point.manifest.cluster === bytesToHex(clusterIdentity(configuration)))
     throw new SnapshotError(
       'wrong_cluster',

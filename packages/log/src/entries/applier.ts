@@ -37,8 +37,8 @@ interface ApplierOptions<O> {
 }
 
 /**
- * How the machine's state relates to the log. It is `foreign` if it was built from other entries. `setBack` means that
- * the store is an older copy, which does not know that its epoch has ended.
+ * How the machine's state relates to the log. It is `foreign` if it was built from different entries. `setBack` means
+ * that the store is an older copy, which does not know that its epoch has ended.
  */
 type Replayed = 'matching' | 'foreign' | 'setBack'
 
@@ -109,7 +109,10 @@ export class Applier<O> {
     return 'matching'
   }
 
-  /** Applies entries until the epochs are closed. Call `replay` first. Rejects if the store is damaged or the machine halts. */
+  /**
+   * Applies entries until the epochs are closed. `replay` must be called first. Rejects if the store is damaged or the
+   * machine halts.
+   */
   async run(): Promise<void> {
     const { epochs, scheduler, onAdvance } = this.#options
     let turnBegan = scheduler.now()

@@ -102,8 +102,8 @@ export class EpochChain {
   }
 
   /**
-   * Whether a forced end in this chain may have discarded slots that a node has applied. `slot` is the last slot of
-   * that node, and `other` is its chain, which does not show the forced end.
+   * Whether a forced end in this chain may have discarded slots that another node has applied. `slot` is that node's
+   * last slot. `other` is that node's chain, which does not contain the forced end.
    */
   discards(other: EpochChain, slot: Slot): boolean {
     const { base, configuration } = other.current

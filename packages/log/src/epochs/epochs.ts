@@ -176,7 +176,8 @@ export class Epochs {
     const decided = base + (recovered.epochs.find(({ epoch }) => epoch === configuration.epoch)?.decidedThrough ?? 0)
     // The store may contain a seal that is missing from its chain, and void entries after that seal.
     const stored = (await this.#sealStored(Math.max(saved, base) + 1, Math.min(decided, flushed))) ?? decided
-    // The seal that gives this node its vote is newer than all that the machine has flushed, so it ends the search.
+    // The seal that gives this node its vote is newer than anything that the machine has flushed, so fetching stops at
+    // that seal.
     const isDone = (slot: Slot): boolean => slot >= flushed || (this.#chain.current.base > base && this.#hasVote(this.#chain.current))
     if (isDone(stored)) return stored
     let filled = (this.#filled = stored)
@@ -255,7 +256,7 @@ export class Epochs {
     return decoded.kind === 'seal' && this.#chain.leadsTo(decoded.next) ? decoded : undefined
   }
 
-  /** Ends the current epoch at the first seal among these stored slots. Returns the slot of the seal, if there is one. */
+  /** Ends the current epoch at the first seal among these stored slots. Returns the seal's slot, if there is one. */
   async #sealStored(from: Slot, to: Slot): Promise<Slot | undefined> {
     for await (const batch of this.stored(from, to))
       for (const { slot, entry } of batch) {

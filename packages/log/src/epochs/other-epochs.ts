@@ -28,7 +28,7 @@ interface OtherEpochsOptions {
   readonly chain: () => EpochChain
   /** Whether this node has a vote in the running epoch, and whether a quorum of the epoch answers. */
   readonly part: () => { readonly hasVote: boolean; readonly isAvailable: boolean }
-  /** False until this node has compared histories with the peer, and if they differ (history-comparison.ts). */
+  /** False if this node has not compared histories with the peer yet, or if they differ (history-comparison.ts). */
   readonly accepts: (peer: NodeId) => boolean
   /** False if this node has voted since its votes were collected to end the epoch by force (taken-votes.ts). */
   readonly isTakenOver: (taken: TakenVotes) => Promise<boolean>
@@ -164,7 +164,7 @@ export class OtherEpochs {
     // epoch's remaining entries, so its votes no longer match those that the forced end took into account. That
     // mismatch must not be mistaken for a split.
     if (answer === undefined || current !== chain().current || current === this.#over) return
-    // The seal may belong to another history, for example to that of a copy of the cluster.
+    // The seal may belong to another history, for example if the peer comes from a copy of the cluster.
     if (isOver && !accepts(peer)) return
     if (isOver) this.#over = current
     if (isOver) onOver(peer, answer.seal!)

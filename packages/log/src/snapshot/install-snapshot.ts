@@ -65,7 +65,7 @@ export function isInstalling(recovered: Recovered): boolean {
 /**
  * Installs a peer's snapshot. Resolves when the machine and the log hold the snapshot's state and can be opened. The
  * result is what `LogStore.open` would return now. Rejects with a SnapshotError if no peer has sent a usable snapshot,
- * with a LogError if the store has other entries than the snapshot, with the error of the store or the machine if one
+ * with a LogError if the store's entries differ from the snapshot's, with the error of the store or the machine if one
  * of them fails, or with the reason of the signal if it was aborted. In all of these cases, the installed pages are
  * kept, and the next call continues from there.
  */
@@ -158,9 +158,9 @@ class Installation {
   }
 
   /**
-   * Throws a LogError if this node has decided other entries than the snapshot. The installation would keep those
-   * entries, but replace the hash that reveals them. The comparison begins at the slot of the log's saved state: if two
-   * histories have parted earlier, they differ in that slot too.
+   * Throws a LogError if this node's decided entries differ from those in the snapshot. The installation would keep
+   * those entries, but replace the hash that reveals them. The comparison begins at the slot of the log's saved state.
+   * If two histories diverged earlier, they differ in that slot too.
    */
   async #compareLog(peer: PeerSnapshot, { slot, meta, logPages }: Manifest): Promise<void> {
     const saved = logValue(this.#options.recovered, stateKey)
@@ -176,7 +176,7 @@ class Installation {
       if (index !== undefined)
         throw new LogError(
           'invalid_configuration',
-          `this node needs a snapshot, but has another entry in slot ${base + index} than its peer: empty its store, and replace the node`,
+          `this node needs a snapshot, but its entry in slot ${base + index} differs from its peer's: empty its store, and replace the node`,
         )
     }
   }

@@ -30,8 +30,8 @@ export const temporaryCodes: readonly string[] = ['unavailable', 'busy', 'aborte
 
 /**
  * Returns the code of an error of the store, or an empty string for any other error. A node also answers `unavailable`
- * if its read side does not fit its log, or if it cannot decrypt an event. No fault of the simulator excuses that, so
- * such an error has no code here.
+ * if its read side does not match its log, or if it cannot decrypt an event. No simulated fault should cause either of
+ * these errors, so this function returns an empty string for them too.
  */
 export function codeOf(error: unknown): string {
   if (!(error instanceof EventStoreError)) return ''

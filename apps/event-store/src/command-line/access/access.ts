@@ -32,7 +32,7 @@ export interface RevokeOptions extends AccessOptions {
 
 export function grant(name: string, options: GrantOptions): Promise<number> {
   return changing(options, (document) => {
-    // When a node checks the shape of the access file, zod leaves out this key.
+    // zod drops this key when a node validates the access file.
     if (name === '__proto__') throw new InputError('the nodes would ignore the name __proto__: choose another name')
     const former = document.names.get(name)
     const entry: Entry = { ...former, ...(options.all === true && everything) }

@@ -56,7 +56,7 @@ async function ask(
 }
 
 function textOf({ slot, time, principal, action, names }: Change): string {
-  // Only an append has its own time. Any other change has the time of the last event or tick before it.
+  // Only an append has its own timestamp. Any other change has the time of the last event or tick before it.
   const bound = action === 'append' ? '' : 'not before'
   const when = `${time === undefined ? 'some time ago' : `${bound.padEnd(10)} ${time}`}  slot ${slot}`
   if (action === 'changeCluster')

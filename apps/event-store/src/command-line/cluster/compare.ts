@@ -79,7 +79,10 @@ async function readPage(url: string, range: string, { ask, signal }: CommandRun)
   return { events, body }
 }
 
-/** Returns the first two events that differ. Parsing without rounding numbers is slow, so equal pages are skipped. */
+/**
+ * Returns the first pair of events that differ. Identical pages are skipped, because it is slow to parse JSON without
+ * rounding its numbers.
+ */
 function firstDifference(left: Page, right: Page): readonly [EventJson, EventJson] | undefined {
   if (left.body === right.body) return undefined
   const exactly = ({ body }: Page): Page['events'] => (parseJsonExactly(body) as Pick<Page, 'events'>).events

@@ -47,8 +47,9 @@ export class Reads {
   }
 
   /**
-   * Checks the request against the limits, and reserves memory for its texts until it ends, because thousands of
-   * requests may be waiting. Returns the number of bytes reserved. Throws an HttpError if a limit is exceeded.
+   * Checks the request against the limits, and reserves memory for its strings until the request ends. The reservation
+   * is needed because thousands of requests may be waiting. Returns the number of bytes reserved. Throws an HttpError
+   * if a limit is exceeded.
    */
   #admit(message: ReadMessage): number {
     const { requests, limits, bytes } = this.#parts

@@ -76,8 +76,8 @@ export function objectBody<T>(body: Bytes, jsonDepthMax: number, schema: z.ZodTy
 }
 
 /**
- * Refuses a key that appears twice in an object, or in an object inside it. Does not look into payloads, or into the
- * values of the `skipped` keys. Check the shape first, because this function recurses.
+ * Refuses a key that appears twice in an object, or in a nested object. Payloads and the values of the `skipped` keys
+ * are not checked. The caller must validate the shape first, because this function is recursive.
  * @throws the error that `refuse` creates from a description of the problem, by default HttpError 400
  */
 export function refuseRepeatedKeys(

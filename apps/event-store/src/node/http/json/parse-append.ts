@@ -87,7 +87,7 @@ export function parseAppend(body: Bytes, jsonDepthMax: number): AppendRequest {
   const count = writes.reduce((sum, { events }) => sum + events.length, 0)
   if (count > eventsMax) throw tooLarge(tooMany(count))
   const members = membersOfObject(body)
-  // The keys of the writes are checked below, so that the events are not scanned once more.
+  // The keys of the writes are checked below, so that the events are not scanned an extra time.
   refuseRepeatedKeys(members, ['writes'])
   const writeMembers = membersOfObjects(textsOf(members).get('writes') ?? body)
   return {

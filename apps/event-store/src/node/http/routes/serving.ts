@@ -17,8 +17,8 @@ export function servingStore({ node, caller }: NodeAccess): EventStore {
 }
 
 /**
- * Returns the node's store, for a subscription. A subscriber later resumes at other nodes after the same position, so
- * it must not get events that the other nodes do not have.
+ * Returns the node's store, for a subscription. A subscriber may later resume from the same position at another node,
+ * so it must not get events that the other nodes do not have.
  * @throws HttpError 503 if the node has diverged, or is in a branch of a split log that does not continue
  */
 export function subscribedStore(access: NodeAccess): EventStore {
