@@ -80,6 +80,10 @@ interface Member {
   askedAt: number
   /** Whether the histories were equal when they were last compared. Undefined if they have not been compared. */
   isSame: boolean | undefined
+  /** The last slot up to which the histories were found to be equal. */
+  sameThrough: Slot
+  /** The first slot at which the histories were found to differ. */
+  differsAt: Slot
   /**
    * The slot and hash that the member has reported. They are kept here for a later comparison if this node has not
    * applied that slot yet.
@@ -129,7 +133,7 @@ export class HistoryComparison {
       const member = this.#member(from)
       if (!member.isMet) this.#askSoon(from)
       const isSame = await this.#judge(question)
-      if (isSame !== undefined) this.#onCompared(member, isSame)
+      if (isSame !== undefined) this.#onCompared(member, isSame, question.slot)
       const seen = options.peers.network.latestOpening(from)
       return seen && encode(answerShape, { ...this.#claim(), seen, isSame })
     })
@@ -199,7 +203,16 @@ export class HistoryComparison {
     const opening = this.#options.peers.network.latestOpening(peer)
     const known = this.#members.get(peer)
     if (known !== undefined && (opening === undefined || isSameOpening(known.opening, opening))) return known
-    const member: Member = { opening, isMet: false, isReported: false, askedAt: -Infinity, isSame: undefined, claim: undefined }
+    const member: Member = {
+      opening,
+      isMet: false,
+      isReported: false,
+      askedAt: -Infinity,
+      isSame: undefined,
+      sameThrough: 0,
+      differsAt: Infinity,
+      claim: undefined,
+    }
     this.#members.set(peer, member)
     return member
   }
@@ -225,7 +238,7 @@ export class HistoryComparison {
     if (answered === undefined || this.#closed) return
     if (this.#isLaterThanOwn(answered.seen)) return this.onSetBack(`${peer} knows of a later start of ${this.#options.self}`)
     const member = this.#member(peer)
-    if (answered.isSame !== undefined) this.#onCompared(member, answered.isSame)
+    if (answered.isSame !== undefined) this.#onCompared(member, answered.isSame, claim.slot)
     this.#onClaim(member, answered)
     member.isMet = member.isSame !== false
   }
@@ -239,16 +252,18 @@ export class HistoryComparison {
   #onClaim(member: Member, claim: Claim): void {
     const { epochs, hashes } = this.#options
     const own = epochs.chain.endOfBranch(claim.branch) === undefined ? undefined : hashes.at(claim.slot)
-    if (own !== undefined) this.#onCompared(member, bytesEqual(own, claim.hash))
+    if (own !== undefined) this.#onCompared(member, bytesEqual(own, claim.hash), claim.slot)
     // If the member is ahead, save its slot and hash for a later comparison. If the member is so far behind that this
     // node no longer has the hash of its slot, the member makes the comparison itself. It does so when it reaches the
     // slot that this node reported.
     member.claim = claim.slot > this.#options.state.slot ? claim : undefined
   }
 
-  #onCompared(member: Member, isSame: boolean): void {
+  #onCompared(member: Member, isSame: boolean, slot: Slot): void {
     const before = member.isSame
     member.isSame = isSame
+    if (isSame) member.sameThrough = Math.max(member.sameThrough, slot)
+    else member.differsAt = Math.min(member.differsAt, slot, this.#options.state.slot)
     if (isSame || before === false) return
     member.isMet = false
     // Ask the other members soon, to find out which history is right.
@@ -296,7 +311,9 @@ export class HistoryComparison {
   async #onDifference(peer: NodeId, members: readonly Member[]): Promise<void> {
     const { self, store, state, warn, onFailure } = this.#options
     const what = `${self} and ${peer} have applied different entries at or before slot ${state.slot}`
-    const same = members.filter(({ isSame }) => isSame === true).length + 1
+    // A member that has only confirmed earlier slots may share either history.
+    const { differsAt } = this.#member(peer)
+    const same = members.filter(({ isSame, sameThrough }) => isSame === true && sameThrough >= differsAt).length + 1
     if (same * 2 > members.length + 1) {
       this.#member(peer).isReported = true
       this.#isUndecided = false
@@ -305,8 +322,8 @@ export class HistoryComparison {
     }
     // The members that have not answered yet may still give this node's history a majority. Until they answer, this
     // node ignores the member whose history differs.
-    const unheard = members.filter(({ isSame }) => isSame === undefined).length
-    if ((same + unheard) * 2 > members.length + 1) {
+    const possible = members.filter(({ isSame }) => isSame !== false).length + 1
+    if (possible * 2 > members.length + 1) {
       if (!this.#isUndecided) warn?.(`${what}. ${self} ignores ${peer} until another member shows which history is right`)
       this.#isUndecided = true
       return
