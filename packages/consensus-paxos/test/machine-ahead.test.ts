@@ -295,3 +295,21 @@ test.each(['next', 'later'])(
     await expectAll(60)
   },
 )
+
+test('a node that has diverged says so, although it cannot fetch the slots of its machine', async () => {
+  await open()
+  await append('n1', 1, 8)
+  await cluster.converge()
+  const copy = cluster.disks('n2').log.copy()
+  await append('n1', 9, 20)
+  await cluster.converge()
+  await cluster.crash('n2')
+  const { log } = cluster.disks('n2')
+  log.setBack(copy, 'a copy was restored')
+  const value = new TextEncoder().encode('n2 and n1 have applied different entries')
+  log.apply(log.takeOver('n2', undefined).boot, [newLife, { op: 'meta', epoch: 0, key: 'diverged', value }])
+  await cluster.wait(cluster.start('n2'))
+  await cluster.scheduler.run(5_000)
+  expect(cluster.node('n2').failures).toEqual([])
+  expect(cluster.node('n2').log.status()).toMatchObject({ state: 'diverged', why: expect.stringMatching(/different entries/) })
+})

@@ -14,8 +14,8 @@ import { answerJoin, answerPrepare } from './members/reconfiguration.ts'
 import { divergence } from './history/divergence.ts'
 import { IrreparableError, RepairingLogStore } from './repair/repairing-log-store.ts'
 import { SlotSource } from './repair/slot-source.ts'
-import { recoverEpoch } from './epochs/recover-epoch.ts'
-import type { Epoch, Index, Slot } from './slot.ts'
+import { holdsThrough, recoverEpoch } from './epochs/recover-epoch.ts'
+import type { Slot } from './slot.ts'
 import { completeOptions, defaultLimits, type VirtualLogOptions } from './virtual-log-options.ts'
 import { VirtualLog } from './virtual-log.ts'
 
@@ -147,12 +147,6 @@ function refuseReclaimed(self: string, { epochs }: Recovered, chain: EpochChain,
     'reclaimed',
     `${self} would have to apply the log again, starting at slot ${saved + 1}, but slots up to ${through} were reclaimed. Its read side is at slot ${flushed}, so it was dropped, emptied, or restored from an older copy. Restore the read side as it was, or replace the node.`,
   )
-}
-
-/** Whether each slot of the epoch up to `through` is either decided in the store, or at least stored. */
-function holdsThrough({ epochs }: Recovered, epoch: Epoch, through: Index): boolean {
-  const { decidedThrough = 0, window = [] } = epochs.find((known) => known.epoch === epoch) ?? {}
-  return decidedThrough + window.filter(({ index }) => index <= through).length >= through
 }
 
 function savedChain(recovered: Recovered): EpochChain | undefined {

@@ -23,7 +23,7 @@ import type { Loglet, LogletFactory } from '../loglet.ts'
 import { LogError } from '../ordered-log.ts'
 import { OtherEpochs, type ShownSeal, type Split } from './other-epochs.ts'
 import { PeerNetwork, type Opening } from '../peers/peer-network.ts'
-import { recoverEpoch } from './recover-epoch.ts'
+import { holdsThrough, recoverEpoch } from './recover-epoch.ts'
 import type { Epoch, Slot } from '../slot.ts'
 import type { SurvivingLog } from '../forced-end/surviving-log.ts'
 import type { SurvivorRules } from '../forced-end/survivors.ts'
@@ -172,7 +172,8 @@ export class Epochs {
   async fillUp(saved: Slot, flushed: Slot): Promise<Slot | undefined> {
     const { base, configuration } = this.#chain.current
     const { recovered, halted } = this.#options
-    if (halted !== undefined || !this.running.isFollowed) return flushed
+    // A halted node asks no peer. If it lacks slots, it waits below until it is closed, and still reports why it halted.
+    if (!this.running.isFollowed || (halted !== undefined && holdsThrough(recovered, configuration.epoch, flushed - base))) return flushed
     const decided = base + (recovered.epochs.find(({ epoch }) => epoch === configuration.epoch)?.decidedThrough ?? 0)
     // The store may contain a seal that is missing from its chain, and void entries after that seal.
     const stored = (await this.#sealStored(Math.max(saved, base) + 1, Math.min(decided, flushed))) ?? decided

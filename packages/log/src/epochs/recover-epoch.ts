@@ -14,6 +14,12 @@ export async function recoverEpoch(store: LogStore, { epochs }: Recovered, epoch
   return { ...found, decidedThrough, window, ...(decidedHeader !== undefined && { decidedHeader }) }
 }
 
+/** Whether each slot of the epoch up to `through` is either decided in the store, or at least stored. */
+export function holdsThrough({ epochs }: Recovered, epoch: Epoch, through: Index): boolean {
+  const { decidedThrough = 0, window = [] } = epochs.find((known) => known.epoch === epoch) ?? {}
+  return decidedThrough + window.filter(({ index }) => index <= through).length >= through
+}
+
 async function headerOf(store: LogStore, epoch: Epoch, index: Index): Promise<RecoveredEpoch['decidedHeader']> {
   if (index > 0) for await (const slots of store.read(epoch, index, index)) return slots[0]?.header
   return undefined
