@@ -10,7 +10,7 @@
  * `founding`, such nodes can also found a new cluster (found-together.ts).
  */
 import { bytesEqual, type Bytes, decode, encode } from '@synod/codec'
-import { configurationShape, type Configuration } from './members/configuration.ts'
+import { configurationShape, hasVote, type Configuration } from './members/configuration.ts'
 import { firstFormats, knownFormats } from './formats.ts'
 import { founderShape, foundTogether, planShape, requireSamePlan, type Founding } from './members/found-together.ts'
 import { openLogPeers } from './peers/log-peers.ts'
@@ -104,8 +104,7 @@ export class AbsentLog<O> implements OrderedLog<O> {
   async #join(incarnation: string, configuration: Configuration): Promise<void> {
     const { self, scheduler, store, onFailure } = this.#options
     await store.writeGenesis({ node: self, incarnation, configuration })
-    const isFounder = configuration.voters.some((voter) => voter.node === self && voter.incarnation === incarnation)
-    const how = isFounder ? 'with a vote' : 'as a learner'
+    const how = hasVote(configuration, { node: self, incarnation }) ? 'with a vote' : 'as a learner'
     const restart = new LogError('restart', `${self} is restarting to join cluster ${configuration.cluster} ${how}`)
     scheduler.at(scheduler.now() + leaveMs, () => this.#isClosed || onFailure(restart))
   }

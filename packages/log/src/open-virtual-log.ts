@@ -1,6 +1,6 @@
 import { AbsentLog } from './absent-log.ts'
 import { recoverState } from './entries/applier.ts'
-import { clusterIdentity } from './members/configuration.ts'
+import { clusterIdentity, hasVote } from './members/configuration.ts'
 import { EpochChain } from './epochs/epoch-chain.ts'
 import { knownFormats } from './formats.ts'
 import { fetchSnapshot } from './snapshot/fetch-snapshot.ts'
@@ -72,9 +72,7 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
   try {
     const state = recoverState(recovered, flushed)
     refuseReclaimed(self, recovered, chain, state.slot, flushed)
-    const { voters: current } = chain.current.configuration
-    const hasVote = current.some(({ node, incarnation }) => node === self && incarnation === genesis.incarnation)
-    const why = hasVote ? await whyUnfitToVote(store, recovered, chain, flushed) : undefined
+    const why = hasVote(chain.current.configuration, genesis) ? await whyUnfitToVote(store, recovered, chain, flushed) : undefined
     if (why !== undefined) {
       await beginIncarnation(store, nextIncarnation(self, genesis.incarnation, boot, options.nonce), why)
       const advice =

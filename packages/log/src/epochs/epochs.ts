@@ -9,7 +9,7 @@
  */
 import { type Bytes, bytesEqual, type NodeId } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
-import { clusterIdentity, type Configuration } from '../members/configuration.ts'
+import { clusterIdentity, hasVote, type Configuration } from '../members/configuration.ts'
 import { decodeEntry, encodeEntry, isSeal } from '../entries/entry-codec.ts'
 import type { Entry } from '../entries/entry.ts'
 import type { EpochChain, EpochRecord } from './epoch-chain.ts'
@@ -350,7 +350,7 @@ export class Epochs {
 
   #hasVote({ configuration }: EpochRecord): boolean {
     const { self, incarnation } = this.#options
-    return configuration.voters.some((voter) => voter.node === self && voter.incarnation === incarnation)
+    return hasVote(configuration, { node: self, incarnation })
   }
 
   #isOver(epoch: Epoch): boolean {
@@ -381,7 +381,6 @@ export class Epochs {
     const { self, store, exchange, scheduler, peers, halted, onFailure } = this.#options
     const { epoch } = record.configuration
     const first = this.#shownEnd?.peer
-    const hasVote = this.#hasVote(record)
     // This node has stopped voting because a peer has proved that the epoch has ended. If that peer stops answering,
     // this node's vote may be needed to end the epoch. To vote again, the node must restart, because its promises are
     // loaded only when the store is opened.
@@ -411,7 +410,7 @@ export class Epochs {
       peers: () => (halted !== undefined ? [] : first === undefined ? peers() : [first, ...peers().filter((peer) => peer !== first)]),
       scheduler,
       why,
-      ...(first !== undefined && hasVote && this.#isOver(epoch) && { source: { peer: first, onSilent } }),
+      ...(first !== undefined && this.#hasVote(record) && this.#isOver(epoch) && { source: { peer: first, onSilent } }),
     })
     return { record, loglet, mode: '', isFollowed: true, counters: () => loglet.counters() }
   }

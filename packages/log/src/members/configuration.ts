@@ -81,3 +81,8 @@ export const identityBytes = 16
 export function clusterIdentity(founding: Configuration): Bytes {
   return new Uint8Array(hash('sha256', encode(configurationShape, founding), 'buffer').subarray(0, identityBytes))
 }
+
+/** Whether this incarnation of the node's store is a voter. */
+export function hasVote({ voters }: Configuration, { node, incarnation }: Pick<Voter, 'node' | 'incarnation'>): boolean {
+  return voters.some((voter) => voter.node === node && voter.incarnation === incarnation)
+}

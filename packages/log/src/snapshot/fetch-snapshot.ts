@@ -1,5 +1,5 @@
 import { bytesToHex } from '@synod/codec'
-import { clusterIdentity, type Genesis } from '../members/configuration.ts'
+import { clusterIdentity, hasVote, type Genesis } from '../members/configuration.ts'
 import { answerMs } from '../peers/log-exchange.ts'
 import type { LogPeers } from '../peers/log-peers.ts'
 import type { LogStore, Recovered } from '../log-store.ts'
@@ -22,17 +22,17 @@ const optionalFailuresMax = 5
  */
 export async function fetchSnapshot<O>(
   { store, machine, scheduler, signal, onInstall }: CompleteOptions<O>,
-  { configuration, incarnation }: Genesis,
+  genesis: Genesis,
   recovered: Recovered,
   { network, exchange }: LogPeers,
 ): Promise<Recovered> {
   const isBegun = isInstalling(recovered)
-  const isNew = recovered.epochs.length === 0 && !configuration.voters.some((voter) => voter.incarnation === incarnation)
+  const isNew = recovered.epochs.length === 0 && !hasVote(genesis.configuration, genesis)
   if (machine.snapshots === undefined || !(isBegun || isNew)) return recovered
   let turn = 0
   try {
     return await installSnapshot({
-      cluster: bytesToHex(clusterIdentity(configuration)),
+      cluster: bytesToHex(clusterIdentity(genesis.configuration)),
       store,
       recovered,
       machine: machine.snapshots,
