@@ -117,7 +117,8 @@ test('every verdict follows from the log alone', async () => {
       for (const text of verdicts.flat()) kinds.set(text.split(' ')[0]!, (kinds.get(text.split(' ')[0]!) ?? 0) + 1)
       await replay(slots, verdicts, steps, { ...pinned, ...tight })
     }),
-    { numRuns: 200 },
+    // Shrinking a failure can take minutes, and the test's timeout cannot end it, because it never yields to timers.
+    { numRuns: 200, interruptAfterTimeLimit: 110_000, markInterruptAsFailure: true },
   )
   for (const kind of ['appended', 'violated', 'conditionTooBroad', 'eventIdConflict', 'keyReused', 'streamTombstoned'])
     expect({ kind, count: kinds.get(kind) ?? 0 }).toSatisfy(({ count }) => count > 5)
