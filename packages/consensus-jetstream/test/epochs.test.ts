@@ -148,7 +148,7 @@ test('the streams follow each other while commands are proposed: each command is
   expect(new Set(logs.lists.get('n1')).size).toBe(proposed.length)
   for (const id of members) {
     expect(logs.lists.get(id)).toEqual(logs.lists.get('n1'))
-    await logs.until(() => logs.logs.get(id)!.status().state === 'serving')
+    await logs.until(() => logs.logs.get(id)!.status().epoch === 4 && logs.logs.get(id)!.status().state === 'serving')
     expect(logs.logs.get(id)!.status()).toMatchObject({ epoch: 4, mode: 'simulated, durability external' })
   }
   for (const id of members) await logs.crash(id)

@@ -90,7 +90,7 @@ export function journalConformance({ name, create, propertyRuns = 60 }: JournalC
           await end()
           await begin()
           const acknowledged = await writeAndDie(slots, copied)
-          const isLastTorn = await damageFiles(folder, damage)
+          const isLastTorn = damageFiles(folder, damage)
           const store = journaled(disk.store())
           const { setBack, epochs } = await store.open('n1')
           const found = epochs.find(({ epoch }) => epoch === 1)?.window ?? []

@@ -1,5 +1,5 @@
 /** Damages the files of a journal in the same ways as a failing disk, a file system repair or a bad copy. */
-import { copyFile, readdir, readFile, rm, truncate, writeFile } from 'node:fs/promises'
+import { copyFileSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import fc from 'fast-check'
 import { recordAt } from '../journal-record.ts'
@@ -32,40 +32,41 @@ interface Written {
   readonly number: number
 }
 
-/** Damages the journal. Returns true if the damage is limited to the last record. */
-export async function damageFiles(folder: string, { kind, file, place }: Damage): Promise<boolean> {
-  const segments = await segmentsOf(folder)
+/**
+ * Damages the journal. Returns true if the damage is limited to the last record. The function is synchronous, because
+ * the store that wrote the files is still open, and could otherwise release one of them in between.
+ */
+export function damageFiles(folder: string, { kind, file, place }: Damage): boolean {
+  const segments = segmentsOf(folder)
   const last = segments.findLast(({ records }) => records.length > 1)
   const chosen = segments[Math.floor(file * segments.length)]
   if (chosen === undefined || kind === 'none') return false
   const { path, bytes, records } = chosen
-  if (kind === 'missing') await rm(path)
-  if (kind === 'doubled') await copyFile(path, join(folder, `${chosen.boot}-${chosen.number + 7}.segment`))
-  if (kind === 'short') await truncate(path, Math.floor(place * bytes.length))
+  if (kind === 'missing') rmSync(path)
+  if (kind === 'doubled') copyFileSync(path, join(folder, `${chosen.boot}-${chosen.number + 7}.segment`))
+  if (kind === 'short') truncateSync(path, Math.floor(place * bytes.length))
   if (kind === 'torn' && last !== undefined) {
     const [begin, end] = last.records.slice(-2) as [number, number]
-    await writeFile(last.path, last.bytes.fill(0, begin + Math.floor(place * (end - begin)), end))
+    writeFileSync(last.path, last.bytes.fill(0, begin + Math.floor(place * (end - begin)), end))
     return true
   }
   if (kind !== 'damaged') return false
   const at = Math.floor(place * (records.at(-1) ?? headerBytes))
   bytes[at] = bytes[at]! ^ 0x10
-  await writeFile(path, bytes)
+  writeFileSync(path, bytes)
   return chosen === last && at >= records.at(-2)!
 }
 
-async function segmentsOf(folder: string): Promise<readonly Written[]> {
-  const names = (await readdir(folder)).filter((name) => name.endsWith('.segment'))
-  const found = await Promise.all(
-    names.map(async (name) => {
-      const path = join(folder, name)
-      const bytes = await readFile(path)
-      const header = decodeHeader(bytes)!
-      const records = [headerBytes]
-      for (let next = recordAt(bytes, headerBytes, saltOf(header)); next !== undefined; next = recordAt(bytes, next.end, saltOf(header)))
-        records.push(next.end)
-      return { path, bytes, records, boot: header.boot, number: header.number }
-    }),
-  )
+function segmentsOf(folder: string): readonly Written[] {
+  const names = readdirSync(folder).filter((name) => name.endsWith('.segment'))
+  const found = names.map((name) => {
+    const path = join(folder, name)
+    const bytes = readFileSync(path)
+    const header = decodeHeader(bytes)!
+    const records = [headerBytes]
+    for (let next = recordAt(bytes, headerBytes, saltOf(header)); next !== undefined; next = recordAt(bytes, next.end, saltOf(header)))
+      records.push(next.end)
+    return { path, bytes, records, boot: header.boot, number: header.number }
+  })
   return found.toSorted((one, other) => one.boot - other.boot || one.number - other.number)
 }
