@@ -8,7 +8,7 @@ import { checkAges } from './checkers/ages.ts'
 import { checkHistory } from './checkers/check-history.ts'
 import { checkSeen } from './checkers/exactly-once.ts'
 import type { SeenEvent, WitnessEvent } from './checkers/history.ts'
-import { checkGroup } from './checkers/groups.ts'
+import { checkGroup, type GroupEnd } from './checkers/groups.ts'
 import { checkPersonalData, findForgottenKey } from './checkers/personal-data.ts'
 import { LogModel, type ModelEvent } from './checkers/log-model.ts'
 import { passes } from './checkers/matching.ts'
@@ -47,6 +47,8 @@ async function check(run: Run): Promise<void> {
   const [serving] = servings
   if (serving === undefined) throw new Error('no node of the quorum is up')
   const { applied, pages } = await readAlike(run, servings)
+  // The group is read before the log, because a tick that is under way may hide an event that the group then omits.
+  const groupEnd = await readGroupEnd(run, serving)
   const log = await readLog(serving, archive)
   const model = new LogModel(run.plan.machineLimits)
   const answered = runModel(run, model, log, 1, applied)
@@ -63,7 +65,7 @@ async function check(run: Run): Promise<void> {
   for (const violation of checkAges(model.events, { appliedAtMs: (slot) => agreement.appliedAtMs(slot), driftMax: plan.driftMax }))
     onViolation(violation)
   const events = model.events.map((event) => ({ ...seen(event), ...hiddenAs(event, run, model) }))
-  await checkConsumers(run, serving, events)
+  if (groupEnd !== undefined) checkConsumers(run, groupEnd, events)
   const changesOf = (stream: string): readonly StreamChange[] => model.changesOf(stream)
   const operations = [...history, ...retention.operations]
   for (const violation of checkRetention(retention.changes, operations, changesOf)) onViolation(violation)
@@ -98,12 +100,12 @@ async function readAlike({ world }: Run, servings: readonly Serving[]): Promise<
   }
 }
 
-async function checkConsumers({ group, onViolation }: Run, { events }: Serving, all: readonly (WitnessEvent & SeenEvent)[]): Promise<void> {
-  if (group === undefined || events === undefined) return
-  const { definition, history } = group
-  const wanted = all
-    .filter((event) => passes(event, definition.filter ?? {}))
-    .map((event) => ({ position: event.position, key: keyOf(definition, event), isHidden: event.hiddenAfter !== undefined }))
+interface SeenGroupEnd extends Omit<GroupEnd, 'wanted'> {
+  readonly parked: readonly (SeenEvent & { readonly reason: string })[]
+}
+
+async function readGroupEnd({ group }: Run, { events }: Serving): Promise<SeenGroupEnd | undefined> {
+  if (group === undefined || events === undefined) return undefined
   const before = await events.groups.get(group.group)
   const parked: (SeenEvent & { reason: string })[] = []
   for (let after = 0; ; after = parked.at(-1)?.position ?? after) {
@@ -112,10 +114,17 @@ async function checkConsumers({ group, onViolation }: Run, { events }: Serving, 
     parked.push(...page.map(({ event, reason }) => ({ ...seen(event), reason })))
   }
   const after = await events.groups.get(group.group)
-  const end = { wanted, settled: before.settled, parked, parkedCounts: [before.parked, after.parked] } as const
-  for (const violation of checkGroup(group.group, history, end)) onViolation(violation)
-  const shown = [...history.deliveries.map(({ event }) => event), ...parked]
-  for (const violation of checkSeen(`group ${group.group}`, shown, { events: all })) onViolation(violation)
+  return { settled: before.settled, parked, parkedCounts: [before.parked, after.parked] }
+}
+
+function checkConsumers({ group, onViolation }: Run, end: SeenGroupEnd, all: readonly (WitnessEvent & SeenEvent)[]): void {
+  const { group: name, definition, history } = group!
+  const wanted = all
+    .filter((event) => passes(event, definition.filter ?? {}))
+    .map((event) => ({ position: event.position, key: keyOf(definition, event), isHidden: event.hiddenAfter !== undefined }))
+  for (const violation of checkGroup(name, history, { ...end, wanted })) onViolation(violation)
+  const shown = [...history.deliveries.map(({ event }) => event), ...end.parked]
+  for (const violation of checkSeen(`group ${name}`, shown, { events: all })) onViolation(violation)
 }
 
 async function readAll({ events }: Serving): Promise<RecordedEvent[]> {

@@ -112,6 +112,7 @@ describe('simulation', () => {
     ['fast', 17454, 'a store that was set back holds void entries after a seal that is missing from its chain'],
     ['raft', 20524, 'the simulator does not destroy a majority at a moment when only one of its nodes has applied a seal'],
     ['multi', 23755, 'only a seal that is missing from the chain shows that a store is an older copy'],
+    ['fast', 29448, 'a late tick hides an event during the final checks, and a group omits it'],
   ] as const)('%s %i: %s', async (mode, seed, _why) => {
     expect((await runSeed({ mode, seed, isShort: true })).violations).toEqual([])
   })
