@@ -53,7 +53,7 @@ test('npx synod start is ready soon and prints no warning, with its data in the 
 test('the first code of the README runs with the installed client, in Node, Bun and Deno', { timeout: 180_000 }, async () => {
   const { port } = running()
   await user.run('npm', 'install', '@synod/client')
-  const code = firstCode.replaceAll('127.0.0.1:2113', `127.0.0.1:${port}`).replaceAll('127.0.0.1:2114', `127.0.0.1:${port + 1}`)
+  const code = firstCode.replaceAll('127.0.0.1:2113', `127.0.0.1:${port}`).replaceAll(/127\.0\.0\.1:2114\b/g, `127.0.0.1:${port + 1}`)
   writeFileSync(join(user.folder, 'first.mts'), code)
   // Only Node 22.18 and newer can run TypeScript files.
   writeFileSync(join(user.folder, 'first.mjs'), stripTypeScriptTypes(code))

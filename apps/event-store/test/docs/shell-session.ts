@@ -41,7 +41,7 @@ export async function runSession(
   { cwd = tmpdir(), servicePort = 0 }: { readonly cwd?: string; readonly servicePort?: number } = {},
 ): Promise<string[]> {
   const atService = blocks.join('\n').replaceAll('127.0.0.1:3000', `127.0.0.1:${servicePort}`)
-  const code = atService.replaceAll(/127\.0\.0\.1:2([12])1([3-5])/g, (_, kind: string, digit: string) => {
+  const code = atService.replaceAll(/127\.0\.0\.1:2([12])1([3-5])\b/g, (_, kind: string, digit: string) => {
     const own = port + Number(digit) - 3
     return `127.0.0.1:${kind === '1' ? own : operatingPort(own)}`
   })
