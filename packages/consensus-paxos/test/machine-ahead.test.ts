@@ -5,6 +5,7 @@
 import { afterEach, expect, test } from 'vitest'
 import { ByteWriter } from '@synod/codec'
 import type { StoreOperation } from '@synod/log'
+import type { MemoryDiskCopy } from '@synod/log/memory'
 import { LogCluster } from './log-cluster.ts'
 
 /** Records that the store has begun a new incarnation, as a node does when it finds that its store was set back. */
@@ -231,7 +232,8 @@ test('the log is closed while the node waits for the slots', async () => {
   expect(failures).toEqual([])
 })
 
-test('nothing is reclaimed before the machine has been checked, because the machine may hide events that the cluster shows', async () => {
+/** Appends 20 values, and crashes all nodes. Returns a copy of n2's log from after the eighth value. */
+async function crashAllAfterCopy(): Promise<MemoryDiskCopy> {
   await open()
   await append('n1', 1, 8)
   await cluster.converge()
@@ -239,6 +241,11 @@ test('nothing is reclaimed before the machine has been checked, because the mach
   await append('n1', 9, 20)
   await cluster.converge()
   for (const id of cluster.members) await cluster.crash(id)
+  return copy
+}
+
+test('nothing is reclaimed before the machine has been checked, because the machine may hide events that the cluster shows', async () => {
+  const copy = await crashAllAfterCopy()
   cluster.disks('n2').log.setBack(copy, 'a copy was restored')
   await cluster.wait(cluster.start('n2'))
   await cluster.scheduler.run(1000)
@@ -249,13 +256,7 @@ test('nothing is reclaimed before the machine has been checked, because the mach
 })
 
 test('a slot cannot be read before it has been fetched, because the store may hold a vote for another entry', async () => {
-  await open()
-  await append('n1', 1, 8)
-  await cluster.converge()
-  const copy = cluster.disks('n2').log.copy()
-  await append('n1', 9, 20)
-  await cluster.converge()
-  for (const id of cluster.members) await cluster.crash(id)
+  const copy = await crashAllAfterCopy()
   const slot = copy.epochs.get(1)!.decidedThrough + 2
   const [first] = cluster.disks('n1').log.slots(1, 1, 1, Number.MAX_SAFE_INTEGER)
   const [decided] = cluster.disks('n1').log.slots(1, slot, slot, Number.MAX_SAFE_INTEGER)

@@ -167,7 +167,7 @@ export class Epochs {
    * Fetches the slots that are missing at the end of a store that was set back, up to the last slot that the state
    * machine has flushed. These slots are needed because the flushed events refer to their entries. `saved` is the slot
    * of the log's saved state. Resolves with the slot that was reached, or with undefined if the log was closed first.
-   * That slot is before `flushed` if the machine has applied more slots than the cluster has.
+   * The result is less than `flushed` if the machine has applied more slots than the cluster has.
    */
   async fillUp(saved: Slot, flushed: Slot): Promise<Slot | undefined> {
     const { base, configuration } = this.#chain.current
