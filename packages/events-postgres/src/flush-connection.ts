@@ -13,27 +13,25 @@ import pg from 'pg'
 import { from as copyFrom } from 'pg-copy-streams'
 import { writeCells } from './cell-rows.ts'
 import { flushRows } from './flush-rows.ts'
-import { fenced, isSameMark, markColumns, markOf } from './mark.ts'
+import { checkMark, isSameMark, markColumns, markOf, type OwnedMark } from './mark.ts'
 import { isPassing, readSideErrorOf } from './postgres-failure.ts'
 import type { CheckedOptions } from './postgres-read-side-options.ts'
 
 export class FlushConnection {
   readonly #settings: CheckedOptions
-  readonly #boot: number
   #client: pg.Client | undefined
   #closed = false
   retries = 0
 
-  constructor(settings: CheckedOptions, boot: number) {
+  constructor(settings: CheckedOptions) {
     this.#settings = settings
-    this.#boot = boot
   }
 
-  /** Writes a flush. On failure, rejects with a ReadSideError. */
-  async flush(flush: Flush): Promise<void> {
+  /** Writes a flush. `last` is the mark that this process wrote last. On failure, rejects with a ReadSideError. */
+  async flush(flush: Flush, last: OwnedMark): Promise<void> {
     const attempt = async (): Promise<void> => {
       try {
-        await this.#attempt(await this.#connected(), flush)
+        await this.#attempt(await this.#connected(), flush, last)
       } catch (error) {
         await this.#drop()
         throw error
@@ -53,17 +51,21 @@ export class FlushConnection {
     await this.#drop()
   }
 
-  async #attempt(client: pg.Client, flush: Flush): Promise<void> {
+  async #attempt(client: pg.Client, flush: Flush, last: OwnedMark): Promise<void> {
     const { from, to, keysForgotten, cells } = flush
     const { schema } = this.#settings
     const begun: unknown = await client.query(`begin; select ${markColumns} from "${schema}".mark for update`)
     const found = markOf((begun as readonly pg.QueryResult[])[1]?.rows[0])
-    if (found.boot === this.#boot && isSameMark(found.mark, to) && !isSameMark(from, to)) {
+    checkMark(schema, found, last)
+    if (isSameMark(found.mark, to) && !isSameMark(from, to)) {
       await client.query('rollback') // an earlier attempt was committed, and its answer was lost
       return
     }
-    const expected = { boot: this.#boot, mark: from }
-    if (found.boot !== this.#boot || !isSameMark(found.mark, from)) throw fenced(schema, found, expected)
+    if (!isSameMark(found.mark, from))
+      throw new ReadSideError(
+        'fenced',
+        `the read side in schema ${schema} is not at the mark where this flush begins: start this node again`,
+      )
     for (const { table, rows: buffer } of flushRows(flush)) {
       if (buffer.rows === 0) continue
       const copy = client.query(copyFrom(`copy "${schema}".${table} from stdin (format binary)`))

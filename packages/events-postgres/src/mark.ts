@@ -30,25 +30,25 @@ export function isSameMark(left: ReadSideMark, right: ReadSideMark): boolean {
   return left.slot === right.slot && left.position === right.position && left.streams === right.streams
 }
 
-/**
- * Throws a ReadSideError `fenced` if the stored mark is behind this process's last flush, or if another process has
- * taken over the read side. Every new connection runs this check first. Flushes are not synced, so Postgres may lose
- * the most recent ones if it crashes while this process keeps running.
- */
-export async function checkMark(client: ClientBase, schema: string, expected: OwnedMark): Promise<void> {
+export async function readMark(client: ClientBase, schema: string): Promise<OwnedMark> {
   const { rows } = await client.query<MarkColumns>(`select ${markColumns} from "${schema}".mark`)
-  const { boot, mark } = markOf(rows[0])
-  if (boot === expected.boot && mark.slot >= expected.mark.slot) return
-  throw fenced(schema, { boot, mark }, expected)
+  return markOf(rows[0])
 }
 
-export function fenced(schema: string, found: OwnedMark, expected: OwnedMark): ReadSideError {
-  const why =
-    found.boot === expected.boot
-      ? `is at slot ${found.mark.slot}, but was left at slot ${expected.mark.slot}: Postgres has lost what it had not synced`
-      : `was opened by another process`
-  return new ReadSideError(
-    'fenced',
-    `the read side in schema ${schema} ${why}; start this node again, and make sure that no other node uses this database`,
-  )
+/**
+ * Compares the stored mark with the one that this process wrote last. Throws a ReadSideError `fenced` if another process
+ * has taken over the read side, and `set_back` if the stored mark is older. Flushes are not synced, so Postgres may lose
+ * the most recent ones if it crashes while this process keeps running.
+ */
+export function checkMark(schema: string, found: OwnedMark, last: OwnedMark): void {
+  if (found.boot > last.boot)
+    throw new ReadSideError(
+      'fenced',
+      `the read side in schema ${schema} was opened by another process; start this node again, and make sure that no other node uses this database`,
+    )
+  if (found.boot < last.boot || found.mark.slot < last.mark.slot)
+    throw new ReadSideError(
+      'set_back',
+      `the read side in schema ${schema} is at slot ${found.mark.slot}, but was left at slot ${last.mark.slot}: Postgres has lost what it had not synced; start this node again, and it writes the missing part again from its log`,
+    )
 }

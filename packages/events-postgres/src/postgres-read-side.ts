@@ -78,7 +78,7 @@ class PostgresReadSide implements ReadSide {
       )
       if (rows.length === 0) throw await this.#otherSettings(settings)
       this.#reads.lastMark = markOf(rows[0])
-      this.#flusher = new FlushConnection(this.#settings, this.#reads.lastMark.boot)
+      this.#flusher = new FlushConnection(this.#settings)
       return this.#reads.lastMark.mark
     } catch (error) {
       throw readSideErrorOf(error)
@@ -112,7 +112,7 @@ class PostgresReadSide implements ReadSide {
     const [flusher, lastMark] = [this.#flusher, this.#reads.lastMark]
     if (flusher === undefined || lastMark === undefined) throw new ReadSideError('closed', 'the read side is not open')
     const begun = performance.now()
-    const running = flusher.flush(batch)
+    const running = flusher.flush(batch, lastMark)
     this.#running = running.catch(() => {}) // `close` waits for the flush, even if it fails
     try {
       await running

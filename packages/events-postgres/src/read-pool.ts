@@ -14,7 +14,7 @@ import {
 } from '@synod/postgres-schema'
 import { ReadSideError } from '@synod/events'
 import type pg from 'pg'
-import { checkMark, type OwnedMark } from './mark.ts'
+import { checkMark, readMark, type OwnedMark } from './mark.ts'
 import { isPassing, readSideErrorOf } from './postgres-failure.ts'
 import type { CheckedOptions } from './postgres-read-side-options.ts'
 import type { Row } from './row.ts'
@@ -73,7 +73,7 @@ export class ReadPool {
       mayRetry: isPassing,
       onRetry: () => this.#counters.read_side_retries++,
     }).catch((error: unknown) => {
-      if (error instanceof ReadSideError && error.code === 'fenced') this.failed(error)
+      if (error instanceof ReadSideError && (error.code === 'fenced' || error.code === 'set_back')) this.failed(error)
       throw readSideErrorOf(error)
     })
   }
@@ -113,7 +113,9 @@ export class ReadPool {
       if (this.lastMark === undefined)
         await refuseUnsafeSettings(client, (message) => new ReadSideError('unsafe_settings', `the read side's ${message}`))
       await applySessionSettings(client)
-      if (this.lastMark !== undefined) await checkMark(client, this.#settings.schema, this.lastMark)
+      // Take the last mark before the query: a flush may finish while the query runs.
+      const [last, { schema }] = [this.lastMark, this.#settings]
+      if (last !== undefined) checkMark(schema, await readMark(client, schema), last)
     } catch (error) {
       failure = error instanceof Error ? error : new Error(String(error))
     }

@@ -12,7 +12,7 @@ import type { MachineSnapshot } from '@synod/log'
 import pg from 'pg'
 import { to as copyTo } from 'pg-copy-streams'
 import { copiedTables, copyPages, form } from './copy-pages.ts'
-import { fenced, markColumns, markOf, type OwnedMark } from './mark.ts'
+import { checkMark, markColumns, markOf, type OwnedMark } from './mark.ts'
 import { readSideErrorOf } from './postgres-failure.ts'
 import type { CheckedOptions } from './postgres-read-side-options.ts'
 import type { ReadPool } from './read-pool.ts'
@@ -56,7 +56,7 @@ export async function takeSnapshot(
     await client.query('begin transaction isolation level repeatable read, read only')
     const { rows } = await client.query(`select ${markColumns}, settings from "${schema}".mark`)
     const { boot, mark } = markOf(rows[0])
-    if (boot !== expected.boot) throw fenced(schema, { boot, mark }, expected)
+    checkMark(schema, { boot, mark }, expected)
     let places = 0
     for (const [table, columns] of copiedTables.entries()) {
       for await (const page of copyPages(table, client.query(copyTo(`copy "${schema}".${columns} to stdout (format binary)`)))) {

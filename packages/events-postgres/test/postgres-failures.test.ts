@@ -245,14 +245,15 @@ describe('a Postgres read side', () => {
     await expect(taking).rejects.toMatchObject({ code: 'unavailable', message: expect.stringContaining('statementTimeoutMs') })
   })
 
-  test('refuses to read and to flush if Postgres has lost unsynced flushes', async () => {
+  test.each(['read', 'flush'])('refuses to read and to flush if a %s finds that Postgres has lost unsynced flushes', async (first) => {
     const { side, sql } = await opening()
     await side.flush(flush(1))
     await side.flush(flush(2))
     await sql(`update synod_events.mark set slot = 1, position = 3`)
     await sql(cut)
-    await expect(side.streamsNamed(['one'])).rejects.toMatchObject({ code: 'fenced', message: expect.stringContaining('had not synced') })
-    await expect(side.flush(flush(3))).rejects.toMatchObject({ code: 'fenced' })
+    const calls = [() => side.streamsNamed(['one']), () => side.flush(flush(3))]
+    for (const call of first === 'read' ? calls : calls.toReversed())
+      await expect(call()).rejects.toMatchObject({ code: 'set_back', message: expect.stringContaining('had not synced') })
   })
 
   test('names the row that is damaged', async () => {

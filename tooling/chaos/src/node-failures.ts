@@ -7,17 +7,20 @@ import type { Machine } from './machines/machine.ts'
  * for that.
  */
 const expectedExits = new Set([0, 70, 'SIGKILL', 'SIGTERM'])
-/** The faults can fill a node's disk and take its database away. They give it no other reason to fail. */
+/** The faults can fill a node's disk and take its database away. */
 const expectedFailure = /"code":"(disk_full|unavailable)"/
+/** If Postgres crashes and is back before the node gives up, the node may find that its last flushes are lost. */
+const expectedAfterCrash = /"code":"set_back"/
 
 /** Returns the failures of a node that no fault explains. They are defects even if the node has recovered from them. */
-export function nodeFailures({ id, exits, logFile }: Machine): Violation[] {
+export function nodeFailures({ id, exits, logFile, hasPostgresEnded }: Machine): Violation[] {
+  const isExpected = (line: string): boolean => expectedFailure.test(line) || (hasPostgresEnded && expectedAfterCrash.test(line))
   const ended = exits
     .filter(({ code }) => !expectedExits.has(code))
     .map(({ code, at }) => `${id} ended with ${code}, ${(at / 1000).toFixed(0)} s into the chaos test`)
   const logged = readFileSync(logFile, 'utf8')
     .split('\n')
-    .filter((line) => line.includes('"event":"requestFailed"') || (line.includes('"event":"failed"') && !expectedFailure.test(line)))
+    .filter((line) => line.includes('"event":"requestFailed"') || (line.includes('"event":"failed"') && !isExpected(line)))
     .map((line) => `${id} logged ${line}`)
   return [...ended, ...logged].map((message) => ({ kind: 'node', message }))
 }

@@ -240,6 +240,8 @@ export const rebuildHint =
 export class ReadSideError extends Error {
   readonly code:
     | 'fenced'
+    /** The storage has lost flushes that it had not synced. The next start repeats them. */
+    | 'set_back'
     | 'damaged'
     /** A snapshot is being restored here, and the restoration is not finished. */
     | 'incomplete'

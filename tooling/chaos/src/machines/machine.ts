@@ -48,6 +48,7 @@ export class Machine {
   program = ownProgram
   /** How each of the node's processes has ended: its exit code, or the signal that killed it. */
   readonly exits: { readonly code: number | string; readonly at: number }[] = []
+  hasPostgresEnded = false
   readonly #options: MachineOptions
   #connectionString = ''
   #isHeldDown = false
@@ -113,6 +114,7 @@ export class Machine {
     if (isNew && !isReachable) await run('sync', '--file-system', this.data)
     this.#postgres = postgres
     void postgres.exited.then(() => {
+      this.hasPostgresEnded = true
       if (this.#postgres === postgres) this.#postgres = undefined
     })
     const { user, password, port } = postgres
