@@ -121,9 +121,11 @@ class Installation {
     const manifest = await peer.latest()
     if (manifest === undefined) return false
     this.#check(manifest)
-    if (!this.#isMarked) await this.#compareLog(peer, manifest)
-    if (!this.#isMarked) await this.#writeMeta(new Map([[installingKey, this.#options.mark ?? Uint8Array.of(1)]]))
-    this.#isMarked = true
+    if (!this.#isMarked) {
+      await this.#compareLog(peer, manifest)
+      await this.#writeMeta(new Map([[installingKey, this.#options.mark ?? Uint8Array.of(1)]]))
+      this.#isMarked = true
+    }
     await this.#installLog(peer, manifest)
     await this.#installMachine(peer, manifest)
     await this.#writeMeta(new Map([...this.#meta(manifest), [installingKey, new Uint8Array(0)]]))
