@@ -17,13 +17,13 @@ import { firstFormats, formatsText, isKnown, type Formats } from '../formats.ts'
 import { FollowedLoglet } from './followed-loglet.ts'
 import type { FrameRouter } from '../peers/frame-router.ts'
 import type { LogExchange } from '../peers/log-exchange.ts'
-import { missingSlot, type LogStore, type Recovered, type StoreOperation } from '../log-store.ts'
+import { missingSlot, type LogStore, type Recovered, type RecoveredEpoch, type StoreOperation } from '../log-store.ts'
 import { chainKey } from '../store/log-values.ts'
 import type { Loglet, LogletFactory } from '../loglet.ts'
 import { LogError } from '../ordered-log.ts'
 import { OtherEpochs, type ShownSeal, type Split } from './other-epochs.ts'
 import { PeerNetwork, type Opening } from '../peers/peer-network.ts'
-import { holdsThrough, recoverEpoch } from './recover-epoch.ts'
+import { holdsThrough, recoverEpoch, storedEpoch } from './recover-epoch.ts'
 import type { Epoch, Slot } from '../slot.ts'
 import type { SurvivingLog } from '../forced-end/surviving-log.ts'
 import type { SurvivorRules } from '../forced-end/survivors.ts'
@@ -174,7 +174,7 @@ export class Epochs {
     const { recovered, halted } = this.#options
     // A halted node asks no peer. If it lacks slots, it waits below until it is closed, and still reports why it halted.
     if (!this.running.isFollowed || (halted !== undefined && holdsThrough(recovered, configuration.epoch, flushed - base))) return flushed
-    const decided = base + (recovered.epochs.find(({ epoch }) => epoch === configuration.epoch)?.decidedThrough ?? 0)
+    const decided = base + storedEpoch(recovered, configuration.epoch).decidedThrough
     // The store may contain a seal that is missing from its chain, and void entries after that seal.
     const stored = (await this.#sealStored(Math.max(saved, base) + 1, Math.min(decided, flushed))) ?? decided
     // The seal that gives this node its vote is newer than anything that the machine has flushed, so fetching stops at
@@ -357,7 +357,7 @@ export class Epochs {
     return this.#shownEnd !== undefined && this.#shownEnd.seal.current > epoch
   }
 
-  #takePart(record: EpochRecord, factory: LogletFactory, recovered: Awaited<ReturnType<typeof recoverEpoch>>): RunningEpoch {
+  #takePart(record: EpochRecord, factory: LogletFactory, recovered: RecoveredEpoch): RunningEpoch {
     const { self, incarnation, boot, nonce, store, router, scheduler, accepts, warn, onFailure } = this.#options
     const { configuration } = record
     const network = new PeerNetwork({

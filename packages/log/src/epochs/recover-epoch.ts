@@ -1,13 +1,18 @@
 import type { LogStore, Recovered, RecoveredEpoch } from '../log-store.ts'
 import type { Epoch, Index } from '../slot.ts'
 
+/** Returns what the store held of an epoch when it was opened. */
+export function storedEpoch({ epochs }: Recovered, epoch: Epoch): RecoveredEpoch {
+  return epochs.find((known) => known.epoch === epoch) ?? { epoch, meta: new Map(), decidedThrough: 0, window: [] }
+}
+
 /**
  * Returns the state with which a loglet begins, including the header of the last decided slot. Slots that the state
  * machine has flushed count as decided, even if the store has not recorded that yet, because they have already been
  * applied.
  */
-export async function recoverEpoch(store: LogStore, { epochs }: Recovered, epoch: Epoch, flushed: Index = 0): Promise<RecoveredEpoch> {
-  const found = epochs.find((known) => known.epoch === epoch) ?? { epoch, meta: new Map(), decidedThrough: 0, window: [] }
+export async function recoverEpoch(store: LogStore, recovered: Recovered, epoch: Epoch, flushed: Index = 0): Promise<RecoveredEpoch> {
+  const found = storedEpoch(recovered, epoch)
   const decidedThrough = Math.max(found.decidedThrough, flushed)
   const window = found.window.filter(({ index }) => index > decidedThrough)
   const decidedHeader = await headerOf(store, epoch, decidedThrough)
@@ -15,8 +20,8 @@ export async function recoverEpoch(store: LogStore, { epochs }: Recovered, epoch
 }
 
 /** Whether each slot of the epoch up to `through` is either decided in the store, or at least stored. */
-export function holdsThrough({ epochs }: Recovered, epoch: Epoch, through: Index): boolean {
-  const { decidedThrough = 0, window = [] } = epochs.find((known) => known.epoch === epoch) ?? {}
+export function holdsThrough(recovered: Recovered, epoch: Epoch, through: Index): boolean {
+  const { decidedThrough, window } = storedEpoch(recovered, epoch)
   return decidedThrough + window.filter(({ index }) => index <= through).length >= through
 }
 
