@@ -1,14 +1,15 @@
 import { linkSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
-import { isAlive, startedAt } from './process-table.ts'
+import { bootId, isAlive, startedAt } from './process-table.ts'
 import { ServerError } from './server-error.ts'
 
 /**
- * Makes sure that only one running process uses a data folder. The lock file contains the process id and the start time
- * of its owner. So the file of a killed process does not block others, even if the id has been reused.
+ * Makes sure that only one running process uses a data folder. The lock file contains the process id, the start time
+ * and the boot of its owner. So the file of a killed process does not block others, even if the id has been reused.
  * @throws ServerError `data_folder_in_use`
  */
 export function lockFolder(file: string): { release(): void } {
-  const mine = `${process.pid} ${startedAt(process.pid)}\n`
+  const boot = bootId()
+  const mine = `${process.pid} ${startedAt(process.pid)}\t${boot}\n`
   const aside = `${file}.${process.pid}`
   for (let attempt = 0; attempt < 10; attempt++) {
     try {
@@ -21,8 +22,10 @@ export function lockFolder(file: string): { release(): void } {
       rmSync(aside, { force: true })
     }
     const held = readOwner(file)
-    const [pid = '', ...started] = held.trim().split(' ')
-    if (isAlive(Number(pid)) && startedAt(Number(pid)) === started.join(' ')) {
+    const [owner = '', bootOfOwner = ''] = held.trim().split('\t')
+    const [pid = '', ...started] = owner.split(' ')
+    const isOtherBoot = boot !== '' && bootOfOwner !== '' && boot !== bootOfOwner
+    if (!isOtherBoot && isAlive(Number(pid)) && startedAt(Number(pid)) === started.join(' ')) {
       throw new ServerError(
         'data_folder_in_use',
         `the data folder is in use by process ${pid} (${file}): stop it first, or use another folder`,

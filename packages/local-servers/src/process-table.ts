@@ -23,6 +23,18 @@ export function startedAt(pid: number): string {
 }
 
 /**
+ * Returns the id of the machine's current boot, or '' if the system does not tell it. Linux counts start times from the
+ * boot, so a process may have the same id and start time as a process of an earlier boot.
+ */
+export function bootId(): string {
+  try {
+    return readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim()
+  } catch {
+    return ''
+  }
+}
+
+/**
  * Returns the `cluster_name` for the server in `folder`. Postgres shows this name in the command lines of all its
  * processes, which every user can read. In a container, not even root can read their working directories.
  */

@@ -17,6 +17,16 @@ it.runIf(process.platform === 'linux')('respects the lock of process 1, which is
   expect(() => lockFolder(file).release()).not.toThrow()
 })
 
+it.runIf(process.platform === 'linux')('takes away a lock from before a reboot, even if its id and start time are in use again', () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-lock-'))
+  const file = join(folder.path, 'lock')
+  lockFolder(file)
+  expect(() => lockFolder(file)).toThrow('in use by process')
+  const boot = readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim()
+  writeFileSync(file, readFileSync(file, 'utf8').replace(boot, crypto.randomUUID()))
+  expect(() => lockFolder(file).release()).not.toThrow()
+})
+
 /** Makes reading a file fail, as if the process had no descriptor left. */
 function unreadable(path: string): Disposable {
   const read = fs.readFileSync
