@@ -155,7 +155,12 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
    */
   async #follow(lease: ProjectionLease<Db>, signal: AbortSignal, succeeded: () => void): Promise<void> {
     const { leaseMs } = this.#options
-    const queue = new MessageQueue(this.#subscribe(lease.start.checkpoint, signal), batchMax)
+    const { position, checkpoint } = lease.start
+    if (checkpoint === lostAt(position))
+      throw new UnknownPositionError(
+        `the log has lost events that this projection had handled, up to position ${position}: rebuild the read model (docs/projections.md)`,
+      )
+    const queue = new MessageQueue(this.#subscribe(checkpoint, signal), batchMax)
     let hasSaved = false
     let hasCaughtUp = false
     for (let size = 1; !signal.aborted;) {
@@ -191,7 +196,7 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
     // This throws if the checkpoint is from another log. Such a checkpoint is kept, because the client may be connected
     // to the wrong cluster by mistake.
     for await (const _ of this.#subscribe(checkpoint?.replace(/^\d+/, '0'), signal)) break
-    await lease.save({ position, checkpoint: `${position}@0` }, false, () => Promise.resolve())
+    await lease.save({ position, checkpoint: lostAt(position) }, false, () => Promise.resolve())
   }
 
   async #save(lease: ProjectionLease<Db>, messages: readonly SubscriptionMessage<Out>[], hasCaughtUp: boolean): Promise<void> {
@@ -212,6 +217,11 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
       throw new Error(`position ${event.position} (${event.type} in ${event.stream}): ${reason}`, { cause: error })
     }
   }
+}
+
+/** Returns the checkpoint that replaces a refused one. No log has the identity 0. */
+function lostAt(position: bigint): string {
+  return `${position}@0`
 }
 
 /** Whether the message is one of several events that were upcast from one stored event, and is not the last of them. */

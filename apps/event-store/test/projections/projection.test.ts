@@ -230,6 +230,7 @@ test('a projection that has seen lost events does not continue when the log grow
   restarted.start()
   await expect.poll(async () => errors.length > 0 || (await amounts(await restarted.table())).length > 1).toBe(true)
   expect(await amounts(await restarted.table())).toEqual([1])
+  expect(errors[0]?.message).toContain(`the log has lost events that this projection had handled, up to position ${position + 2n}`)
 })
 
 test('a projection that was connected to another cluster by mistake can continue in its own cluster', async () => {
