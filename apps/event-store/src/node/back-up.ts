@@ -1,4 +1,4 @@
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { mkdirSync } from 'node:fs'
 import { readSnapshotHeader } from '@synod/events'
 import { lockFolder } from '@synod/local-servers'
@@ -30,7 +30,9 @@ export interface BackedUp extends MeasuredBackup {
  * backing up to the same folder. Other errors are the same as for `takeBackup`.
  */
 export async function backUp({ path, keep, ...options }: BackUpOptions): Promise<BackedUp> {
-  mkdirSync(path, { recursive: true })
+  // A backup has all events, and the keys for personal data. The folders above it may be shared with other users.
+  mkdirSync(dirname(path), { recursive: true })
+  mkdirSync(path, { recursive: true, mode: 0o700 })
   const folder = new BackupFolder(path)
   const lock = lockFolder(join(path, 'lock'))
   try {

@@ -184,6 +184,12 @@ describe('a backup', () => {
     expect(atRiskBefore(/\.backup$/).filter((risk) => risk.includes('pages'))).toEqual([])
   })
 
+  test('creates a folder that other users cannot read, because it has all events and keys', async () => {
+    await append()
+    await take(disk.path('backups/orders'))
+    expect(statSync(disk.path('backups/orders')).mode & 0o777).toBe(0o700)
+  })
+
   /** Writes a config file, and returns a function that restores the folder `backups` as a new cluster. */
   function prepareRestore(): (...more: readonly string[]) => ReturnType<typeof runSynodHere> {
     const deployed = JSON.parse(readFileSync(join(import.meta.dirname, '../../../../deploy/config/node.json'), 'utf8')) as object
