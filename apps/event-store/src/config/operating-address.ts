@@ -20,6 +20,11 @@ export function operatingPort(httpPort: number): number {
 export function operatingUrl({ id, peers, operating, http }: Pick<NodeConfig, 'id' | 'peers' | 'operating' | 'http'>): string {
   const { host, port = operatingPort(http.port) } = operating
   const isEverywhere = host === '0.0.0.0' || host === '::'
-  const name = isEverywhere ? (URL.parse(peers[id]?.url ?? '')?.hostname ?? host) : host.includes(':') ? `[${host}]` : host
+  const name = isEverywhere ? (URL.parse(peers[id]?.url ?? '')?.hostname ?? host) : inUrl(host)
   return `http${http.tls === true && !isLoopback(host) ? 's' : ''}://${name}:${port}`
+}
+
+/** Puts an IPv6 address in brackets, so that a port can follow it. */
+export function inUrl(host: string): string {
+  return host.includes(':') ? `[${host}]` : host
 }

@@ -19,7 +19,7 @@ import { isLoopback } from '../config/is-loopback.ts'
 import { explainOpenDoors, openDoors } from '../config/open-doors.ts'
 import type { NodeConfig } from '../config/node-config.ts'
 import { openCertificates } from '../config/open-certificates.ts'
-import { operatingPort } from '../config/operating-address.ts'
+import { inUrl, operatingPort } from '../config/operating-address.ts'
 import { readNodeConfig } from '../config/read-node-config.ts'
 import { trustAuthority } from '../config/trust-authority.ts'
 import { exitCodes } from '../exit-codes.ts'
@@ -146,7 +146,7 @@ async function open(
   log.event(
     'listening',
     { host: http.host, port: stack.http.port, operating: life.operating },
-    `listening for HTTP at ${http.host}:${stack.http.port}, and for operators at ${life.operating}`,
+    `listening for HTTP at ${inUrl(http.host)}:${stack.http.port}, and for operators at ${life.operating}`,
   )
   const watch = new StatusWatch({ id, status: () => life.status(), log, onLeaderChange: () => metrics.leaderChanged() })
   const slow = new SlowCommits(log)

@@ -13,7 +13,7 @@ import { askWith, describeCluster } from '../command-line/describe-cluster.ts'
 import { checkPackages, initStore } from '../node/found-store.ts'
 import { ownConsensus, type NodeConfig } from '../config/node-config.ts'
 import { isLoopback } from '../config/is-loopback.ts'
-import { operatingPort } from '../config/operating-address.ts'
+import { inUrl, operatingPort } from '../config/operating-address.ts'
 import { readNodeConfig } from '../config/read-node-config.ts'
 import { openClusterFile, refuseOtherConsensus, writeClusterFile, type ClusterFile, type WantedCluster } from './cluster-file.ts'
 import { createOwnAccess, createOwnCertificates, reachableHosts, type OwnAccess, type OwnCertificates } from './own-locks.ts'
@@ -326,10 +326,6 @@ export class Supervisor {
     for (const port of this.#ports) port.release()
     this.#lock?.release()
   }
-}
-
-function inUrl(host: string): string {
-  return host.includes(':') ? `[${host}]` : host
 }
 
 async function makeDataFolder(path: string): Promise<void> {
