@@ -24,7 +24,7 @@ const hex32 = z
   .regex(/^[0-9a-f]{32}$/, 'must be 32 hexadecimal digits in lower case')
 export const nodeId = z.string().regex(/^[a-z0-9-]{1,64}$/, 'must be 1 to 64 characters of a-z, 0-9 and -')
 /** Trailing slashes are removed, because paths are appended to the URL. */
-export const memberUrl = z.url({ protocol: /^https?$/ }).overwrite((url) => url.replace(/(?<!\/)\/+$/, ''))
+export const baseUrl = z.url({ protocol: /^https?$/ }).overwrite((url) => url.replace(/(?<!\/)\/+$/, ''))
 const port = z.int().min(1).max(65_535)
 const timerMilliseconds = z.int().min(10).max(timerMsMax)
 const hostName = z.string().regex(/^[a-z0-9_.-]{1,253}$/, 'must be a host name in lower case, without a port')
@@ -34,7 +34,7 @@ const peer = z.strictObject({
   /** The address at which the node's transport listens, in the transport's own form (`host:port` for TCP). */
   address: z.string().min(1).max(256),
   /** The URL of the node's HTTP API. */
-  url: memberUrl,
+  url: baseUrl,
   /** The incarnation of the node's store. `init` writes it into the store. */
   incarnation: hex32.optional(),
 })
@@ -163,7 +163,7 @@ export const nodeConfigSchema = z.strictObject({
   tracing: z
     .strictObject({
       /** A collector that takes OTLP over HTTP. */
-      url: z.url({ protocol: /^https?$/ }),
+      url: baseUrl,
     })
     .optional(),
   limits: limits.prefault({}),

@@ -17,7 +17,7 @@ interface Asking {
 export async function describeNode(url: string, millisecondsMax: number, { signal, token }: Asking = {}): Promise<NodeAnswer | undefined> {
   const late = AbortSignal.timeout(millisecondsMax)
   try {
-    const response = await fetch(`${url.replace(/\/+$/, '')}/node`, {
+    const response = await fetch(`${url}/node`, {
       signal: signal === undefined ? late : AbortSignal.any([signal, late]),
       ...(token !== undefined && { headers: { authorization: `Bearer ${token}` } }),
     })

@@ -54,6 +54,7 @@ describe('a node’s configuration', () => {
 
   test('a trailing slash in a URL is removed, because synod doctor appends paths to the URL', () => {
     expect(read({ ...good, peers: { n1: { ...good.peers.n1, url: 'http://127.0.0.1:2113/' } } }).peers).toEqual(good.peers)
+    expect(read({ ...good, tracing: { url: 'http://127.0.0.1:4318/' } }).tracing).toEqual({ url: 'http://127.0.0.1:4318' })
   })
 
   test('SYNOD_INSECURE is true or false', () => {

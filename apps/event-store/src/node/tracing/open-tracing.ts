@@ -24,7 +24,7 @@ export function openTracing(url: string, node: Pick<NodeLife, 'id' | 'status'>, 
   const resource = defaultResource().merge(
     resourceFromAttributes({ 'service.name': 'synod', 'service.version': version, 'service.instance.id': node.id }),
   )
-  const exporter = new OTLPTraceExporter({ url: `${url.replace(/\/$/, '')}/v1/traces` })
+  const exporter = new OTLPTraceExporter({ url: `${url}/v1/traces` })
   const provider = new TracerProvider({ resource, spanProcessors: [new BatchSpanProcessor({ exporter })] })
   const tracer = provider.getTracer('synod', version)
   const onUnsent = (error: Error): void => warn(`the last spans were not sent: ${error.message}`)
