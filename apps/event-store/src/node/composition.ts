@@ -54,10 +54,11 @@ export class Composition {
     await this.#node?.stepDown()
   }
 
+  /** Never rejects. Closing writes to the store, and a failure of that write goes to `onFailure`. */
   async close(): Promise<void> {
     this.#closing.abort()
     await this.#opening
-    await this.#node?.close()
+    await this.#node?.close().catch(this.#options.onFailure)
   }
 
   async #open(): Promise<void> {

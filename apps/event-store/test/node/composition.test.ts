@@ -3,7 +3,7 @@
  * asks for this.
  */
 import { Composition, type OpenNode } from 'synod'
-import { LogError } from '@synod/log'
+import { LogError, StoreError } from '@synod/log'
 import { expect, test } from 'vitest'
 
 const restart = new LogError('restart', 'n3 joins')
@@ -56,4 +56,28 @@ test('a node that was closed is not opened again', async () => {
   const count = said.length
   await new Promise((resolve) => setTimeout(resolve, 400))
   expect(said).toHaveLength(count)
+})
+
+/** Returns an open composition whose node has this `close`, and a function with which its log reports a failure. */
+async function closingWith(close: OpenNode['close']) {
+  const failures: Error[] = []
+  let fail = (_error: Error): void => {}
+  const node = new Composition({
+    compose: async (onFailure) => {
+      fail = onFailure
+      return { close } as Partial<OpenNode> as OpenNode
+    },
+    onOpened: () => {},
+    onReopening: () => {},
+    onFailure: (error) => failures.push(error),
+  })
+  await node.open()
+  return { node, failures, fail }
+}
+
+test('a store that fails while the node is closed is reported, and the shutdown continues', async () => {
+  const full = new StoreError('disk_full', 'the disk is full')
+  const { node, failures } = await closingWith(() => Promise.reject(full))
+  await node.close()
+  expect(failures).toEqual([full])
 })
