@@ -95,7 +95,7 @@ async function closeInTime(node: OpenNode): Promise<void> {
   let timer: NodeJS.Timeout | undefined
   const late = new Promise<never>((_, reject) => {
     timer = setTimeout(
-      () => reject(new Error('the node cannot be reopened, because closing it timed out: restart the process')),
+      () => reject(new LogError('unavailable', 'the node cannot be reopened, because closing it timed out: restart the process')),
       closeMillisecondsMax,
     )
   })

@@ -4,7 +4,7 @@
  */
 import { Composition, type OpenNode } from 'synod'
 import { LogError, StoreError } from '@synod/log'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 
 const restart = new LogError('restart', 'n3 joins')
 
@@ -80,4 +80,13 @@ test('a store that fails while the node is closed is reported, and the shutdown 
   const { node, failures } = await closingWith(() => Promise.reject(full))
   await node.close()
   expect(failures).toEqual([full])
+})
+
+test('a node that waits too long for its store before it is opened again fails as unavailable', async () => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const { failures, fail } = await closingWith(() => new Promise(() => {}))
+  fail(restart)
+  await vi.advanceTimersByTimeAsync(10_000)
+  expect(failures).toMatchObject([{ code: 'unavailable' }])
 })
