@@ -274,12 +274,13 @@ const refusals = new Set([
   'already_founded',
   'other_settings',
   'unknown_version',
+  'newer_schema',
 ])
 
 /** These system errors may be transient. They do not mean that anything is wrong with the file being read. */
 const passing = new Set<unknown>(['EIO', 'ESTALE', 'EMFILE', 'ENFILE', 'ENOMEM'])
 
-function exitCodeOf(error: Error): number {
+export function exitCodeOf(error: Error): number {
   if (error instanceof ConfigError)
     return passing.has((error.cause as NodeJS.ErrnoException | undefined)?.code) ? exitCodes.failure : exitCodes.nodeRefused
   if (

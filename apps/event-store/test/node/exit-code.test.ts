@@ -1,0 +1,13 @@
+import { ReadSideError } from '@synod/events'
+import { StoreError } from '@synod/log'
+import { expect, test } from 'vitest'
+import { exitCodeOf } from '../../src/node/run-node.ts'
+
+test.each([
+  { what: 'a log of a newer build', error: new StoreError('newer_schema', ''), code: 78 },
+  { what: 'a read side of a newer build', error: new ReadSideError('unknown_version', ''), code: 78 },
+  { what: 'a full disk', error: new StoreError('disk_full', ''), code: 70 },
+  { what: 'a read side that was set back', error: new ReadSideError('set_back', ''), code: 70 },
+])('$what ends a node with $code', ({ error, code }) => {
+  expect(exitCodeOf(error)).toBe(code)
+})
