@@ -2,7 +2,7 @@
  * Tests cluster changes over HTTP: which change is passed on to the log, and what the answer is if the change takes a
  * long time.
  */
-import { LogError } from '@synod/log'
+import { LogError, StoreError } from '@synod/log'
 import { TransportError } from '@synod/transport'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { Audit } from '../../src/node/access/audit.ts'
@@ -51,6 +51,15 @@ test('an address that the transport refuses is an invalid argument', async () =>
   served.onReconfigure = () => Promise.reject(new TransportError('invalid_options', 'no host:port'))
   const answer = await post(`${served.operatingUrl}/cluster/members`, JSON.stringify({ add: { id: 'n4', ...address } }))
   expect(answer).toMatchObject({ status: 400, body: { code: 'invalid_argument', message: 'add.address: no host:port' } })
+})
+
+test('a request that meets a failed store is unavailable, and does not count as a bug', async () => {
+  served.onReconfigure = () => Promise.reject(new StoreError('disk_full', 'the disk is full'))
+  const answer = await post(`${served.operatingUrl}/cluster/members`, '{"force":{}}')
+  expect(answer).toMatchObject({
+    status: 503,
+    body: { code: 'unavailable', message: 'the store of this node has failed: the disk is full' },
+  })
 })
 
 test('a change that takes long is answered within eight seconds, with its progress', async () => {

@@ -1,4 +1,5 @@
 import { ConditionFailedError, EventStoreError, WrongExpectedRevisionError } from '@synod/events'
+import { StoreError } from '@synod/log'
 import { HttpError, invalidArgument, tooLarge, unavailable } from './http-error.ts'
 
 const statusOf: Readonly<Record<EventStoreError['code'], number>> = {
@@ -35,6 +36,7 @@ export function toHttpError(error: unknown): HttpError | undefined {
     const code = error.code === 'aborted' ? 'unavailable' : error.code
     return new HttpError(statusOf[error.code], code, error.message)
   }
+  if (error instanceof StoreError) return unavailable(`the store of this node has failed: ${error.message}`)
   return fromFramework(error)
 }
 
