@@ -71,3 +71,19 @@ test('previous content is overwritten completely, even if the disk takes only a 
   await store.remove('a')
   expect(await seen.readFile()).toEqual(Buffer.alloc(32 + 6))
 })
+
+test.each([
+  { errno: 'ENOSPC', code: 'disk_full' },
+  { errno: 'EIO', code: 'unavailable' },
+])('$errno from the disk is a StoreError $code', async ({ errno, code }) => {
+  const folder = await temporaryFolder()
+  const store = keyFolder(folder)
+  await store.save('a', Buffer.from('secret'))
+  await using file = await open(join(folder, 'a.keys'))
+  const failing = vi.spyOn(Object.getPrototypeOf(file) as FileHandle, 'writeFile')
+  onTestFinished(() => failing.mockRestore())
+  failing.mockRejectedValue(Object.assign(new Error(errno), { code: errno }))
+  await expect(store.save('a', Buffer.from('new'))).rejects.toMatchObject({ name: 'StoreError', code })
+  await expect(store.remove('a')).rejects.toMatchObject({ name: 'StoreError', code })
+  await expect(store.load()).rejects.toMatchObject({ name: 'StoreError', code })
+})

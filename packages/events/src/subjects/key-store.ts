@@ -5,6 +5,7 @@ import { open, readdir, readFile, rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Bytes } from '@synod/codec'
 import { makeFolder, syncFolder } from '@synod/durable-files'
+import { StoreError } from '@synod/log'
 
 /**
  * A sequence of bytes that is either in memory or on disk. If it is on disk, `subarray` reads only the requested range.
@@ -32,6 +33,7 @@ const ending = '.keys'
 
 /**
  * Returns a key store that keeps its files in `folder`. The caller must ensure that only one process uses the folder.
+ * If the disk fails, the methods reject with a StoreError.
  */
 export function keyFolder(folder: string): KeyStore {
   const pathOf = (name: string): string => join(folder, name + ending)
@@ -41,7 +43,7 @@ export function keyFolder(folder: string): KeyStore {
     isMade = true
   }
   const destroy = (path: string): Promise<void> => replace(path, () => rm(path, { force: true }), folder)
-  return {
+  const files: KeyStore = {
     async load() {
       await makeOnce()
       const contents = new Map<string, SavedKeys>()
@@ -67,6 +69,17 @@ export function keyFolder(folder: string): KeyStore {
       return contentOf(path, content.length)
     },
     remove: (name) => destroy(pathOf(name)),
+  }
+  const fail = (cause: NodeJS.ErrnoException): never => {
+    const isFull = cause.code === 'ENOSPC' || cause.code === 'EDQUOT'
+    const advice = isFull ? 'free some space' : 'check the folder and its disk'
+    const message = `the keys for personal data in ${folder} cannot be used: ${advice} (${cause.message})`
+    throw new StoreError(isFull ? 'disk_full' : 'unavailable', message, { cause })
+  }
+  return {
+    load: () => files.load().catch(fail),
+    save: (name, content) => files.save(name, content).catch(fail),
+    remove: (name) => files.remove(name).catch(fail),
   }
 }
 
