@@ -11,6 +11,8 @@ const expectedExits = new Set([0, 70, 'SIGKILL', 'SIGTERM'])
 const expectedFailure = /"code":"(disk_full|unavailable)"/
 /** If Postgres crashes and is back before the node gives up, the node may find that its last flushes are lost. */
 const expectedAfterCrash = /"code":"set_back"/
+/** A node reports a bug in a request in one of these ways. The last one is for the client connections of the load. */
+const unexpectedError = /"event":"(requestFailed|subscriptionFailed)"|"kind":"unforeseen"/
 
 /** Returns the failures of a node that no fault explains. They are defects even if the node has recovered from them. */
 export function nodeFailures({ id, exits, logFile, hasPostgresEnded }: Machine): Violation[] {
@@ -20,7 +22,7 @@ export function nodeFailures({ id, exits, logFile, hasPostgresEnded }: Machine):
     .map(({ code, at }) => `${id} ended with ${code}, ${(at / 1000).toFixed(0)} s into the chaos test`)
   const logged = readFileSync(logFile, 'utf8')
     .split('\n')
-    .filter((line) => line.includes('"event":"requestFailed"') || (line.includes('"event":"failed"') && !isExpected(line)))
+    .filter((line) => unexpectedError.test(line) || (line.includes('"event":"failed"') && !isExpected(line)))
     .map((line) => `${id} logged ${line}`)
   return [...ended, ...logged].map((message) => ({ kind: 'node', message }))
 }

@@ -89,6 +89,8 @@ test.each([
   { what: 'a kill', code: 'SIGKILL', line: { event: 'starting' }, found: [] },
   { what: 'a broken invariant', code: 70, line: { event: 'failed', code: 'internal' }, found: ['n1 logged'] },
   { what: 'an unexpected error in a request', code: 0, line: { event: 'requestFailed' }, found: ['n1 logged'] },
+  { what: 'the same on a connection', code: 0, line: { event: 'clientConnection', kind: 'unforeseen' }, found: ['n1 logged'] },
+  { what: 'the same in a subscription', code: 0, line: { event: 'subscriptionFailed' }, found: ['n1 logged'] },
   { what: 'a refusal to run', code: 78, line: {}, found: ['n1 ended with 78'] },
   { what: 'a lack of memory', code: 'SIGABRT', line: {}, found: ['n1 ended with SIGABRT'] },
 ])('a node that recovers from $what causes $found.length violations', async ({ code, line, hasPostgresEnded, found }) => {
