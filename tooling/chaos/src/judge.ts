@@ -8,7 +8,7 @@ import { claimed } from './load/claims.ts'
 import { group } from './load/consume.ts'
 import { seen, type ChaosEvent, type History } from './load/history.ts'
 import type { Load } from './load/load.ts'
-import type { Cluster } from './machines/cluster.ts'
+import { recovered, type Cluster } from './machines/cluster.ts'
 import type { RecordedEvent } from '@synod/client'
 
 export interface Violation {
@@ -26,6 +26,7 @@ export async function judge(cluster: Cluster, load: Load): Promise<readonly Viol
   const violations: Violation[] = history.surprises.map((message) => ({ kind: 'client', message }))
   const pages: { readonly id: string; readonly events: readonly SeenEvent[] }[] = []
   for (const { id, url } of cluster.machines) {
+    await caughtUp(id, url).catch(({ message }: Error) => violations.push({ kind: 'liveness', message }))
     try {
       pages.push({ id, events: await readAll(url) })
     } catch (error) {
@@ -51,6 +52,18 @@ export async function judge(cluster: Cluster, load: Load): Promise<readonly Viol
     violations.push(...claimedTwice(witness), ...(await checkConsumers(load, witness)))
   }
   return violations
+}
+
+/**
+ * Waits until a node has applied everything that was acknowledged. The node may be restarting although the cluster
+ * seemed healthy, because it only notices lost flushes a moment after its Postgres is back.
+ */
+function caughtUp(id: string, url: string): Promise<void> {
+  return recovered(async () => {
+    const path = `${url}/events?consistency=linearizable&limit=1`
+    const response = await fetch(path, { signal: AbortSignal.timeout(readMilliseconds) }).catch(() => undefined)
+    return response?.ok === true ? undefined : `${id} answers no linearizable read`
+  })
 }
 
 async function readAll(url: string): Promise<SeenEvent[]> {

@@ -74,6 +74,19 @@ test('a run whose checks throw stops the nodes, and reports what it has found be
   expect(stopped).toEqual(['cluster'])
 })
 
+test('the checks wait for a node that has only noticed the last fault after the cluster seemed healthy', async () => {
+  history.acknowledged.push({ called: Infinity, at: 0 })
+  cluster.machines.push({ id: 'n1', url: '', exits: [], logFile: devNull })
+  const client = { groups: { get: () => Promise.resolve({ settled: 0n, parked: 0 }), parked: () => [] } }
+  const done = (): Promise<void> => Promise.resolve()
+  vi.mocked(Load).start.mockResolvedValue({ history, client, endAppends: done, stop: done } as unknown as Load)
+  vi.spyOn(globalThis, 'fetch')
+    .mockRejectedValueOnce(new Error('n1 is down'))
+    .mockResolvedValueOnce(new Response('n1 is starting', { status: 503 }))
+    .mockImplementation(() => Promise.resolve(Response.json({ events: [] })))
+  expect((await run([calm])).violations).toEqual([])
+})
+
 test('the nodes are stopped if the cluster never becomes healthy', async () => {
   cluster.healthy = () => Promise.reject(new Error('n1 does not answer'))
   await expect(run([calm])).rejects.toThrow('n1 does not answer')
