@@ -62,7 +62,7 @@ class PostgresReadSide implements ReadSide {
     this.#reads = new ReadPool(settings)
   }
 
-  async open(settings: string): Promise<ReadSideMark> {
+  async open(settings: string, onFailure?: (error: ReadSideError) => void): Promise<ReadSideMark> {
     this.#reads.refuseClosed()
     if (this.#reads.lastMark !== undefined) throw new ReadSideError('fenced', 'this read side is already open: create another one')
     const { schema } = this.#settings
@@ -78,6 +78,7 @@ class PostgresReadSide implements ReadSide {
       )
       if (rows.length === 0) throw await this.#otherSettings(settings)
       this.#reads.lastMark = markOf(rows[0])
+      this.#reads.onFailure = onFailure
       this.#flusher = new FlushConnection(this.#settings)
       return this.#reads.lastMark.mark
     } catch (error) {

@@ -29,6 +29,7 @@ export class ReadPool {
    * had not synced, or a flush failed with an unknown outcome.
    */
   #failure: ReadSideError | undefined
+  onFailure: ((error: ReadSideError) => void) | undefined
   #isClosing = false
   readonly #counters = { read_side_queries: 0, read_side_retries: 0 }
 
@@ -83,7 +84,9 @@ export class ReadPool {
    * returns this one.
    */
   failed(error: unknown): ReadSideError {
-    this.#failure ??= readSideErrorOf(error)
+    if (this.#failure !== undefined) return this.#failure
+    this.#failure = readSideErrorOf(error)
+    this.onFailure?.(this.#failure)
     return this.#failure
   }
 

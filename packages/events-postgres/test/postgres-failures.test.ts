@@ -67,13 +67,14 @@ async function opening() {
   const { connectionString } = await testDatabase()
   const side = postgresReadSide({ connectionString, reconnectTimeoutMs: 10_000 })
   opened.push(side)
-  await side.open('s')
+  const failures: Error[] = []
+  await side.open('s', (error) => failures.push(error))
   const another = () => {
     const next = postgresReadSide({ connectionString })
     opened.push(next)
     return next
   }
-  return { side, another, connectionString, sql: (statement: string) => query(connectionString, statement) }
+  return { side, another, failures, connectionString, sql: (statement: string) => query(connectionString, statement) }
 }
 
 async function query(connectionString: string, statement: string): Promise<readonly Record<string, unknown>[]> {
@@ -246,14 +247,16 @@ describe('a Postgres read side', () => {
   })
 
   test.each(['read', 'flush'])('refuses to read and to flush if a %s finds that Postgres has lost unsynced flushes', async (first) => {
-    const { side, sql } = await opening()
+    const { side, failures, sql } = await opening()
     await side.flush(flush(1))
     await side.flush(flush(2))
     await sql(`update synod_events.mark set slot = 1, position = 3`)
     await sql(cut)
     const calls = [() => side.streamsNamed(['one']), () => side.flush(flush(3))]
-    for (const call of first === 'read' ? calls : calls.toReversed())
+    for (const call of first === 'read' ? calls : calls.toReversed()) {
       await expect(call()).rejects.toMatchObject({ code: 'set_back', message: expect.stringContaining('had not synced') })
+      expect(failures).toMatchObject([{ code: 'set_back' }])
+    }
   })
 
   test('names the row that is damaged', async () => {

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import { encodeRecord, parseUuid } from '@synod/event-record'
 import { createEventMachine, ReadSideError, type EventMachineLimits, type ReadSide, type SlotRow, type Verdict } from '@synod/events'
 import { memoryReadSide, memoryReadSideStorage } from '@synod/events/memory'
@@ -168,6 +168,19 @@ describe('the machine', () => {
     expect(machine.accepting()).toBe(false)
     await expect(machine.prefetch([])).rejects.toMatchObject({ code: 'unavailable' })
     expect(failures).toHaveLength(1)
+    await machine.close()
+  })
+
+  test('a read side that fails for good is reported once, even if there is nothing to flush', async () => {
+    const readSide = memoryReadSide()
+    const open = vi.spyOn(readSide, 'open')
+    const failures: Error[] = []
+    const machine = createEventMachine({ readSide, onFailure: (error) => failures.push(error) })
+    await machine.open()
+    const onFailure = open.mock.calls[0]?.[1]
+    for (const code of ['set_back', 'closed'] as const) onFailure?.(new ReadSideError(code, 'gone'))
+    expect(failures).toMatchObject([{ code: 'set_back' }])
+    await expect(machine.prefetch([])).rejects.toMatchObject({ code: 'set_back' })
     await machine.close()
   })
 

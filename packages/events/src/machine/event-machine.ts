@@ -55,8 +55,8 @@ export interface EventMachineOptions {
    */
   readonly drawBytes?: ((length: number) => Bytes) | undefined
   /**
-   * Called at most once, when a flush has failed. Nothing more will be flushed, so the node must stop. `prefetch`
-   * rejects with the same error.
+   * Called at most once, when the read side has failed. Nothing more will be flushed, so the node must stop.
+   * `prefetch` rejects with the same error.
    */
   readonly onFailure?: (error: Error) => void
 }
@@ -180,7 +180,7 @@ class Machine implements EventMachine {
   }
 
   async open(): Promise<Slot> {
-    const mark = await this.index.readSide.open(this.#settings())
+    const mark = await this.index.readSide.open(this.#settings(), (error) => this.#flusher.fail(error))
     this.#appends.restart(mark.position)
     this.index.postings.restart(mark.position)
     this.index.streams.restart(mark.streams)

@@ -152,6 +152,15 @@ export class Flusher {
     this.#cancelTimer = undefined
   }
 
+  /** Stops flushing for good. Only the first failure counts. */
+  fail(error: Error): void {
+    if (this.#failure !== undefined) return
+    this.#failure = error
+    this.#room?.reject(error)
+    this.#room = undefined
+    this.#options.onFailure(error)
+  }
+
   #startLater(): void {
     const { scheduler, limits } = this.#options
     this.#cancelTimer ??= scheduler.at(scheduler.now() + limits.flushDelayMs, () => {
@@ -225,10 +234,7 @@ export class Flusher {
 
   #onFailed(error: Error): void {
     this.#running = undefined
-    this.#failure = error
-    this.#room?.reject(error)
-    this.#room = undefined
-    this.#options.onFailure(error)
+    this.fail(error)
   }
 }
 

@@ -136,9 +136,10 @@ export interface ReadSide {
   /**
    * Opens the read side and takes ownership of it. Any other process that has it open will fail at its next flush. The
    * first call to `open` stores `settings`, and every later call must pass the same settings. Rejects with a
-   * ReadSideError on failure.
+   * ReadSideError on failure. If a read later finds that the read side has failed for good, the read side must call
+   * `onFailure`. Otherwise, an idle node would keep running although it cannot read.
    */
-  open(settings: string): Promise<ReadSideMark>
+  open(settings: string, onFailure?: (error: ReadSideError) => void): Promise<ReadSideMark>
   /**
    * A flush is atomic, and only one may run at a time. If a flush rejects, nothing more may be flushed, because it may
    * or may not have taken effect.
