@@ -15,8 +15,8 @@ const expectedAfterCrash = /"code":"set_back"/
 const unexpectedError = /"event":"(requestFailed|subscriptionFailed)"|"kind":"unforeseen"/
 
 /** Returns the failures of a node that no fault explains. They are defects even if the node has recovered from them. */
-export function nodeFailures({ id, exits, logFile, hasPostgresEnded }: Machine): Violation[] {
-  const isExpected = (line: string): boolean => expectedFailure.test(line) || (hasPostgresEnded && expectedAfterCrash.test(line))
+export function nodeFailures({ id, exits, logFile, mayHaveLostFlushes }: Machine): Violation[] {
+  const isExpected = (line: string): boolean => expectedFailure.test(line) || (mayHaveLostFlushes && expectedAfterCrash.test(line))
   const ended = exits
     .filter(({ code }) => !expectedExits.has(code))
     .map(({ code, at }) => `${id} ended with ${code}, ${(at / 1000).toFixed(0)} s into the chaos test`)

@@ -96,9 +96,9 @@ test('the nodes are stopped if the cluster never becomes healthy', async () => {
 test.each([
   { what: 'a full disk', code: 70, line: { event: 'failed', code: 'disk_full' }, found: [] },
   { what: 'a database that is down', code: 70, line: { event: 'failed', code: 'unavailable' }, found: [] },
-  { what: 'a crash of its database', code: 70, line: { event: 'failed', code: 'set_back' }, hasPostgresEnded: true, found: [] },
+  { what: 'a crash of its database', code: 70, line: { event: 'failed', code: 'set_back' }, mayHaveLostFlushes: true, found: [] },
   { what: 'lost flushes without a crash', code: 70, line: { event: 'failed', code: 'set_back' }, found: ['n1 logged'] },
-  { what: 'a takeover of its store', code: 70, line: { event: 'failed', code: 'fenced' }, hasPostgresEnded: true, found: ['n1 logged'] },
+  { what: 'a takeover of its store', code: 70, line: { event: 'failed', code: 'fenced' }, mayHaveLostFlushes: true, found: ['n1 logged'] },
   { what: 'a kill', code: 'SIGKILL', line: { event: 'starting' }, found: [] },
   { what: 'a broken invariant', code: 70, line: { event: 'failed', code: 'internal' }, found: ['n1 logged'] },
   { what: 'an unexpected error in a request', code: 0, line: { event: 'requestFailed' }, found: ['n1 logged'] },
@@ -106,11 +106,11 @@ test.each([
   { what: 'the same in a subscription', code: 0, line: { event: 'subscriptionFailed' }, found: ['n1 logged'] },
   { what: 'a refusal to run', code: 78, line: {}, found: ['n1 ended with 78'] },
   { what: 'a lack of memory', code: 'SIGABRT', line: {}, found: ['n1 ended with SIGABRT'] },
-])('a node that recovers from $what causes $found.length violations', async ({ code, line, hasPostgresEnded, found }) => {
+])('a node that recovers from $what causes $found.length violations', async ({ code, line, mayHaveLostFlushes, found }) => {
   history.acknowledged.push({ called: Infinity, at: 0 })
   const logFile = join(folder, 'n1.log')
   writeFileSync(logFile, `${JSON.stringify(line)}\nthis is not JSON\n`)
-  cluster.machines.push({ id: 'n1', url: '', exits: [{ code, at: 0 }], logFile, hasPostgresEnded })
+  cluster.machines.push({ id: 'n1', url: '', exits: [{ code, at: 0 }], logFile, mayHaveLostFlushes })
   vi.spyOn(globalThis, 'fetch').mockRejectedValue(new Error('the events do not matter here'))
   const messages = (await run([calm])).violations.map(({ message }) => message).filter((message) => message.startsWith('n1'))
   expect(messages).toEqual(found.map((text): unknown => expect.stringContaining(text)))

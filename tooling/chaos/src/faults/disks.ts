@@ -74,11 +74,13 @@ export const diskFaults: readonly Fault[] = [
     does: 'the disk of the leader is full for 15 s',
     needsIsolation: true,
     async run({ cluster, struck }) {
-      const { disk } = await cluster.leader()
+      const leader = await cluster.leader()
       struck()
-      await disk.fill()
+      // If Postgres cannot write its log, it crashes and recovers while its main process keeps running.
+      leader.mayHaveLostFlushes = true
+      await leader.disk.fill()
       await sleep(15_000)
-      disk.empty()
+      leader.disk.empty()
     },
   },
   {

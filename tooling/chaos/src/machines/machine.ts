@@ -48,7 +48,8 @@ export class Machine {
   program = ownProgram
   /** How each of the node's processes has ended: its exit code, or the signal that killed it. */
   readonly exits: { readonly code: number | string; readonly at: number }[] = []
-  hasPostgresEnded = false
+  /** Whether Postgres has ended or may have crashed. It may then have lost what it had not synced. */
+  mayHaveLostFlushes = false
   readonly #options: MachineOptions
   #connectionString = ''
   #isHeldDown = false
@@ -114,7 +115,7 @@ export class Machine {
     if (isNew && !isReachable) await run('sync', '--file-system', this.data)
     this.#postgres = postgres
     void postgres.exited.then(() => {
-      this.hasPostgresEnded = true
+      this.mayHaveLostFlushes = true
       if (this.#postgres === postgres) this.#postgres = undefined
     })
     const { user, password, port } = postgres
