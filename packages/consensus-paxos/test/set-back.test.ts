@@ -3,7 +3,7 @@
  * its vote back under a new incarnation, which has promised nothing.
  */
 import { afterEach, expect, test, vi } from 'vitest'
-import { epochOf, LogCluster, to } from './log-cluster.ts'
+import { command, epochOf, LogCluster, to } from './log-cluster.ts'
 
 let cluster: LogCluster
 
@@ -210,6 +210,19 @@ test('the history of a member of a copy is not compared until that member has re
   await cluster.wait(cluster.start('n3'))
   await cluster.scheduler.run(10_000)
   expect(cluster.node('n2').list).toEqual(numbers(3))
+})
+
+test('a member of a copy is also compared by the decided slots that its machine had not flushed', async () => {
+  // Both machines have flushed only the three shared slots.
+  const copies = await openWithCopies({ shared: 3, other: 2 })
+  for (const id of ['n1', 'n3']) await cluster.crash(id)
+  cluster.takeDisks('n3', copies)
+  cluster.readMs.set('n3', 400)
+  await cluster.wait(cluster.start('n3'))
+  void cluster.node('n2').log.propose(command('with the vote of the copy'))
+  await cluster.scheduler.run(10_000)
+  expect(cluster.node('n2').list).toEqual(numbers(5))
+  expect(cluster.warnings.join()).toMatch(/n2 ignores n3 until/)
 })
 
 test.each([0, 5])('the majority does not follow a member of a copy into the epoch that it began after %i entries', async (other) => {

@@ -179,8 +179,8 @@ export class VirtualLog<O> implements OrderedLog<O> {
       epochs: this.#epochs,
       state,
       hashes,
-      // A node that is fetching its missing slots may need the protocol's messages to get them.
-      isReplaying: () => state.slot < machine.flushed() && this.#epochs.filled === undefined,
+      recovered,
+      flushed: machine.flushed(),
       hasDiverged: diverged !== undefined,
       warn,
       onFailure: fail,

@@ -22,7 +22,7 @@ import { branchBytes } from '../epochs/epoch-chain.ts'
 import type { Epochs } from '../epochs/epochs.ts'
 import type { LogPeers } from '../peers/log-peers.ts'
 import type { LogState } from '../entries/log-state.ts'
-import type { LogStore } from '../log-store.ts'
+import type { LogStore, Recovered } from '../log-store.ts'
 import { LogError } from '../ordered-log.ts'
 import type { Opening } from '../peers/peer-network.ts'
 import { fixed } from '../shapes.ts'
@@ -39,11 +39,9 @@ interface HistoryComparisonOptions {
   readonly epochs: Epochs
   readonly state: Readonly<Pick<LogState, 'slot' | 'hash'>>
   readonly hashes: RecentHashes
-  /**
-   * Whether `state` is still catching up with the slots that this node applied before it started. Until it has, the
-   * node neither asks nor answers, because histories that differ in those slots would seem to be equal.
-   */
-  readonly isReplaying: () => boolean
+  readonly recovered: Recovered
+  /** The last slot that the machine had flushed when this node started. */
+  readonly flushed: Slot
   /**
    * Whether this node already knows that its history is wrong. If so, it does not ask the other members for
    * comparisons.
@@ -110,6 +108,11 @@ const meetingsMax = 20
  */
 const tailSlots = 8
 const answerMs = 1000
+/**
+ * How many slots after the flushed one a node applies at most before it compares. A node that rebuilds its whole read
+ * side may need hours, and should vote in the meantime.
+ */
+const unflushedSlotsMax = 16_384
 
 const claimFields = { branch: fixed(branchBytes), slot: u53, hash: fixed(chainStart.length) }
 const questionShape = record<Question>({ ...claimFields, tail: fixed(chainStart.length) })
@@ -122,13 +125,14 @@ export class HistoryComparison {
   /** True if a comparison has found a difference, but it is not yet known which history is right. */
   #isUndecided = false
   #meetings = 0
+  #hasBegun = false
   #closed = false
   #cancel = (): void => {}
 
   constructor(options: HistoryComparisonOptions) {
     this.#options = options
     options.peers.exchange.answer('history', async (from, body) => {
-      if (options.isReplaying()) return undefined
+      if (this.#isReplaying()) return undefined
       const question = decode(questionShape, body)
       const member = this.#member(from)
       if (!member.isMet) this.#askSoon(from)
@@ -141,6 +145,7 @@ export class HistoryComparison {
 
   /** Starts comparing histories with the members of an epoch that has just been opened. */
   begin(): void {
+    this.#hasBegun = true
     this.#meetings = 0
     this.#later(0)
   }
@@ -168,6 +173,21 @@ export class HistoryComparison {
   close(): void {
     this.#closed = true
     this.#cancel()
+  }
+
+  /**
+   * Whether `state` is still catching up with the slots that this node knew to be decided before it started. Until it
+   * has, the node neither asks nor answers, because histories that differ in those slots would seem to be equal.
+   */
+  #isReplaying(): boolean {
+    const { epochs, state, recovered, flushed } = this.#options
+    if (!this.#hasBegun) return true
+    // A node that only follows its epoch fetches its next slots from its peers, and may need their answers to get them.
+    if (epochs.running.isFollowed) return state.slot < flushed && epochs.filled === undefined
+    // The current epoch is looked up each time, because the decided slots may include a seal and void entries after it.
+    const { base, configuration } = epochs.chain.current
+    const decided = base + (recovered.epochs.find(({ epoch }) => epoch === configuration.epoch)?.decidedThrough ?? 0)
+    return state.slot < Math.max(flushed, Math.min(decided, flushed + unflushedSlotsMax))
   }
 
   #later(ms: number): void {
@@ -228,8 +248,8 @@ export class HistoryComparison {
   }
 
   async #ask(peer: NodeId): Promise<void> {
-    const { peers, scheduler, isReplaying } = this.#options
-    if (isReplaying()) return
+    const { peers, scheduler } = this.#options
+    if (this.#isReplaying()) return
     this.#member(peer).askedAt = scheduler.now()
     const claim = this.#claim()
     const question = encode(questionShape, { ...claim, tail: await this.#tail(claim.slot) })
