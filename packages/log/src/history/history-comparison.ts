@@ -20,6 +20,7 @@ import { chainStart, nextHash, type RecentHashes } from './chain-hash.ts'
 import { markDiverged } from './divergence.ts'
 import { branchBytes } from '../epochs/epoch-chain.ts'
 import type { Epochs } from '../epochs/epochs.ts'
+import { storedEpoch } from '../epochs/recover-epoch.ts'
 import type { LogPeers } from '../peers/log-peers.ts'
 import type { LogState } from '../entries/log-state.ts'
 import type { LogStore, Recovered } from '../log-store.ts'
@@ -186,7 +187,7 @@ export class HistoryComparison {
     if (epochs.running.isFollowed) return state.slot < flushed && epochs.filled === undefined
     // The current epoch is looked up each time, because the decided slots may include a seal and void entries after it.
     const { base, configuration } = epochs.chain.current
-    const decided = base + (recovered.epochs.find(({ epoch }) => epoch === configuration.epoch)?.decidedThrough ?? 0)
+    const decided = base + storedEpoch(recovered, configuration.epoch).decidedThrough
     return state.slot < Math.max(flushed, Math.min(decided, flushed + unflushedSlotsMax))
   }
 
@@ -281,7 +282,8 @@ export class HistoryComparison {
 
   #onCompared(member: Member, isSame: boolean, slot: Slot): void {
     const before = member.isSame
-    member.isSame = isSame
+    // An answer about an earlier slot may arrive late. It does not undo a difference that was found in a later slot.
+    member.isSame = isSame && (before !== false || slot >= member.differsAt)
     if (isSame) member.sameThrough = Math.max(member.sameThrough, slot)
     else member.differsAt = Math.min(member.differsAt, slot, this.#options.state.slot)
     if (isSame || before === false) return

@@ -1,0 +1,64 @@
+/** Tests the comparison of two nodes with answers that the test delays. Whole clusters are in consensus-paxos. */
+import { setImmediate as turn } from 'node:timers/promises'
+import type { Bytes } from '@synod/codec'
+import { expect, test } from 'vitest'
+import { chainStart, nextHash, RecentHashes } from '../src/history/chain-hash.ts'
+import { HistoryComparison } from '../src/history/history-comparison.ts'
+
+type Answerer = (from: string, question: Bytes) => Promise<Bytes | undefined>
+
+const opening = { incarnation: new Uint8Array(16), boot: 1, nonce: 1 }
+
+/** Returns a node whose timer fires only when `tick` is called. The answers to its questions wait for `delay`. */
+function node(self: string, answerers: Map<string, Answerer>, delay?: Promise<void>) {
+  const [state, hashes] = [{ slot: 0, hash: chainStart }, new RecentHashes()]
+  const exchange = {
+    answer: (_: string, answerer: Answerer) => answerers.set(self, answerer),
+    ask: (peer: string, _: string, question: Bytes) => Promise.resolve(answerers.get(peer)?.(self, question)).finally(() => delay),
+  }
+  let due = (): void => {}
+  const at = (_: number, run: () => void) => {
+    due = run
+    return () => {}
+  }
+  const comparison = new HistoryComparison({
+    self,
+    opening,
+    state,
+    hashes,
+    flushed: 0,
+    hasDiverged: false,
+    peers: { exchange, network: { latestOpening: () => opening } },
+    scheduler: { now: () => 0, at },
+    epochs: {
+      running: { isFollowed: true, record: { configuration: { voters: ['n1', 'n2', 'n3'].map((id) => ({ node: id })) } } },
+      chain: { current: { branch: new Uint8Array(8) }, endOfBranch: () => Infinity },
+      stored: () => [],
+    },
+  } as unknown as ConstructorParameters<typeof HistoryComparison>[0])
+  comparison.begin()
+  const apply = (entry: number): void => {
+    state.hash = nextHash(state.hash, ++state.slot, Uint8Array.of(entry))
+    hashes.add(state.slot, state.hash)
+  }
+  return { comparison, apply, tick: () => due() }
+}
+
+test.each([
+  { next: 'the same entry', entry: 2, isAccepted: true },
+  { next: 'different entries', entry: 3, isAccepted: false },
+])('a late answer about an earlier slot changes nothing if the nodes have since applied $next', async ({ entry, isAccepted }) => {
+  const answerers = new Map<string, Answerer>()
+  const late = Promise.withResolvers<void>()
+  const [n1, n2] = [node('n1', answerers, late.promise), node('n2', answerers)]
+  for (const { apply } of [n1, n2]) apply(1)
+  n1.comparison.accepts('n2')
+  await turn()
+  n1.apply(2)
+  n2.apply(entry)
+  n2.tick()
+  await turn()
+  late.resolve()
+  await turn()
+  expect(n1.comparison.accepts('n2')).toBe(isAccepted)
+})
