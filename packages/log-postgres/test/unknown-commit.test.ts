@@ -120,9 +120,14 @@ describe('a write whose answer was lost', () => {
   })
 
   it('is settled on a new connection after the timeout', async () => {
-    await openStore({ statementTimeoutMs: 300 })
+    await openStore({ statementTimeoutMs: 25_000 })
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+    onTestFinished(() => void vi.useRealTimers())
     proxy.arm({ fault: 'noAnswer', ...write })
-    await store.write([slot(2)])
+    const writing = store.write([slot(2)])
+    while ((await run(database.connectionString, 'select from synod_log.slots_1')).length < 2);
+    vi.advanceTimersByTime(25_000).useRealTimers()
+    await writing
     expect(store.counters()).toMatchObject({ unknown_commits: 1, unknown_commits_done: 1 })
     expect(await contents(store)).toEqual(entries(2))
   })
@@ -273,11 +278,13 @@ describe('a server that fails under load', () => {
     const store = postgresLogStore({ connectionString: server.connectionString, reconnectTimeoutMs: 200 })
     await store.open('n1')
     let acknowledged = 0
+    const killed = Promise.withResolvers<void>()
     const writes = Array.from({ length: 2000 }, async (_, at) => {
-      await new Promise((resolve) => setTimeout(resolve, at / 4))
+      // The last write waits for the kill, because a busy machine may commit all the others in one batch.
+      await (at === 1999 ? killed.promise : new Promise((resolve) => setTimeout(resolve, at / 4)))
       await store.write([slot(at + 1)])
       acknowledged++
-      if (acknowledged === 200) await server.kill()
+      if (acknowledged === 200) killed.resolve(server.kill())
     })
     const results = await Promise.allSettled(writes)
     expect(results.find(({ status }) => status === 'rejected')).toMatchObject({ reason: { code: 'unavailable' } })
