@@ -43,7 +43,7 @@ function booked(more: Partial<Options> = {}): Options & { readonly stream: strin
     filter: { categories: [name] },
     create: ({ db, table }) => db.query(`create table ${table} (position bigint primary key, amount integer not null)`),
     handle: ({ position, data }, { db, table }) => db.query(`insert into ${table} values ($1, $2)`, [position, data.amount]),
-    leaseMs: 400,
+    leaseMs: 60_000,
     ...more,
   }
 }
@@ -96,7 +96,8 @@ test('waiting leaves nothing in memory, even in an instance that never saves', a
 })
 
 test('one instance is active, and another one takes over when it stops', async () => {
-  const options = booked()
+  // The other instances ask for the lease about four times within this period.
+  const options = booked({ leaseMs: 400 })
   await using instances = new Instances(options, 3)
   for (let round = 1; round <= 3; round++) {
     await instances.all[0]!.waitFor(await book(options.stream, round))
@@ -108,7 +109,7 @@ test('one instance is active, and another one takes over when it stops', async (
 })
 
 test('a projection that is started while it is stopping runs again, after its transaction has ended', async () => {
-  const options = booked({ leaseMs: 60_000 })
+  const options = booked()
   const [begun, gate] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
   await using projection = project({
     ...options,
@@ -169,7 +170,6 @@ test('a new version is built beside the old one, and replaces it when it has cau
       if (data.amount === 3) await gate.promise
       await db.query(`insert into ${table} values ($1, $2)`, [position, data.amount * 100])
     },
-    leaseMs: 10_000,
   })
   next.start()
   await expect.poll(() => next.progress()).toMatchObject({ active: 1, live: 0 })
