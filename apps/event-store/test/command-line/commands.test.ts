@@ -1,4 +1,5 @@
-import { spawnSync } from 'node:child_process'
+import { spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { open } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -144,14 +145,14 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
 
   test('a checkpoint file is only valid for its own stream and log', async () => {
     const file = join(folder, 'position.json')
-    const once = ['subscribe', 'kept', '--until-caught-up', '--checkpoint-file', file]
+    const resume = ['subscribe', 'kept', '--until-caught-up', '--checkpoint-file', file]
     for (const n of [1, 2]) await synod(['append', 'kept', 'T', String(n)])
-    const first = await synod(once)
+    const first = await synod(resume)
     expect(first).toMatchObject({ code: 0, err: expect.stringMatching(/caught up at position/) })
     expect(first.out.match(/kept@\d/g)).toEqual(['kept@0', 'kept@1'])
     await synod(['append', 'kept', 'T', '3'])
-    expect((await synod(once)).out.match(/kept@\d/g)).toEqual(['kept@2'])
-    expect((await synod(once)).out).toBe('')
+    expect((await synod(resume)).out.match(/kept@\d/g)).toEqual(['kept@2'])
+    expect((await synod(resume)).out).toBe('')
     expect(readdirSync(folder)).toEqual(['position.json'])
 
     // The checkpoint is also saved while events arrive, so after `kill -9` at most one second's worth of events is
@@ -165,14 +166,17 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
     )
     killed.child.kill('SIGKILL')
     await killed.ended
-    expect((await synod(once)).out).toBe('')
+    expect((await synod(resume)).out).toBe('')
 
     const other = await synod(['subscribe', 'orders', '--until-caught-up', '--checkpoint-file', file])
     expect(other).toMatchObject({ code: 1, err: expect.stringMatching(/is a checkpoint of stream "kept", not of stream "orders"/) })
     writeFileSync(file, JSON.stringify({ stream: 'kept', checkpoint: '1@0badc0de' }))
-    expect(await synod(once)).toMatchObject({ code: 1, err: expect.stringMatching(/is a checkpoint of another log: remove it.*0badc0de/) })
+    expect(await synod(resume)).toMatchObject({
+      code: 1,
+      err: expect.stringMatching(/is a checkpoint of another log: remove it.*0badc0de/),
+    })
     writeFileSync(file, 'something else')
-    expect(await synod(once)).toMatchObject({ code: 1, err: expect.stringMatching(/is not a checkpoint file/) })
+    expect(await synod(resume)).toMatchObject({ code: 1, err: expect.stringMatching(/is not a checkpoint file/) })
   })
 
   test('compare can begin at a position with more than nine digits', async () => {
@@ -272,12 +276,15 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
     const colours = '\u001b[36m'
     expect(atTerminal('read bar --limit 1', { NO_COLOR: undefined, FORCE_COLOR: undefined })).toContain(colours)
     expect(atTerminal('read bar --limit 1', { NO_COLOR: '1', FORCE_COLOR: undefined })).not.toContain(colours)
-    const live = `bash -c '(sleep 3; kill -INT $$) & exec ${process.execPath} ${main} status --interval 0.5'`
     const env = { ...process.env, SYNOD_NODES: cluster.urls.join(','), TERM: 'xterm' }
-    const table = spawnSync('script', ['-qec', live, '/dev/null'], { env, encoding: 'utf8', timeout: 20_000 })
-    expect(table.stdout.match(/n1 +\S*leader/g)?.length).toBeGreaterThan(1)
-    expect(table.stdout).toContain('\u001b[J')
-    expect(table.status).toBe(130)
+    const live = spawn('script', ['-qec', `exec ${process.execPath} ${main} status --interval 0.2`, '/dev/null'], { env, timeout: 40_000 })
+    const closed = once(live, 'close')
+    let tables = ''
+    live.stdout.setEncoding('utf8').on('data', (text: string) => (tables += text))
+    await expect.poll(() => tables.match(/n1 +\S*leader/g)?.length).toBeGreaterThan(1)
+    expect(tables).toContain('\u001b[J')
+    live.stdin.write('\u0003') // Ctrl-C
+    expect(await closed).toEqual([130, null])
   })
 
   test('limits are shown, set one by one, and reset', async () => {
