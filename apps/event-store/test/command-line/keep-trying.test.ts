@@ -1,5 +1,6 @@
 import { once } from 'node:events'
-import { connect, createServer, type AddressInfo, type Server } from 'node:net'
+import { connect, createServer, type Server } from 'node:net'
+import { freePort } from '@synod/local-servers'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { openSoloNode, type SoloNode } from '../connection/solo-node.ts'
 import { openProxy } from '../fixtures/small-proxy.ts'
@@ -10,7 +11,7 @@ let node: SoloNode
 beforeAll(async () => void (node = await openSoloNode()))
 afterAll(() => node?.close())
 
-/** Opens a server that passes connections on to the node. Port 0 means any free port. */
+/** Opens a server that passes connections on to the node. */
 async function openDoor(port: number): Promise<Server> {
   const door = createServer((client) => {
     const inner = connect(node.port, '127.0.0.1')
@@ -25,9 +26,7 @@ test.each([['status', '--once'], ['doctor'], ['members', 'list'], ['compare', 't
   '%s waits for a node as long as --timeout says',
   { timeout: 60_000 },
   async (...given) => {
-    const first = await openDoor(0)
-    const { port } = first.address() as AddressInfo
-    await new Promise((resolve) => first.close(resolve))
+    const port = await freePort()
     const url = `http://127.0.0.1:${port}`
 
     const words = given.map((word) => (word === 'the node' ? url : word))
