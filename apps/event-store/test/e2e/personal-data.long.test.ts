@@ -47,16 +47,13 @@ test('a forgotten subject is forgotten on every node, and its data was never on 
   expect(await runSynod(['read', 'customer-7', '--json'], cluster.urls)).toMatchObject({
     out: expect.stringMatching(/"forgotten":true.*"tags":\["customer-7","vip"\],"subject":"customer-7"/) as string,
   })
-  for (const id of ['n1', 'n3']) expect(await seen(id)).toEqual(forgotten)
+  for (const id of ['n1', 'n3']) await expect.poll(() => seen(id)).toEqual(forgotten)
   expect(await runSynod(['backup', backups], cluster.urls)).toMatchObject({ code: 0 })
 
   await cluster.stop()
   await cluster.start()
   await client.append('customer-7', { type: 'Registered', data: { name: 'Countess' }, subject: 'customer-7' })
-  await cluster.until('n2 to forget the subject, too', 30_000, async () =>
-    JSON.stringify(await seen('n2')) === JSON.stringify([...forgotten, { name: 'Countess' }]) ? true : undefined,
-  )
-  for (const id of ['n1', 'n3']) expect(await seen(id)).toEqual([...forgotten, { name: 'Countess' }])
+  for (const id of ['n1', 'n2', 'n3']) await expect.poll(() => seen(id)).toEqual([...forgotten, { name: 'Countess' }])
 
   await cluster.stop()
   for (const folder of [cluster.data, backups]) {
