@@ -59,10 +59,11 @@ describe('three machines', { timeout: 120_000 }, () => {
     const leader = await machines.leader()
     for (const id of machines.ids) {
       await machines.until('the log to say ready', () => last(id, 'ready') !== undefined)
+      // A node is ready as soon as it reaches a quorum. Its other peer may connect later.
+      await expect.poll(() => loggedEvents(id).filter((event) => event === 'peerConnected')).toHaveLength(2)
       const events = loggedEvents(id)
       expect(events.slice(0, 2)).toEqual(['starting', 'listening'])
       for (const event of ['opened', 'leaderChanged', 'ready']) expect(events).toContain(event)
-      expect(events.filter((event) => event === 'peerConnected')).toHaveLength(2)
       expect(events).not.toContain('exposed')
       expect(last(id, 'leaderChanged')).toMatchObject({ leader, node: id })
     }
@@ -170,9 +171,10 @@ describe('three machines', { timeout: 120_000 }, () => {
 
   test('a node logs that it has no quorum, and later that it is ready again', async () => {
     await Promise.all(['n2', 'n3'].map((id) => machines.stop(id, 'SIGKILL')))
-    await machines.until('n1 to be unavailable', () => last('n1', 'unavailable') !== undefined)
+    // The log may have such lines from earlier tests.
+    await expect.poll(() => loggedEvents('n1').findLast((event) => event === 'ready' || event === 'unavailable')).toBe('unavailable')
     expect(last('n1', 'unavailable')).toMatchObject({ level: 'warn', why: expect.stringContaining('quorum') as string })
-    expect(loggedEvents('n1')).toContain('leaderLost')
+    await expect.poll(() => loggedEvents('n1')).toContain('leaderLost')
     const from = machines.log('n1').length
     machines.start('n2')
     await machines.until('n1 to be ready again', () => loggedEvents('n1', from).includes('ready'))
