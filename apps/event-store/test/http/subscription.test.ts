@@ -90,18 +90,17 @@ describe('a subscription', () => {
       await untilAborted(signal)
       resolve()
     }
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
+    onTestFinished(() => void vi.useRealTimers())
     const controller = new AbortController()
     const response = await fetch(`${served.url}/events/subscription`, { signal: controller.signal })
-    const arrivals: number[] = []
-    const reader = response.body?.getReader()
-    const startedAt = performance.now()
-    while (performance.now() - startedAt < 3000) {
-      await reader?.read()
-      arrivals.push(performance.now())
+    const reader = response.body!.pipeThrough(new TextDecoderStream()).getReader()
+    let text = ''
+    while (!text.endsWith('{"position":42}\n\n')) text += (await reader.read()).value
+    for (let second = 1; second <= 3; second++) {
+      vi.advanceTimersByTime(1000)
+      expect((await reader.read()).value).toMatch(/^(:\n\n)+$/)
     }
-    const gaps = arrivals.slice(1).map((at, index) => at - (arrivals[index] ?? 0))
-    expect(gaps.length).toBeGreaterThanOrEqual(2)
-    expect(Math.max(...gaps)).toBeLessThan(1500)
     controller.abort()
     await ended
   })
