@@ -14,7 +14,11 @@ function node(self: string, answerers: Map<string, Answerer>, delay?: Promise<vo
   const [state, hashes] = [{ slot: 0, hash: chainStart }, new RecentHashes()]
   const exchange = {
     answer: (_: string, answerer: Answerer) => answerers.set(self, answerer),
-    ask: (peer: string, _: string, question: Bytes) => Promise.resolve(answerers.get(peer)?.(self, question)).finally(() => delay),
+    async ask(peer: string, _: string, question: Bytes) {
+      const answer = await answerers.get(peer)?.(self, question)
+      await delay
+      return answer
+    },
   }
   let due = (): void => {}
   const at = (_: number, run: () => void) => {
