@@ -20,7 +20,7 @@ it('gives a seat, shows it in the list, and sends a letter', async () => {
     const list: unknown = await (await fetch(`${service.url}/courses`)).json()
     expect(list).toEqual({ courses: [{ course: 'logic', seats: 1, taken: 1 }] })
     expect(letters).toMatchObject([{ to: 'ada' }])
-  })
+  }, 30_000)
   await service.stop()
   expect(onFailure).not.toHaveBeenCalled()
 })

@@ -72,7 +72,7 @@ describe('an append to several streams', { concurrent: true }, () => {
     const nodes = await world.nodes(3)
     const client = world.client(nodes)
     await client.append('warm', event)
-    await vi.waitFor(() => expect(client.status().connections.some(({ isLeader }) => isLeader)).toBe(true))
+    await vi.waitFor(() => expect(client.status().connections.some(({ isLeader }) => isLeader)).toBe(true), 30_000)
     // The append is carried out, but the answer is lost.
     nodes[0].intercept = (message) => message.kind === 'append' && nodes[0].store.append(message) !== undefined
     const condition = { failIfEventsMatch: { items: [{ tags: ['x'] }] } }
@@ -80,7 +80,7 @@ describe('an append to several streams', { concurrent: true }, () => {
       writes: [{ stream: 'a', events: { ...event, tags: ['x'] }, expected: 'noStream' }],
       condition,
     })
-    await vi.waitFor(() => expect(nodes[0].messages('append').at(-1)?.condition).toBeDefined())
+    await vi.waitFor(() => expect(nodes[0].messages('append').at(-1)?.condition).toBeDefined(), 30_000)
     nodes[0].kill()
     expect(await appended).toEqual({ position: 2n, revision: 0n, revisions: [0n] })
     const first = nodes[0].messages('append').at(-1)

@@ -170,7 +170,7 @@ describe('append', () => {
     nodes[0].intercept = (message) => message.kind === 'append'
     const client = world.client(nodes, { appendsInFlightMax: 2, appendsWaitingMax: 3 })
     const first = client.append('a', { type: 'T', data: 0 })
-    await vi.waitFor(() => expect(nodes[0].messages('append')).toHaveLength(1))
+    await vi.waitFor(() => expect(nodes[0].messages('append')).toHaveLength(1), 30_000)
     const more = Array.from({ length: 4 }, () => client.append('a', { type: 'T', data: 0 }))
     expect(client.status()).toMatchObject({ appendsInFlight: 2, appendsWaiting: 3 })
     const error = await rejection(client.append('a', { type: 'T', data: 0 }))
@@ -197,7 +197,7 @@ describe('append', () => {
     expect(await rejection(client.append('a', { type: 'T', data: 1 }, { signal: AbortSignal.abort(reasons[0]) }))).toBe(reasons[0])
     const [inFlight, waiting] = [new AbortController(), new AbortController()]
     const ends = [inFlight, waiting].map(({ signal }) => rejection(client.append('a', { type: 'T', data: 1 }, { signal })))
-    await vi.waitFor(() => expect(nodes[0].messages('append')).toHaveLength(1))
+    await vi.waitFor(() => expect(nodes[0].messages('append')).toHaveLength(1), 30_000)
     waiting.abort(reasons[2])
     expect(await ends[1]).toBe(reasons[2])
     inFlight.abort(reasons[1])

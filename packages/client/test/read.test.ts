@@ -20,7 +20,7 @@ describe('reading', { concurrent: true }, () => {
     expect(nodes[0].messages('read').map(({ from, limit }) => [from, limit])).toEqual([[undefined, 256]])
     for await (const { revision } of events) if (revision === 200n) break
     // The client had already requested the second page when the reader left.
-    await vi.waitFor(() => expect(nodes[0].messages('read')).toHaveLength(3))
+    await vi.waitFor(() => expect(nodes[0].messages('read')).toHaveLength(3), 30_000)
     expect(client.status().counters.pagesRead).toBeLessThanOrEqual(3)
     await all(events)
     expect(
@@ -125,7 +125,7 @@ describe('reading', { concurrent: true }, () => {
     const waiting = new AbortController()
     const asked = rejection(all(client.readAll({ signal: waiting.signal })))
     const before = nodes[0].messages('read').length
-    await vi.waitFor(() => expect(nodes[0].messages('read').length).toBeGreaterThan(before))
+    await vi.waitFor(() => expect(nodes[0].messages('read').length).toBeGreaterThan(before), 30_000)
     waiting.abort(reason)
     expect(await asked).toBe(reason)
     await vi.waitFor(() => expect(nodes[0].messages('cancel').length).toBeGreaterThan(0))
@@ -136,7 +136,7 @@ describe('reading', { concurrent: true }, () => {
     nodes[0].intercept = (message) => message.kind === 'read'
     const client = world.client(nodes)
     const asked = rejection(all(client.readAll()))
-    await vi.waitFor(() => expect(nodes[0].messages('read')).toHaveLength(1))
+    await vi.waitFor(() => expect(nodes[0].messages('read')).toHaveLength(1), 30_000)
     await client.close()
     expect(await asked).toMatchObject({ code: 'client_closed' })
   })

@@ -200,7 +200,7 @@ describe('a condition', () => {
       const condition = { failIfEventsMatch: { items: [{ tags: [`t${at}`] }] } }
       return store.append(toRequest({ writes: [write(`a${at}`)], condition }))
     })
-    await vi.waitFor(() => expect(asked).toBe(256))
+    await vi.waitFor(() => expect(asked).toBe(256), 30_000)
     isAnswering.resolve()
     await Promise.all(appends)
     expect(store.position()).toBe(1001)

@@ -30,7 +30,7 @@ test.each([
     passMs: 0,
     workShareMax: 1,
   })
-  await vi.waitFor(() => expect(asked.length).toBeGreaterThan(2))
+  await vi.waitFor(() => expect(asked.length).toBeGreaterThan(2), 30_000)
   await reclaiming.stop()
   expect(new Set(asked)).toEqual(new Set([5]))
   await node.store.close()

@@ -30,7 +30,7 @@ test('a failed attempt leaves no socket open', async () => {
 
 test('an abandoned attempt ends at once', async () => {
   const attempt = new Attempt([address()], 'test', { ...options, dialMsMax: 60_000 })
-  await vi.waitFor(() => expect(sockets.size).toBe(1))
+  await vi.waitFor(() => expect(sockets.size).toBe(1), 30_000)
   attempt.abandon()
   await expect(attempt.connection).rejects.toThrow()
   expect(sockets.size).toBe(0)

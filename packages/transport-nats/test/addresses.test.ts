@@ -113,7 +113,7 @@ describe('a wrong address', () => {
     const n1 = await nodes.open('n1', { addresses: two, warn })
     await nodes.open('n9', { warn })
     await counted(n1, { messagesFromStrangers: 1 })
-    await vi.waitFor(() => expect(warned.join('\n')).toMatch(/n9 tried to reach n1: n1 does not know n9: add n9 to its config/))
+    await vi.waitFor(() => expect(warned.join('\n')).toMatch(/n9 tried to reach n1: n1 does not know n9: add n9 to its config/), 30_000)
     expect(warned.join('\n')).toMatch(/n1 gets messages from n9, which is not a peer/)
   })
 

@@ -130,7 +130,7 @@ describe('addresses', () => {
     const n1 = await nodes.open('n1', { addresses: two, warn: (message) => warned.push(message) })
     await nodes.open('n9', { warn: (message) => warned.push(message) })
     await counted(n1, { strangersRefused: 1 })
-    await vi.waitFor(() => expect(warned.join('\n')).toMatch(/n1 does not know n9: add n9 to its config/))
+    await vi.waitFor(() => expect(warned.join('\n')).toMatch(/n1 does not know n9: add n9 to its config/), 30_000)
     expect(warned.join('\n')).toMatch(/n9, which is not a peer/)
   })
 

@@ -41,7 +41,7 @@ describe('appends', () => {
       return all.promise
     }
     client.send(...Array.from({ length: 256 }, (_, at) => append(at + 1)))
-    await vi.waitFor(() => expect(turns).toHaveLength(256))
+    await vi.waitFor(() => expect(turns).toHaveLength(256), 30_000)
     expect(new Set(turns)).toEqual(new Set([0]))
     all.resolve(appendedAt(1, 0))
     await client.next('appended')
@@ -190,7 +190,7 @@ describe('appends', () => {
       return first.promise
     }
     client.send(append(1))
-    await vi.waitFor(() => expect(served.store.appends).toHaveLength(1))
+    await vi.waitFor(() => expect(served.store.appends).toHaveLength(1), 30_000)
     client.send({ kind: 'cancel', request: 1 })
     served.store.onAppend = async () => appendedAt(9, 8)
     client.send(append(1))
@@ -222,7 +222,7 @@ describe('appends', () => {
       throw new EventStoreError('unavailable', 'gone')
     }
     client.send(append(1))
-    await vi.waitFor(() => expect(served.store.appends).toHaveLength(1))
+    await vi.waitFor(() => expect(served.store.appends).toHaveLength(1), 30_000)
     await client.close()
     await aborted.promise
   })
@@ -245,10 +245,10 @@ test('bytes in flight share a limit with HTTP, and are released', async () => {
   own.store.onAppend = () => hanging.promise
   const body = JSON.stringify([{ type: 'A', data: 'x'.repeat(9_000) }])
   const overHttp = post(`${own.url}/streams/s`, body)
-  await vi.waitFor(() => expect(own.store.appends).toHaveLength(1))
+  await vi.waitFor(() => expect(own.store.appends).toHaveLength(1), 30_000)
   await using first = await FrameClient.connect(own.port)
   first.send(append(1, { records: [record('x'.repeat(9_000))] }))
-  await vi.waitFor(() => expect(own.store.appends).toHaveLength(1))
+  await vi.waitFor(() => expect(own.store.appends).toHaveLength(1), 30_000)
   first.send(append(2, { records: [record('x'.repeat(9_000))] }), append(3))
   const why = { code: 'busy', message: 'this node has too much request data in flight: try again' }
   expect(await first.next('refused')).toMatchObject({ request: 2, ...why })

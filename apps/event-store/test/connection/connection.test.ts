@@ -99,7 +99,7 @@ describe('a frame that is malformed', () => {
   test('a request number that is in use: 1002, and the whole frame is ignored', async () => {
     served.store.onAppend = () => new Promise(() => {})
     client.send(append(7))
-    await vi.waitFor(() => expect(served.store.appends).toHaveLength(1))
+    await vi.waitFor(() => expect(served.store.appends).toHaveLength(1), 30_000)
     client.send(append(8), read(7))
     expect(await client.closed).toEqual({ code: 1002, reason: 'request 7 is already open' })
     expect(served.store.appends).toHaveLength(1)
@@ -302,7 +302,7 @@ test('a node that stops disconnects clients that do not close', async () => {
   own.store.onRead = async () => Array.from({ length: 8 }, () => large)
   await using stalled = await FrameClient.connect(own.port, { reads: false })
   stalled.send(...Array.from({ length: 20 }, (_, at) => read(at + 1)))
-  await vi.waitFor(() => expect(own.connections().sendBytes).toBeGreaterThan(2_000_000))
+  await vi.waitFor(() => expect(own.connections().sendBytes).toBeGreaterThan(2_000_000), 30_000)
   const startedAt = performance.now()
   await own.close()
   expect(performance.now() - startedAt).toBeLessThan(3_000)

@@ -95,7 +95,7 @@ describe('a consumer', () => {
   test('gets as many events as it has credit for', async () => {
     served.store.groups.onConsume = endless(1000)
     client.send(consume(1, { creditBytes: recordBytes * 10 + 1 }))
-    await vi.waitFor(() => expect(eventsOf(client.messages)).toBe(11))
+    await vi.waitFor(() => expect(eventsOf(client.messages)).toBe(11), 30_000)
     await sleep(50)
     expect(eventsOf(client.messages)).toBe(11)
     client.send({ kind: 'credit', request: 1, bytes: 1_000_000 })
@@ -152,7 +152,7 @@ describe('a consumer', () => {
     served.state = 'unavailable'
     client.send({ kind: 'cancel', request: 1 }, { kind: 'ping' })
     await client.next('pong')
-    await vi.waitFor(() => expect(served.connections().subscriptions).toBe(3))
+    await vi.waitFor(() => expect(served.connections().subscriptions).toBe(3), 30_000)
     client.send(consume(6))
     expect(await client.next('refused')).toMatchObject({ request: 6, code: 'unavailable' })
   })

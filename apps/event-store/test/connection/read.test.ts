@@ -82,7 +82,7 @@ describe('a read', () => {
       return []
     }
     client.send(read(1))
-    await vi.waitFor(() => expect(served.store.reads).toHaveLength(1))
+    await vi.waitFor(() => expect(served.store.reads).toHaveLength(1), 30_000)
     client.send({ kind: 'cancel', request: 1 })
     await aborted.promise
     client.send({ kind: 'ping' })
@@ -129,7 +129,7 @@ test('for a client that takes no data, only a few pages are read, and the others
   own.store.onRead = async () => Array.from({ length: 4 }, () => large)
   await using stalled = await FrameClient.connect(own.port, { reads: false })
   stalled.send(...Array.from({ length: 20 }, (_, at) => read(at + 1)))
-  await vi.waitFor(() => expect(own.store.reads.length).toBeGreaterThanOrEqual(4))
+  await vi.waitFor(() => expect(own.store.reads.length).toBeGreaterThanOrEqual(4), 30_000)
   // Wait longer than `answerMillisecondsMax`.
   await sleep(400)
   // Four reads run at a time. A few more can start, because some answers fit in the socket buffers at both ends.

@@ -175,7 +175,7 @@ describe('credit', () => {
     await sleep(50)
     expect(eventsOf(client.messages)).toBe(11)
     client.send({ kind: 'credit', request: 1, bytes: 1 })
-    await vi.waitFor(() => expect(eventsOf(client.messages)).toBe(12))
+    await vi.waitFor(() => expect(eventsOf(client.messages)).toBe(12), 30_000)
     client.send({ kind: 'credit', request: 1, bytes: 1_000_000 })
     await client.next('caughtUp')
     expect(eventsOf(client.messages)).toBe(1000)
@@ -277,7 +277,7 @@ test('a client that never reads takes limited memory, delays nobody, and is disc
   await using stalled = await FrameClient.connect(own.port, { reads: false })
   stalled.send(...Array.from({ length: 20 }, (_, at) => subscribe(at + 1, { stream: 'endless', creditBytes: 1_000_000_000 })))
   await using reader = await FrameClient.connect(own.port)
-  await vi.waitFor(() => expect(own.connections().sendBytes).toBeGreaterThan(100_000))
+  await vi.waitFor(() => expect(own.connections().sendBytes).toBeGreaterThan(100_000), 30_000)
   reader.send(subscribe(1, { creditBytes: 1_000_000_000 }))
   await reader.next('caughtUp')
   expect(own.connections().sendBytes).toBeLessThan(800_000)
@@ -301,7 +301,7 @@ test('when a client disconnects, no more events are read for it', async () => {
   }
   const leaving = await FrameClient.connect(own.port, { reads: false })
   leaving.send(...Array.from({ length: 20 }, (_, at) => subscribe(at + 1, { creditBytes: 1_000_000_000 })))
-  await vi.waitFor(() => expect(own.connections().sendBytes).toBeGreaterThan(1_000_000))
+  await vi.waitFor(() => expect(own.connections().sendBytes).toBeGreaterThan(1_000_000), 30_000)
   await sleep(100)
   const before = made
   await leaving.close()

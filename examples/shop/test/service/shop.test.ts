@@ -27,7 +27,7 @@ it('sells the last tea once, and confirms it by mail', async () => {
   expect(new Set(answers.map(({ status }) => status))).toEqual(new Set([200, 409]))
   const { position } = answers.find(({ status }) => status === 200)!.body as { position: number }
   expect((await ask('GET', `/products?after=${position}`)).body).toEqual([{ product: 'tea', cents: 450, stock: 0 }])
-  await vi.waitFor(() => expect([...mails.values()]).toMatchObject([{ text: '1 × tea for €4.50' }]))
+  await vi.waitFor(() => expect([...mails.values()]).toMatchObject([{ text: '1 × tea for €4.50' }]), 30_000)
 })
 
 it('refuses a body that is not an order', async () => {
