@@ -49,9 +49,10 @@ test.each<Case>([
   await retain('retainer', client, history, dice, pace)
 
   history.followed.push({ kind: 'caughtUp', position: events.length })
-  vi.spyOn(globalThis, 'fetch')
-    .mockResolvedValueOnce(Response.json({ events: events.filter(({ position }) => shown.includes(position)) }))
-    .mockResolvedValue(Response.json({ events: [] }))
+  vi.spyOn(globalThis, 'fetch').mockImplementation((url) => {
+    const from = Number(new URLSearchParams(url as string).get('from'))
+    return Promise.resolve(Response.json({ events: events.filter(({ position }) => position >= from && shown.includes(position)) }))
+  })
   const violations = await judge({ machines: [{ id: 'n1', url: '' }] } as unknown as Cluster, { client, history } as Load)
   expect(violations.map(({ kind }) => kind).filter((kind) => kind !== 'subscription' && kind !== 'group')).toEqual(found)
 })
