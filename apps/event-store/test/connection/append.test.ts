@@ -248,7 +248,7 @@ test('bytes in flight share a limit with HTTP, and are released', async () => {
   await vi.waitFor(() => expect(own.store.appends).toHaveLength(1), 30_000)
   await using first = await FrameClient.connect(own.port)
   first.send(append(1, { records: [record('x'.repeat(9_000))] }))
-  await vi.waitFor(() => expect(own.store.appends).toHaveLength(1), 30_000)
+  await vi.waitFor(() => expect(own.store.appends).toHaveLength(2), 30_000)
   first.send(append(2, { records: [record('x'.repeat(9_000))] }), append(3))
   const why = { code: 'busy', message: 'this node has too much request data in flight: try again' }
   expect(await first.next('refused')).toMatchObject({ request: 2, ...why })
