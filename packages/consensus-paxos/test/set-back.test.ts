@@ -212,7 +212,7 @@ test('the history of a member of a copy is not compared until that member has re
   expect(cluster.node('n2').list).toEqual(numbers(3))
 })
 
-test('a member of a copy is also compared by the decided slots that its machine had not flushed', async () => {
+test('the comparison with a member of a copy also covers decided slots that its machine had not flushed', async () => {
   // Both machines have flushed only the three shared slots.
   const copies = await openWithCopies({ shared: 3, other: 2 })
   for (const id of ['n1', 'n3']) await cluster.crash(id)

@@ -27,7 +27,7 @@ export class FlushConnection {
     this.#settings = settings
   }
 
-  /** Writes a flush. `last` is the mark that this process wrote last. On failure, rejects with a ReadSideError. */
+  /** Writes a flush. `last` is the most recent mark of this process. On failure, rejects with a ReadSideError. */
   async flush(flush: Flush, last: OwnedMark): Promise<void> {
     const attempt = async (): Promise<void> => {
       try {

@@ -36,9 +36,9 @@ export async function readMark(client: ClientBase, schema: string): Promise<Owne
 }
 
 /**
- * Compares the stored mark with the one that this process wrote last. Throws a ReadSideError `fenced` if another process
- * has taken over the read side, and `set_back` if the stored mark is older. Flushes are not synced, so Postgres may lose
- * the most recent ones if it crashes while this process keeps running.
+ * Compares the stored mark with the one that this process wrote last. Throws a ReadSideError `fenced` if another
+ * process has taken over the read side, or `set_back` if the stored mark is older. Flushes are not synced, so Postgres
+ * may lose the most recent ones if it crashes while this process keeps running.
  */
 export function checkMark(schema: string, found: OwnedMark, last: OwnedMark): void {
   if (found.boot > last.boot)
@@ -49,6 +49,6 @@ export function checkMark(schema: string, found: OwnedMark, last: OwnedMark): vo
   if (found.boot < last.boot || found.mark.slot < last.mark.slot)
     throw new ReadSideError(
       'set_back',
-      `the read side in schema ${schema} is at slot ${found.mark.slot}, but was left at slot ${last.mark.slot}: Postgres has lost what it had not synced; start this node again, and it writes the missing part again from its log`,
+      `the read side in schema ${schema} is at slot ${found.mark.slot}, but was left at slot ${last.mark.slot}: Postgres has lost what it had not synced; restart this node, and it will rebuild the missing part from its log`,
     )
 }

@@ -116,7 +116,7 @@ export class ReadPool {
       if (this.lastMark === undefined)
         await refuseUnsafeSettings(client, (message) => new ReadSideError('unsafe_settings', `the read side's ${message}`))
       await applySessionSettings(client)
-      // Take the last mark before the query: a flush may finish while the query runs.
+      // Copy `lastMark` before the query, because a flush may advance it while the query runs.
       const [last, { schema }] = [this.lastMark, this.#settings]
       if (last !== undefined) checkMark(schema, await readMark(client, schema), last)
     } catch (error) {

@@ -3,8 +3,9 @@ import { bootId, isAlive, startedAt } from './process-table.ts'
 import { ServerError } from './server-error.ts'
 
 /**
- * Makes sure that only one running process uses a data folder. The lock file contains the process id, the start time
- * and the boot of its owner. So the file of a killed process does not block others, even if the id has been reused.
+ * Makes sure that only one running process uses a data folder. The lock file contains its owner's process id and start
+ * time, and the machine's boot id. So the file of a killed process does not block others, even if the process id has
+ * been reused.
  * @throws ServerError `data_folder_in_use`
  */
 export function lockFolder(file: string): { release(): void } {

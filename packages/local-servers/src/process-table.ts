@@ -23,8 +23,8 @@ export function startedAt(pid: number): string {
 }
 
 /**
- * Returns the id of the machine's current boot, or '' if the system does not tell it. Linux counts start times from the
- * boot, so a process may have the same id and start time as a process of an earlier boot.
+ * Returns the id of the machine's current boot, or '' if the system provides none. Linux counts start times from the
+ * boot, so a process may have the same id and start time as one that ran before the last reboot.
  */
 export function bootId(): string {
   try {

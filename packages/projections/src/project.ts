@@ -219,7 +219,7 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
   }
 }
 
-/** Returns the checkpoint that replaces a refused one. No log has the identity 0. */
+/** Returns the checkpoint that is saved in place of a refused one. It matches no log, because none has identity 0. */
 function lostAt(position: bigint): string {
   return `${position}@0`
 }

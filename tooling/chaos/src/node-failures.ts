@@ -11,7 +11,7 @@ const expectedExits = new Set([0, 70, 'SIGKILL', 'SIGTERM'])
 const expectedFailure = /"code":"(disk_full|unavailable)"/
 /** If Postgres crashes and is back before the node gives up, the node may find that its last flushes are lost. */
 const expectedAfterCrash = /"code":"set_back"/
-/** A node reports a bug in a request in one of these ways. The last one is for the client connections of the load. */
+/** These log lines mean that a request has hit a bug. `unforeseen` is for requests on client connections. */
 const unexpectedError = /"event":"(requestFailed|subscriptionFailed)"|"kind":"unforeseen"/
 
 /** Returns the failures of a node that no fault explains. They are defects even if the node has recovered from them. */

@@ -74,7 +74,7 @@ test('a run whose checks throw stops the nodes, and reports what it has found be
   expect(stopped).toEqual(['cluster'])
 })
 
-test('the checks wait for a node that has only noticed the last fault after the cluster seemed healthy', async () => {
+test('the checks wait for a node that notices the last fault only after the cluster seems healthy', async () => {
   history.acknowledged.push({ called: Infinity, at: 0 })
   cluster.machines.push({ id: 'n1', url: '', exits: [], logFile: devNull })
   const client = { groups: { get: () => Promise.resolve({ settled: 0n, parked: 0 }), parked: () => [] } }

@@ -30,7 +30,8 @@ export interface BackedUp extends MeasuredBackup {
  * backing up to the same folder. Other errors are the same as for `takeBackup`.
  */
 export async function backUp({ path, keep, ...options }: BackUpOptions): Promise<BackedUp> {
-  // A backup has all events, and the keys for personal data. The folders above it may be shared with other users.
+  // The folder is private, because a backup contains all events and the keys for personal data. Its parent folders
+  // get the usual permissions, because other users may share them.
   mkdirSync(dirname(path), { recursive: true })
   mkdirSync(path, { recursive: true, mode: 0o700 })
   const folder = new BackupFolder(path)

@@ -53,7 +53,7 @@ test('an address that the transport refuses is an invalid argument', async () =>
   expect(answer).toMatchObject({ status: 400, body: { code: 'invalid_argument', message: 'add.address: no host:port' } })
 })
 
-test('a request that meets a failed store is unavailable, and does not count as a bug', async () => {
+test('a request gets 503 if the store has failed, and does not count as a bug', async () => {
   served.onReconfigure = () => Promise.reject(new StoreError('disk_full', 'the disk is full'))
   const answer = await post(`${served.operatingUrl}/cluster/members`, '{"force":{}}')
   expect(answer).toMatchObject({

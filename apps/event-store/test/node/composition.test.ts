@@ -58,7 +58,7 @@ test('a node that was closed is not opened again', async () => {
   expect(said).toHaveLength(count)
 })
 
-/** Returns an open composition whose node has this `close`, and a function with which its log reports a failure. */
+/** Opens a composition whose node uses the given `close`. `fail` makes the node's log report a failure. */
 async function closingWith(close: OpenNode['close']) {
   const failures: Error[] = []
   let fail = (_error: Error): void => {}
@@ -82,7 +82,7 @@ test('a store that fails while the node is closed is reported, and the shutdown 
   expect(failures).toEqual([full])
 })
 
-test('a node that waits too long for its store before it is opened again fails as unavailable', async () => {
+test('a node fails as unavailable if it takes too long to close before it is reopened', async () => {
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())
   const { failures, fail } = await closingWith(() => new Promise(() => {}))

@@ -184,7 +184,7 @@ describe('a backup', () => {
     expect(atRiskBefore(/\.backup$/).filter((risk) => risk.includes('pages'))).toEqual([])
   })
 
-  test('creates a folder that other users cannot read, because it has all events and keys', async () => {
+  test('creates a folder that other users cannot read, because it contains all events and keys', async () => {
     await append()
     await take(disk.path('backups/orders'))
     expect(statSync(disk.path('backups/orders')).mode & 0o777).toBe(0o700)

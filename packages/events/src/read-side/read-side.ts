@@ -136,8 +136,8 @@ export interface ReadSide {
   /**
    * Opens the read side and takes ownership of it. Any other process that has it open will fail at its next flush. The
    * first call to `open` stores `settings`, and every later call must pass the same settings. Rejects with a
-   * ReadSideError on failure. If a read later finds that the read side has failed for good, the read side must call
-   * `onFailure`. Otherwise, an idle node would keep running although it cannot read.
+   * ReadSideError on failure. The read side must call `onFailure` if a later read reveals a permanent failure.
+   * Otherwise, an idle node would keep running even though it cannot read.
    */
   open(settings: string, onFailure?: (error: ReadSideError) => void): Promise<ReadSideMark>
   /**
@@ -241,7 +241,7 @@ export const rebuildHint =
 export class ReadSideError extends Error {
   readonly code:
     | 'fenced'
-    /** The storage has lost flushes that it had not synced. The next start repeats them. */
+    /** The storage has lost flushes that it had not synced. The node repeats them when it next starts. */
     | 'set_back'
     | 'damaged'
     /** A snapshot is being restored here, and the restoration is not finished. */

@@ -110,8 +110,8 @@ const meetingsMax = 20
 const tailSlots = 8
 const answerMs = 1000
 /**
- * How many slots after the flushed one a node applies at most before it compares. A node that rebuilds its whole read
- * side may need hours, and should vote in the meantime.
+ * The maximum number of unflushed slots that a node applies before it compares histories. Rebuilding a whole read side
+ * may take hours, and the node should vote in the meantime.
  */
 const unflushedSlotsMax = 16_384
 
@@ -178,12 +178,13 @@ export class HistoryComparison {
 
   /**
    * Whether `state` is still catching up with the slots that this node knew to be decided before it started. Until it
-   * has, the node neither asks nor answers, because histories that differ in those slots would seem to be equal.
+   * has caught up, the node neither asks nor answers, because histories that differ in those slots would seem equal.
    */
   #isReplaying(): boolean {
     const { epochs, state, recovered, flushed } = this.#options
     if (!this.#hasBegun) return true
-    // A node that only follows its epoch fetches its next slots from its peers, and may need their answers to get them.
+    // A node that takes no part in its epoch fetches missing slots from its peers. It may have to compare histories
+    // with them first, so it must not wait for those slots.
     if (epochs.running.isFollowed) return state.slot < flushed && epochs.filled === undefined
     // The current epoch is looked up each time, because the decided slots may include a seal and void entries after it.
     const { base, configuration } = epochs.chain.current
