@@ -49,7 +49,12 @@ async function check(run: Run): Promise<void> {
   const { applied, pages } = await readAlike(run, servings)
   // The group is read before the log, because a tick that is under way may hide an event that the group then omits.
   const groupEnd = await readGroupEnd(run, serving)
-  const log = await readLog(serving, archive)
+  let log = await readLog(serving, archive)
+  // An append that its client has given up on may still be decided, and subscribers may already have its events.
+  while (servings.some((other) => other.log.status().applied > log.length)) {
+    await run.world.sleep(50)
+    log = await readLog(serving, archive)
+  }
   const model = new LogModel(run.plan.machineLimits)
   const answered = runModel(run, model, log, 1, applied)
   const visible = model.events.filter(({ hiddenAfter }) => hiddenAfter === undefined).map(seen)
