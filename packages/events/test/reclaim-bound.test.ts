@@ -1,8 +1,14 @@
 // The voters, the log and the machine each limit how far a node may reclaim. Tests that the lowest limit applies.
-import { startReclaiming } from '@synod/events'
+import { startReclaiming, type EventMachine } from '@synod/events'
 import type { LogSpace } from '@synod/log'
 import { expect, test, vi } from 'vitest'
-import { openNode } from './node.ts'
+import { appendEvents, event, openNode } from './node.ts'
+
+/** Returns a view of the machine in which the voters and the machine itself have flushed up to the given slots. */
+function flushedTo(machine: EventMachine, voters: number, own: number) {
+  const ticks = { time: 0, reclaimable: () => voters }
+  return { index: machine.index, ticks, flushed: () => own, flush: () => machine.flush(), sync: () => machine.sync() }
+}
 
 test.each([
   { what: 'some voter has not flushed', voters: 5, log: 90, machine: 100 },
@@ -22,11 +28,7 @@ test.each([
   }
   const reclaiming = startReclaiming({
     log: { space },
-    machine: {
-      index: node.machine.index,
-      ticks: { time: 0, reclaimable: () => voters },
-      flushed: () => machine,
-    },
+    machine: flushedTo(node.machine, voters, machine),
     passMs: 0,
     workShareMax: 1,
   })
@@ -50,10 +52,34 @@ test('a pass does not list the pieces again for each piece that it skips', async
     },
     reclaim: () => Promise.reject(new Error('there is nothing to reclaim')),
   }
-  const machine = { index: node.machine.index, ticks: { time: 0, reclaimable: () => 100 }, flushed: () => 100 }
+  const machine = flushedTo(node.machine, 100, 100)
   const reclaiming = startReclaiming({ log: { space }, machine, passMs: 0, workShareMax: 1 })
   await expect.poll(() => lists).toBeGreaterThan(0)
   await reclaiming.stop()
   expect(lists).toBe(reclaiming.counters()['reclaimPasses'])
+  await node.store.close()
+})
+
+// Otherwise, a crash could make an event visible again whose bytes are gone.
+test('the change that hides an event is durable before the event is reclaimed', async () => {
+  const node = await openNode({ machine: { flushDelayMs: 60_000 } })
+  await appendEvents(node.store, { stream: 's', events: [event('A')] })
+  await node.machine.flush()
+  const piece = { from: 1, to: node.machine.flushed() }
+  await node.store.retention.setMetadata('s', { truncateBefore: 1 })
+  let synced = 0
+  vi.spyOn(node.machine, 'sync').mockImplementation(async () => void (synced = node.machine.flushed()))
+  const syncedAtCommit = Promise.withResolvers<number>()
+  const space: LogSpace = {
+    reclaimableThrough: () => 100,
+    pieces: () => [piece],
+    async reclaim(_, keep) {
+      expect(await Array.fromAsync(keep)).toEqual([])
+      syncedAtCommit.resolve(synced)
+    },
+  }
+  const reclaiming = startReclaiming({ log: { space }, machine: flushedTo(node.machine, 100, 100), passMs: 0, workShareMax: 1 })
+  expect(await syncedAtCommit.promise).toBeGreaterThan(piece.to)
+  await reclaiming.stop()
   await node.store.close()
 })

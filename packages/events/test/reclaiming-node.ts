@@ -64,6 +64,8 @@ export class ReclaimingNode {
         index: machine.index,
         ticks: { time: 0, reclaimable: () => machine.flushed() },
         flushed: () => machine.flushed(),
+        flush: () => machine.flush(),
+        sync: () => machine.sync(),
       },
       passMs: 0,
       workShareMax: 1,

@@ -113,6 +113,8 @@ describe('simulation', () => {
     ['raft', 20524, 'the simulator does not destroy a majority at a moment when only one of its nodes has applied a seal'],
     ['multi', 23755, 'only a seal that is missing from the chain shows that a store is an older copy'],
     ['fast', 29448, 'a late tick hides an event during the final checks, and a group omits it'],
+    ['basic', 31491, 'a late append reaches the subscribers during the final checks'],
+    ['jetstream', 31049, 'a node reclaims an event, and then loses the change that has hidden it'],
   ] as const)('%s %i: %s', async (mode, seed, _why) => {
     expect((await runSeed({ mode, seed, isShort: true })).violations).toEqual([])
   })

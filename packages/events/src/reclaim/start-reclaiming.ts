@@ -19,7 +19,7 @@ import { visibleParts, type VisibleSlots } from './visible-parts.ts'
 
 export interface ReclaimingOptions {
   readonly log: Pick<OrderedLog<unknown>, 'space'>
-  readonly machine: Pick<EventMachine, 'index' | 'ticks' | 'flushed'>
+  readonly machine: Pick<EventMachine, 'index' | 'ticks' | 'flushed' | 'flush' | 'sync'>
   /** The time between two passes over all pieces. Defaults to a minute. */
   readonly passMs?: number
   /** A piece is reclaimed only if at least this fraction of its event bytes is hidden. From 0 to 1. Defaults to 0.5. */
@@ -63,7 +63,7 @@ export function startReclaiming(options: ReclaimingOptions): Reclaiming {
   return new Reclaimer(options)
 }
 
-/** Thrown to end the work when `stop` is called. This is not a failure. */
+/** Thrown to end the work when `stop` is called, or when the node is stopping anyway. It is not reported. */
 class Stopped extends Error {}
 
 class Reclaimer implements Reclaiming {
@@ -182,6 +182,11 @@ class Reclaimer implements Reclaiming {
 
   async *#kept(piece: Piece) {
     for await (const { kept } of this.#steps(piece)) if (kept.length > 0) yield kept
+    // The store drops the other records when this iterator ends. The changes that hide them must be durable by then, or
+    // a crash could make events visible again whose records are gone.
+    const { machine } = this.#options
+    await machine.flush().catch(() => Promise.reject(new Stopped('the node is stopping, because a flush has failed')))
+    await machine.sync()
   }
 
   /** Yields the piece's slots in steps, and pauses after each step. Throws `Stopped` when `stop` is called. */
