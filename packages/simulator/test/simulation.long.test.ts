@@ -115,6 +115,7 @@ describe('simulation', () => {
     ['fast', 29448, 'a late tick hides an event during the final checks, and a group omits it'],
     ['basic', 31491, 'a late append reaches the subscribers during the final checks'],
     ['jetstream', 31049, 'a node reclaims an event, and then loses the change that has hidden it'],
+    ['basic', 33430, 'a peer needs longer to read a full answer than a learner waits for it'],
   ] as const)('%s %i: %s', async (mode, seed, _why) => {
     expect((await runSeed({ mode, seed, isShort: true })).violations).toEqual([])
   })
