@@ -179,6 +179,14 @@ async function openWithCopies({ shared, other, seals = false }: { shared: number
   return copies
 }
 
+/** Stops n1, and restarts n3 on the disks of its copy. Each read of slots then takes `readMs`. */
+async function startSlowCopy(copies: LogCluster, readMs: number): Promise<void> {
+  for (const id of ['n1', 'n3']) await cluster.crash(id)
+  cluster.takeDisks('n3', copies)
+  cluster.readMs.set('n3', readMs)
+  await cluster.wait(cluster.start('n3'))
+}
+
 test('a member of a copy that has continued separately gives none of its history to this cluster', async () => {
   const copies = await openWithCopies({ shared: 10, other: 30 })
   // n3 gets the disk of its copy. Together with n2, which has fewer entries, it would be a quorum.
@@ -204,10 +212,7 @@ test('a member of a copy that has continued separately gives none of its history
 test('the history of a member of a copy is not compared until that member has replayed its log', async () => {
   // The machine of the copy has flushed three slots, but its log has not saved a state yet.
   const copies = await openWithCopies({ shared: 1, other: 4 })
-  for (const id of ['n1', 'n3']) await cluster.crash(id)
-  cluster.takeDisks('n3', copies)
-  cluster.readMs.set('n3', 20)
-  await cluster.wait(cluster.start('n3'))
+  await startSlowCopy(copies, 20)
   await cluster.scheduler.run(10_000)
   expect(cluster.node('n2').list).toEqual(numbers(3))
 })
@@ -215,10 +220,7 @@ test('the history of a member of a copy is not compared until that member has re
 test('the comparison with a member of a copy also covers decided slots that its machine had not flushed', async () => {
   // Both machines have flushed only the three shared slots.
   const copies = await openWithCopies({ shared: 3, other: 2 })
-  for (const id of ['n1', 'n3']) await cluster.crash(id)
-  cluster.takeDisks('n3', copies)
-  cluster.readMs.set('n3', 400)
-  await cluster.wait(cluster.start('n3'))
+  await startSlowCopy(copies, 400)
   void cluster.node('n2').log.propose(command('with the vote of the copy'))
   await cluster.scheduler.run(10_000)
   expect(cluster.node('n2').list).toEqual(numbers(5))
