@@ -55,7 +55,10 @@ export class Acceptor {
     return hasRoom
   }
 
-  /** A refusal waits for the disk too. Otherwise it could overtake this node's earlier vote for the same ballot. */
+  /**
+   * Sends a refusal. Like a vote, it waits until earlier writes are durable. Otherwise, it could overtake this node's
+   * earlier vote for the same ballot.
+   */
   #refuse(from: NodeId, ballot: Ballot, index: Index, promised: Ballot): void {
     this.#outbox.answer(from, { kind: 'nack', ballot, index, promised })
   }

@@ -249,7 +249,8 @@ export class FastPaxos implements Protocol<FastPaxosMessage> {
     for (const index of missing.keys()) if (window.isDecided(index) || this.#rounds.has(index)) missing.delete(index)
     const from = window.decidedThrough + 1
     if (learner.knownThrough >= from && !learner.isFruitless) return
-    // This node's own rounds count too, because an acceptor may have no room for an entry until its slot is next.
+    // The range also extends to the slots of this node's own rounds, because an acceptor may have no room for an entry
+    // until all earlier slots are decided.
     const to = Math.min(Math.max(wantTo, window.acceptedHigh, ...rounds.rounds.keys()), from + settings.windowMax)
     for (let index = from; index <= to; index++) {
       // At most `repairsMax` rounds may run at a time. The first undecided slot is exempt: every node has room for that

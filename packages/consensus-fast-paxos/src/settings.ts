@@ -1,8 +1,8 @@
 import { coreDefaults, numericOptions, type SlotSettings } from '@synod/consensus/core-parts'
 
 /**
- * The options of Fast Paxos. An offer is an entry that this node has been asked to propose. Even an abandoned offer
- * counts towards `windowBytesMax` while it can still be decided.
+ * The options of Fast Paxos. `windowBytesMax` limits the size of the offers (the entries that this node has been asked
+ * to propose). That includes abandoned offers, as long as they can still be decided.
  */
 export interface Settings extends SlotSettings {
   /**

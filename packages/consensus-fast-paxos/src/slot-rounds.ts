@@ -170,8 +170,8 @@ export class SlotRounds {
     const silent = options.members.filter((node) => !round.yes.has(node) && !round.no.has(node))
     const longestMs = waitMsMax(settings, round.entry)
     if (round.phase !== 'Fast') round.sentAt = clock.now
-    // A classic round needs answers from a quorum too, so the fast round waits longer until that many have answered. It
-    // does not wait forever: the explorer relies on a long wait having the same effect as refusals.
+    // End the fast round only once a classic quorum has answered, because a classic round would need that many answers
+    // too. After `longestMs`, end it regardless: the explorer relies on a long wait having the same effect as refusals.
     else if (quorums.phase1(new Set([...round.yes.keys(), ...round.no])) || clock.now - round.sentAt >= longestMs) {
       if (quorums.phase2(new Set(round.yes.keys()))) for (const node of silent) this.#peers.onSilent(node)
       return this.#prepare(index, round)

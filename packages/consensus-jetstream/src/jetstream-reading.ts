@@ -28,7 +28,8 @@ export async function* readStream(
     callback: (error, message) => (error === null ? reading.onMessage(message) : reading.end(error.message)),
   })
   for (const signal of signals) signal.addEventListener('abort', () => reading.end(String(signal.reason)), { once: true })
-  // The subscription closes with the connection. Waiting on the connection itself would leak a callback per read.
+  // Detect a lost connection through the subscription, which closes when the connection does. Waiting on the connection
+  // itself would leak a callback per read.
   void subscription.closed.then(() => reading.end('the connection to NATS was lost'))
   try {
     await stream.deliver(from, subject, heartbeatMs)
@@ -83,7 +84,8 @@ class Reading {
   onMessage(message: Msg): void {
     if (this.#ended !== undefined) return
     this.#silence?.refresh()
-    // Only the reply subject shows whether a message is from the stream, because a publisher chooses the rest.
+    // Use the reply subject to tell stream messages from status messages. A publisher controls every other part of a
+    // message.
     if (!message.reply?.startsWith('$JS.ACK.')) return this.#onStatus(message)
     const { sequence, delivered } = placeOf(message.reply)
     if (delivered !== ++this.#delivered) return this.end('messages were lost on their way from the server')

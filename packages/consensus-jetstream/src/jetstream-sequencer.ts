@@ -157,7 +157,8 @@ class JetstreamSequencer implements Sequencer {
     const { replicas, answerMsMax } = this.#options
     const inbox = createInbox()
     const published: Link['published'] = new Map()
-    // An error comes without a message. It means that this user may not subscribe to answers, which `newest` reports.
+    // Ignore errors here. An error means that this user may not subscribe to answers, and `newest` reports that
+    // problem.
     connection.subscribe(`${inbox}.*`, { callback: (error, message) => (error === null ? this.#onAnswer(published, message) : undefined) })
     this.#link = { connection, stream: new JetstreamStream(connection, this.#name, replicas, answerMsMax), published, inbox }
     return true

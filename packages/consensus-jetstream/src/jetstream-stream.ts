@@ -97,7 +97,7 @@ export class JetstreamStream {
    */
   async check(): Promise<void> {
     const manager = await this.#manager
-    // The server refuses a message with this header, so the stream stays as it is.
+    // Test the permission to publish without changing the stream: the server refuses any message that has this header.
     const elsewhere = headers()
     elsewhere.set('Nats-Expected-Stream', 'none')
     const [{ config }] = await Promise.all([
@@ -110,7 +110,7 @@ export class JetstreamStream {
       throw new RangeError(
         `the stream ${this.name} already exists with ${config.num_replicas} of ${this.#replicas} replicas: give it more replicas, or delete it if it is empty`,
       )
-    // Nobody subscribes to this subject, so the server soon removes the consumer.
+    // Test the permission to read. Nobody subscribes to this subject, so the server soon removes the consumer.
     await this.deliver(1, createInbox(), 100)
   }
 

@@ -1,7 +1,7 @@
 /**
  * The interface to the engine that orders messages. The engine provides a stream that numbers the messages from 1 and
  * keeps all of them. The engine may lose a message before storing it in the stream, store a message twice, or lose the
- * newest messages later. The loglet can handle all of this.
+ * newest messages later. The loglet can handle all of these faults.
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import type { Configuration } from '@synod/log'

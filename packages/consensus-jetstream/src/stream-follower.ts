@@ -43,7 +43,7 @@ export class StreamFollower {
   #waitingSince: number | undefined
   #reading = new AbortController()
   #failures = 0
-  /** The most recent problem. It remains the reason until the stream can be used again. */
+  /** The most recent problem. It is reported as the reason until the stream can be used again. */
   #why = 'the stream has not been read yet'
   #shortSince: number | undefined
   /**

@@ -307,8 +307,8 @@ export class BasicPaxos implements Mode {
     if (now - round.sentAt < round.waitMs) return
     round.sentAt = now
     round.waitMs = Math.min(round.waitMs * 2, settings.retransmitMs * 8)
-    // This node is one of the recipients. Skip it if it has already handled the request, and its answer is just waiting
-    // for the disk. If it ignored the request because its window was full, it needs the request again.
+    // The request is also resent to this node's own acceptor, which may have ignored it because its window was full.
+    // Skip the acceptor if it has already handled the request and its answer is just waiting for the disk.
     const own = round.phase === 'Preparing' ? window.promisedAt(index) : window.get(index)?.accepted
     const isUnderWay = own !== undefined && sameBallot(own, round.ballot)
     const silent = options.members.filter((node) => !round.yes.has(node) && (node !== options.self || !isUnderWay))

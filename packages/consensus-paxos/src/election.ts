@@ -81,7 +81,7 @@ export class Election {
     const { clock, outbox, settings } = this.#core
     const { candidacy } = state
     if (clock.now - state.quietSince >= state.timeoutMs) {
-      // A node whose disk is stuck must not lead.
+      // Do not start an election if this node's disk is stuck, because such a node must not lead.
       if (outbox.isStalled(settings.electionTimeoutMs)) this.rest()
       else this.#preVote()
     } else if (candidacy !== undefined && clock.now - candidacy.sentAt >= settings.retransmitMs) {

@@ -29,8 +29,9 @@ const defaults: Omit<Settings, 'mode'> = {
 const basicDefaults: typeof defaults = { ...defaults, offerTimeoutMs: 3_000 }
 
 /**
- * A promise to a new leader reports up to `heldBytesMax`, plus an entry of up to 12 MiB in the next slot. The runtime
- * cannot deliver a message whose large entries exceed 64 MiB (`keptBytesMax`).
+ * The upper limit for `heldBytesMax`, in MiB. A promise to a new leader contains up to `heldBytesMax` bytes of entries,
+ * plus an entry of up to 12 MiB in the next slot. The total must not exceed 64 MiB (`keptBytesMax`), or the runtime
+ * cannot deliver the message.
  */
 const heldMebibytesMax = 48
 

@@ -48,7 +48,7 @@ export interface LogClusterOptions {
   readonly pieceBytes?: number
   readonly scrubBytesPerSecond?: number
   readonly keptSlotsMin?: number
-  /** Whether nodes with empty stores found a cluster together. */
+  /** Whether nodes with empty stores create a new cluster together. */
   readonly foundsTogether?: boolean
   /** The speed of a node's clock, and its time at the start. */
   readonly clocks?: Readonly<Record<string, { readonly rate: number; readonly offsetMs: number }>>

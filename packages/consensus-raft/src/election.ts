@@ -69,7 +69,7 @@ export class Election {
     const { clock, outbox, settings } = this.#core
     if (clock.now - state.quietSince >= state.timeoutMs) {
       this.rest()
-      // A node whose disk is stuck must not lead.
+      // Do not start an election if this node's disk is stuck, because such a node must not lead.
       if (outbox.isStalled(settings.electionTimeoutMs)) return
       this.#on.preVote()
       this.#start('PreVoting')

@@ -62,8 +62,8 @@ export function recoverLog({ recovered, members }: ProtocolOptions): LogState {
   const state: LogState = { term: baseTerm, votedFor: undefined, base, entries: new Map(), staleFrom: undefined, decidedThrough }
   const [first] = window
   if (first !== undefined && decodeTerms(first.header).previousTerm !== baseTerm) {
-    // The stored entries in `window` were appended after entries that a snapshot has since replaced with different
-    // ones. So the stored entries can never be decided.
+    // Discard the stored entries in `window`, because they can never be decided. They were appended after entries that
+    // a snapshot has since replaced with different ones.
     state.staleFrom = first.index
   } else {
     let [before, bytesThrough] = [baseTerm, 0]

@@ -12,7 +12,7 @@
  *
  * A medium entry normally stays in its message, which saves a hash and a round trip. But on a slow link, the protocol
  * sends it again while the first copy is still on its way, and each copy makes the link slower. So once the protocol
- * has sent a medium entry again, this node treats medium entries in its messages like large ones for a while.
+ * has resent a medium entry, this node sends all medium entries separately for a while.
  *
  *   take = hash 32 · length u32               taken = hash 32
  *   want = hash 32 · from u32 · to u32        part = hash 32 · from u32 · bytes
@@ -67,14 +67,14 @@ const takenChannel = 7
 export const hashBytes = 32
 /** Entries above this size are sent separately. Smaller ones delay heartbeats only briefly. */
 const inlineBytesMax = 1024 * 1024
-/** An entry above this size counts as medium, up to the size at which it counts as large. */
+/** Entries above this size count as medium, unless they are large (`inlineBytesMax`). */
 const smallBytesMax = 64 * 1024
 /**
- * If an entry goes to the same peer again after at least this time, the link may be slow. An earlier resend says
- * nothing about the link, because nodes that compete for a slot resend their entries at once.
+ * If an entry is resent to the same peer at least this long after it was first sent, the link may be slow. An earlier
+ * resend says nothing about the link, because nodes that compete for a slot resend their entries at once.
  */
 const repeatMsMin = 200
-/** After such a resend, medium entries are sent separately for this long. */
+/** After a resend that suggests a slow link (`repeatMsMin`), medium entries are sent separately for this long. */
 const slowMs = 10_000
 const partBytesMax = 128 * 1024
 /**

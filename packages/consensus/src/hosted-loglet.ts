@@ -32,9 +32,9 @@ import type { Effect, Input, Protocol, ProtocolDefinition, Token } from './proto
 const stepDownMs = 1000
 const messageChannel = 1
 /**
- * While this many bytes are waiting for the disk, messages with entries are treated as lost. A quorum does not wait for
- * the slowest disk, so that disk's backlog would otherwise grow until the store fails. The node fetches the missed
- * entries at its own pace.
+ * While this many bytes are waiting for the disk, incoming messages that carry entries are dropped, as if they had been
+ * lost. A quorum does not wait for the slowest disk, so that disk's backlog would otherwise grow until the store fails.
+ * The node fetches the missed entries at its own pace.
  */
 const unwrittenBytesMax = 256 * 1024 * 1024
 

@@ -18,7 +18,10 @@ export class LetterCodec<M> {
     this.#entries = entries
   }
 
-  /** `to` names the receivers if resending this message's entries would be a sign of a slow link. */
+  /**
+   * Encodes a message. Pass its receivers as `to` if a resend of the message's entries should count as a sign of a slow
+   * link.
+   */
   encode(message: M, to: readonly NodeId[] = []): Letter {
     const whole = this.#codec.encode(message)
     const names: EntryName[] = []

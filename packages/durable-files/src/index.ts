@@ -21,15 +21,17 @@ export async function syncFolder(folder: string): Promise<void> {
 }
 
 /**
- * Creates a folder if it does not exist, and resolves when the folder and the names in it are durable. It syncs the
- * folders above it even if nothing was created, because a process may have been killed just after it created them.
+ * Creates a folder if it does not exist, and resolves when the folder and its directory entries are durable. The parent
+ * folders are synced even if nothing was created, because an earlier process may have been killed between creating and
+ * syncing them.
  */
 export async function makeFolder(folder: string, mode?: number): Promise<void> {
   await mkdir(folder, { recursive: true, mode })
   await syncFolder(folder)
   for (let level = await realpath(folder); level !== dirname(level); level = dirname(level))
     await syncFolder(dirname(level)).catch((error: NodeJS.ErrnoException) => {
-      // A folder above may be on a read-only file system. For the folder itself, this code means that the disk failed.
+      // Ignore EROFS for a parent folder, which may be on a read-only file system. For the folder itself, the same code
+      // means that the disk has failed.
       if (error.code !== 'EROFS') throw error
     })
 }
@@ -65,7 +67,7 @@ export interface WriteOptions {
  */
 export async function writeWhole(path: string, content: Uint8Array | string, options: WriteOptions = {}): Promise<void> {
   const { temporary = `${path}.new`, mode = 0o666, owner, keepsReaders = false, beforeRename } = options
-  // A leftover file would keep its permissions, which could be too broad.
+  // Remove any leftover temporary file. If it were reused, it would keep its old permissions, which could be too broad.
   await rm(temporary, { force: true })
   await using file = await open(temporary, 'wx', mode)
   try {

@@ -90,7 +90,8 @@ export class JournalFolder {
   async begin(header: Omit<SegmentHeader, 'bytes'>, demand: () => Demand, recordBytes = 0): Promise<OpenSegment> {
     const ordinary = header.number === 1 ? Math.min(firstBytesMax, this.#segmentBytes) : this.#segmentBytes
     const bytes = Math.max(ordinary, headerBytes + recordBytes + endBytes)
-    // The name is unique, because the process that owned the folder before may still be running and taking spare files.
+    // The temporary name is random, because the previous owner of the folder may still be running and renaming spare
+    // files too.
     const ready = join(this.path, `${randomBytes(6).toString('hex')}.new`)
     const path = join(this.path, `${header.boot}-${header.number}.segment`)
     let file: SegmentFile | undefined
@@ -149,7 +150,8 @@ async function fill(path: string, bytes: number, demand: () => Demand): Promise<
   try {
     for (let done = 0; done < bytes;) {
       const begun = performance.now()
-      // A nearly full disk may take only a part of the chunk. A file that is too short would later count as damaged.
+      // Count only the bytes that were actually written. On a nearly full disk, a write may be partial, and a file that
+      // is too short would later count as damaged.
       const { bytesWritten } = await file.write(zerosAtOnce, 0, Math.min(zerosAtOnce.length, bytes - done), done)
       done += bytesWritten
       if (demand() === 'now') continue

@@ -83,7 +83,8 @@ export class JournalWriter {
   async #turn(recordBytes: number): Promise<void> {
     const { file, path, salt } = this.#segment
     this.#demand = 'now'
-    // The segment may have been prepared hours ago, so the cause of a failure, such as a full disk, may be gone by now.
+    // If preparing the next segment failed, try again. That attempt may have been hours ago, so the cause, such as a
+    // full disk, may be gone by now.
     const prepared = await this.#next.catch(() => (this.#next = this.#begin(this.#number)))
     const isTooSmall = headerBytes + recordBytes + endBytes > prepared.bytes
     const next = isTooSmall ? await this.#begin(++this.#number, recordBytes) : prepared

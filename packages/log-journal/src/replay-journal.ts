@@ -41,8 +41,8 @@ export async function replayJournal(store: LogStore, opened: Recovered, segments
   }
   if (own.length === 0) return { recovered: withoutLink('the journal of its database is gone'), link: undefined }
   const replay = new Replay(store, state, link)
-  // A journal from a later boot may have replaced this one, even though this journal's files have not been released
-  // yet.
+  // Check whether a later boot has replaced this journal with a new one. The files of the replaced journal may still
+  // exist, because they have not been released yet.
   const { boot } = ordered(own).at(-1)!.header
   const isReplaced = segments.some((segment) => segment.header.boot > boot && hasRecords(segment))
   const why = (await replay.run(own)) ?? (isReplaced ? unknownJournal : undefined)

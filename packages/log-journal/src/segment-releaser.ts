@@ -49,8 +49,9 @@ export class SegmentReleaser {
   }
 
   /**
-   * Called when a segment is full. It is kept at least until the record after `last` has been copied. Otherwise, a
-   * crash while that record is being written would leave a journal without records, which looks like an older copy.
+   * Called when a segment is full. The segment is kept at least until the record after `last` has been copied.
+   * Otherwise, a crash while that next record is being written would leave a journal without any records, which looks
+   * like an older copy of the journal.
    */
   onFilled(path: string, last: number): void {
     this.#filled.push({ path, last })
@@ -68,7 +69,7 @@ export class SegmentReleaser {
       for (const segment of this.#filled) if (segment.last < sequence) segment.writtenTo ??= writtenTo
       this.#neededFrom = neededFrom
     } catch {
-      // The limit `bytesMax` applies even if the inner store never reports its checkpoint.
+      // Continue without the checkpoint, so that `bytesMax` is enforced even if the inner store never reports one.
       this.#failures++
     }
     try {

@@ -98,8 +98,9 @@ export class FencedWriter {
   }
 
   /**
-   * Reads the pieces again, after a change whose outcome is unknown. The lock on the fence row waits until that change
-   * has ended. If the pieces cannot be read, the store fails. Must be called in `commits.alone`.
+   * Reads the pieces again, after a change whose outcome is unknown. It first locks the fence row, and so waits until
+   * that change's transaction has ended. If the pieces cannot be read, the store fails. Must be called in
+   * `commits.alone`.
    */
   async reloadPieces(): Promise<void> {
     const { settings, boot, directory } = this.#options
@@ -115,9 +116,10 @@ export class FencedWriter {
   }
 
   /**
-   * Makes the store fail if the database has lost a commit that it had acknowledged. This can happen after a failover
-   * to a standby. A reader could otherwise mistake an old vote for the decided entry, or a kept part for a reclaimed
-   * one. Reclaimed slots are counted separately, because storing them does not change `write_sequence`.
+   * Makes the store fail if the database has lost a commit that it had acknowledged, which can happen after a failover
+   * to a standby. Without this check, a reader could mistake an old vote for the decided entry, or a kept part for a
+   * reclaimed one. The check compares both `write_sequence` and the number of reclaimed slots, because storing
+   * reclaimed slots does not change `write_sequence`.
    */
   async refuseSetBack(client: ClientBase): Promise<void> {
     const { settings, directory } = this.#options
@@ -172,7 +174,8 @@ export class FencedWriter {
       if (!isDamage(error)) throw error
       const { directory, salvage } = this.#options
       await this.#retried(async (client) => {
-        // If the commit of an earlier attempt was not answered, the old table still exists, and is copied again.
+        // Retrying is safe: if the commit of an earlier attempt was not answered, the old table still exists, and is
+        // copied again.
         for (const piece of new Set(merged.slots.map(({ epoch, index }) => directory.holding(epoch, index)!))) await salvage(client, piece)
       })
       await this.#execute(merged)

@@ -7,7 +7,8 @@
  *
  * The directory is always an exact copy of the table `pieces`, because only the owner of the store can change that
  * table. Every change first checks the owner in the fence row (fenced-writer.ts). If the commit of a change is not
- * answered, the table is read again before anything that depends on the outcome happens, or else the store fails.
+ * answered, the table is read again before the store does anything that depends on the outcome. If the table cannot be
+ * read, the store fails.
  */
 import { firstWhere } from '@synod/codec'
 import type { Epoch, Index, Piece } from '@synod/log'

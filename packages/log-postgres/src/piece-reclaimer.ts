@@ -87,7 +87,8 @@ export class PieceReclaimer {
     let isCommitSent = false
     try {
       await withConnection(this.#settings, async (client) => {
-        // If the connection is lost and Postgres does not notice, writes wait until it has ended the open transaction.
+        // Limit how long a transaction may be idle. If the connection is lost and Postgres does not notice, the open
+        // transaction can block writes until Postgres ends it.
         await client.query(`set synchronous_commit = off; set lock_timeout = '2s'; set idle_in_transaction_session_timeout = '2s'`)
         const { former, now } = await this.#prepare(client, piece, pieces[at - 1], keep)
         isCommitSent = true
@@ -179,9 +180,10 @@ export class PieceReclaimer {
   }
 
   /**
-   * Begins a transaction that changes the table of the previous piece. A statement of an interrupted attempt may reach
-   * Postgres after a later attempt has succeeded. In a transaction, it is never committed. If it is the commit that is
-   * late, the later attempt waits for the lock on the piece's row.
+   * Begins a transaction that changes the table of the previous piece. The transaction protects against an interrupted
+   * attempt whose statements reach Postgres late, when a retry is already running or has succeeded. If a late statement
+   * is a change, it is never committed. If it is the commit, the retry waits for that commit, because both attempts
+   * lock the piece's row.
    */
   async #beginCopy(client: ClientBase, { epoch, from }: KnownPiece): Promise<void> {
     const { schema } = this.#settings
@@ -215,7 +217,10 @@ export class PieceReclaimer {
     if (rowCount !== parts.length && first !== undefined) throw reclaimedError(epoch, first.index)
   }
 
-  /** Drops the tables that belong to no piece. Gives up if a reader or `pg_dump` still uses one after two seconds. */
+  /**
+   * Drops the tables that belong to no piece. Gives up if a reader or `pg_dump` is still using a table after two
+   * seconds.
+   */
   async #dropUnused(client: ClientBase): Promise<void> {
     try {
       while (this.#unused.length > 0) {

@@ -27,8 +27,8 @@ export class SlotRepairer {
   }
 
   /**
-   * Replaces these slots. Rejects with a StoreError if they cannot be repaired. Calls `reloadPieces` before it rejects,
-   * if a piece may have moved to another table all the same.
+   * Replaces these slots. Rejects with a StoreError if they cannot be repaired. If the failed repair may still have
+   * moved a piece to another table, `reloadPieces` is called first.
    */
   async repair(epoch: Epoch, slots: readonly StoredSlot[], reloadPieces: () => Promise<void>): Promise<void> {
     try {

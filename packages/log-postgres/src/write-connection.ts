@@ -32,8 +32,9 @@ export async function connectForWriting(options: StoreSettings, warn?: (message:
   try {
     await client.connect()
     await refuseUnsafeSettings(client, (message) => new StoreError('unsafe_settings', message), warn)
-    // If Postgres does not notice that this connection is lost, its transaction keeps the fence row locked. That
-    // transaction must end before the writer gives up, which it does after 20 seconds by default.
+    // Shorten the idle timeout. If Postgres does not notice that this connection is lost, the open transaction keeps
+    // the fence row locked. That transaction must end before the writer gives up, which it does after 20 seconds by
+    // default.
     await applySessionSettings(client, { idle_in_transaction_session_timeout: '10s' })
     await options.refuseSetBack(client)
     const end = async (): Promise<void> => {

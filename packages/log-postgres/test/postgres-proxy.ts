@@ -52,8 +52,8 @@ export async function postgresProxy(serverPort: number, draw?: (message: Buffer)
       swallowing = fault
       if (fault === 'lateStatement') {
         const gone = new Promise<void>((resolve) => server.once('close', () => resolve()))
-        // Send a Terminate message after the chunk. To the server, these look like the last messages of a client that
-        // has since disconnected.
+        // Send a Terminate message after the chunk. To the server, the chunk and the Terminate look like the last
+        // messages of a client that has since disconnected.
         late.push(() => {
           server.end(Buffer.concat([chunk, Buffer.from([0x58, 0, 0, 0, 4])]))
           return gone

@@ -103,9 +103,9 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
 }
 
 /**
- * A voter needs the last decided slot of the epoch. This function reads that slot, which triggers a repair if the slot
- * is damaged. Reading it later would be risky, because the timeouts that apply once the log is open may be too short
- * for a repair. Returns the reason why the node must give up its vote, if there is one.
+ * Returns the reason why the node must give up its vote, if there is one. A voter needs the last decided slot of the
+ * epoch, so this function reads that slot, which triggers a repair if the slot is damaged. The slot is read now because
+ * the timeouts that apply once the log is open may be too short for a repair.
  */
 async function whyUnfitToVote(store: LogStore, recovered: Recovered, chain: EpochChain, flushed: Slot): Promise<string | undefined> {
   const { base, configuration } = chain.current

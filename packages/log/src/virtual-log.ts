@@ -86,7 +86,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
   readonly #health: Health
   /** Undefined if the state machine does not support snapshots. */
   readonly #snapshots: SnapshotSource | undefined
-  /** The machine must not read from slots after this one yet. */
+  /** The last slot that the machine may read from. Later slots are still being fetched or checked. */
   #readableThrough: Slot = Infinity
   #applying: Promise<void> = Promise.resolve()
   #failure: Error | undefined
@@ -208,7 +208,8 @@ export class VirtualLog<O> implements OrderedLog<O> {
     this.space = logSpace(
       store,
       () => this.#epochs.chain,
-      // The machine decides what is kept, so nothing is reclaimed until its state has been checked.
+      // Reclaim nothing until the machine's state has been checked against the log, because the machine decides which
+      // parts are kept.
       () => (this.#readableThrough === Infinity ? this.#applier.savedSlot : 0),
       () => this.#snapshots?.isHeld === true,
     )
@@ -249,7 +250,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
     try {
       await this.#epochs.open(this.#machine.flushed())
     } catch (error) {
-      // The caller never gets this log, so it cannot close it.
+      // Clean up here, because the caller never receives this log and so cannot close it.
       for (const end of this.#endings) end()
       await this.#epochs.close()
       throw error
@@ -382,7 +383,8 @@ export class VirtualLog<O> implements OrderedLog<O> {
   async #apply(): Promise<void> {
     const [saved, flushed] = [this.#state.slot, this.#machine.flushed()]
     const { isFollowed } = this.#epochs.running
-    // The store may have been set back. It may then hold different entries from those that the machine has applied.
+    // Block reads of the slots after the saved state until they have been checked. If the store was set back, it may
+    // contain different entries from those that the machine has applied.
     if (isFollowed) this.#readableThrough = saved
     const filled = await this.#epochs.fillUp(saved, flushed)
     if (filled === undefined) return

@@ -8,7 +8,7 @@ import { isLockTimeout } from './may-pass.ts'
  */
 export async function dropUnlessLocked(client: Pick<pg.ClientBase, 'query'>, table: string, waitMs = 100): Promise<boolean> {
   try {
-    // The statements of one message form one transaction, so the setting ends with them.
+    // Statements that are sent together form one transaction, so `set local` applies only to this `drop table`.
     await client.query(`set local lock_timeout = ${waitMs}; drop table if exists ${table}`)
     return true
   } catch (error) {

@@ -22,7 +22,7 @@ export function checkOptions<D extends { readonly schema: string }>(
       if (typeof value !== 'string' || !/^[a-z_][a-z0-9_]{0,47}$/.test(value) || value.startsWith('pg_'))
         throw invalid(name, 'at most 48 lower-case letters, digits and _, and not begin with a digit or pg_')
     } else if (!Number.isSafeInteger(value) || Number(value) < 1) throw invalid(name, 'a whole number of at least 1')
-    // A timer with a longer delay would fire immediately.
+    // A Node.js timer with a longer delay than this limit would fire immediately.
     if (name === 'statementTimeoutMs' && Number(value) > 2_147_483_647) throw invalid(name, 'at most 2147483647')
   }
   return { ...defaults, ...Object.fromEntries(set), connectionString }

@@ -154,8 +154,8 @@ export class Learner {
       )
       return
     }
-    // If this node accepted the entry under the same ballot that it was chosen under, the slot need not be written
-    // again. No other entry can replace this one, even if this node forgets that the slot is decided. But an entry that
+    // The slot need not be written again if this node accepted the entry under the ballot that chose it. In that case,
+    // no other entry can replace the stored one, even if this node forgets that the slot is decided. But an entry that
     // was accepted under a lower ballot has to be written again, because a late accept message could still overwrite
     // it.
     const accepted = held !== undefined && chosenAt !== undefined && sameBallot(held.accepted, chosenAt) && bytesEqual(held.entry, entry)

@@ -51,7 +51,8 @@ export class BackupFolder {
   /** Rejects with a SnapshotError: `damaged` if the file has changed, or `unknown_version`. */
   async manifest({ file, name }: Backup): Promise<Manifest> {
     const bytes = await readFile(join(this.path, file))
-    // Restoring to an earlier moment and deleting old backups both read the manifests of other backups too.
+    // The error advises moving the file away, because it also affects other backups: restoring to an earlier moment and
+    // deleting old backups both read other manifests.
     if (nameOf(bytes) !== name) throw damaged(file, 'move it out of the folder, and use the other backups')
     return decodeManifest(bytes)
   }
@@ -95,7 +96,8 @@ export class BackupFolder {
   async add(manifest: Bytes, node: string, takenAt: Date): Promise<Backup> {
     const backup = backupOf(manifest, node, takenAt)
     await makeFolder(join(this.path, 'pages'))
-    // An interrupted backup may have left a page whose name is not durable yet.
+    // Sync the folders of all pages, because an interrupted backup may have left a page whose directory entry is not
+    // durable yet.
     const parts = new Set(pagesOf(decodeManifest(manifest)).map((digest) => dirname(this.#pathOf(digest))))
     for (const part of parts) await syncFolder(part)
     await writeWhole(join(this.path, backup.file), manifest)
@@ -122,7 +124,8 @@ export class BackupFolder {
     for (const part of (await readdir(folder)).filter((name) => /^[0-9a-f]{2}$/.test(name))) {
       const unneeded = (await readdir(join(folder, part))).filter((page) => !needed.has(page))
       for (const page of unneeded) await rm(join(folder, part, page))
-      // A page may hold the keys of personal data that has been forgotten since, so it must not come back.
+      // Make the deletions durable. A page may contain the keys of personal data that has since been forgotten, so a
+      // power failure must not bring the page back.
       if (unneeded.length > 0) await syncFolder(join(folder, part))
       pages += unneeded.length
     }

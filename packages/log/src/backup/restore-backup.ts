@@ -53,8 +53,8 @@ export async function restoreBackup({ folder, point, genesis, store, machine, si
     throw new StoreError('already_founded', `the store of ${node} already has events: restore the backup into an empty store`)
   const restored = new RestoredSnapshot(folder, point, genesis)
   const mark = hexToBytes(restored.name)
-  // An installation skips the slots that the store already has, so it can only continue the same restore. Two different
-  // restores have different slots, starting at the earlier of their two seals.
+  // Refuse a store that contains part of a different restore. An installation skips the slots that the store already
+  // has, but two restores differ in their slots from the earlier of their two seals onwards.
   if (begun !== undefined && !bytesEqual(begun, mark))
     throw new StoreError(
       'already_founded',

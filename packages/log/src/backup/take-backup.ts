@@ -97,8 +97,9 @@ async function take(peer: PeerSnapshot, options: TakeBackupOptions): Promise<Tak
     if (await folder.hasPage(page.digest)) found.push(page)
     else await store(page, true)
   }
-  // A damaged page would make every later backup unusable. The pages are checked last, because that may take so long
-  // that the node drops its snapshot. In that case, the next attempt fetches the pages that were removed.
+  // Check the pages that were already in the folder, because a damaged page would make every later backup unusable.
+  // This is done last, because it may take so long that the node drops its snapshot. If that happens, the next attempt
+  // fetches the pages that were removed as damaged.
   const damaged: WantedPage[] = []
   for (const page of found) {
     if ((await folder.removeIfDamaged?.(page.digest)) === true) damaged.push(page)

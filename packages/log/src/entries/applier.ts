@@ -37,8 +37,8 @@ interface ApplierOptions<O> {
 }
 
 /**
- * How the machine's state relates to the log. It is `foreign` if it was built from different entries. `setBack` means
- * that the store is an older copy, which does not know that its epoch has ended.
+ * The result of comparing the machine's state with the log. `foreign` means that the state was built from different
+ * entries. `setBack` means that the store is an older copy, which has no record that its epoch has ended.
  */
 type Replayed = 'matching' | 'foreign' | 'setBack'
 
@@ -98,7 +98,8 @@ export class Applier<O> {
     const flushed = this.#machine.flushed()
     if (flushed === 0) return 'matching'
     for await (const { slot, entry, bytes } of this.#stored(this.#state.slot + 1, flushed)) {
-      // A seal is saved in the chain before it is applied.
+      // A seal is always saved in the chain before it is applied. So if the machine has applied a seal that the chain
+      // lacks, the store was set back.
       if (entry.kind === 'seal' && slot > epochs.chain.current.base && epochs.chain.leadsTo(entry.next)) return 'setBack'
       this.#judge(slot, entry)
       this.#advance(slot, bytes)

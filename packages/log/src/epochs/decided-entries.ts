@@ -17,11 +17,14 @@ const chunkBytesMax = 2 * 1024 * 1024
 const chunkMsMax = answerMs / 4
 
 /**
- * The requested entries, or the reason why the peer cannot send them. `reclaimed` means that the peer has applied these
- * entries, but has reclaimed the first one. What is left of that entry can only be fetched with a snapshot. `ended`
- * means that the epoch ended before the first requested entry. A node that had applied that epoch's seal would not ask
- * for later entries. So the asking node must have applied other entries, which were discarded when the epoch was ended
- * by force.
+ * The requested entries, or the reason why the peer cannot send them.
+ *
+ * `reclaimed` means that the peer has applied these entries, but has reclaimed the first one. What is left of that
+ * entry can only be fetched with a snapshot.
+ *
+ * `ended` means that the epoch ended before the first requested entry. The asking node cannot have applied the epoch's
+ * seal, or it would not ask for later entries. Instead, it must have applied entries that were discarded when the epoch
+ * was ended by force.
  */
 export type EntriesAnswer = readonly DecidedEntry[] | 'reclaimed' | 'ended'
 

@@ -149,8 +149,9 @@ export class EpochChain {
   }
 
   /**
-   * The last slot that a node with the same history can have applied while it is on this branch. Undefined if the
-   * branch is not in this chain, or if its epoch was ended by force, which may have discarded slots.
+   * Returns the last slot of a branch: a node on that branch cannot have applied a later slot unless its history
+   * differs. Returns Infinity for the current branch. Returns undefined if the branch is not in this chain, or if its
+   * epoch was ended by force, which may have discarded slots.
    */
   endOfBranch(branch: Bytes): Slot | undefined {
     const at = this.#records.findLastIndex((each) => bytesEqual(each.branch, branch))

@@ -92,8 +92,8 @@ export class Epochs {
    */
   #forced: { readonly next: Configuration; readonly log: SurvivingLog } | undefined
   /**
-   * Set when a peer in a later epoch has proved that the running epoch has ended. Holds that peer and the seal that it
-   * sent as proof. This node still has to fetch the slots up to that later epoch.
+   * Set when a peer in a later epoch has proved that the running epoch has ended. It contains that peer and the seal
+   * that it sent as proof. This node still has to fetch the slots up to that later epoch.
    */
   #shownEnd: { readonly seal: ShownSeal; readonly peer: NodeId } | undefined
   readonly #others: OtherEpochs
@@ -172,13 +172,14 @@ export class Epochs {
   async fillUp(saved: Slot, flushed: Slot): Promise<Slot | undefined> {
     const { base, configuration } = this.#chain.current
     const { recovered, halted } = this.#options
-    // A halted node asks no peer. If it lacks slots, it waits below until it is closed, and still reports why it halted.
+    // A halted node fetches nothing from its peers. If it lacks slots, it waits in the loop below until it is closed,
+    // so that it can still report why it halted.
     if (!this.running.isFollowed || (halted !== undefined && holdsThrough(recovered, configuration.epoch, flushed - base))) return flushed
     const decided = base + storedEpoch(recovered, configuration.epoch).decidedThrough
     // The store may contain a seal that is missing from its chain, and void entries after that seal.
     const stored = (await this.#sealStored(Math.max(saved, base) + 1, Math.min(decided, flushed))) ?? decided
-    // The seal that gives this node its vote is newer than anything that the machine has flushed, so fetching stops at
-    // that seal.
+    // Stop fetching at the seal that gives this node its vote, because that seal is newer than anything that the
+    // machine has flushed.
     const isDone = (slot: Slot): boolean => slot >= flushed || (this.#chain.current.base > base && this.#hasVote(this.#chain.current))
     if (isDone(stored)) return stored
     let filled = (this.#filled = stored)

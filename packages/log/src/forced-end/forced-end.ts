@@ -45,9 +45,9 @@ const electionMs = 3000
 export class ForcedEnd {
   readonly #options: ForcedEndOptions
   /**
-   * True while this node is ending the epoch by force. It is set before the node asks the other voters. Until the epoch
-   * has ended, the node refuses requests from other nodes that also want to end the epoch. Without this, two nodes
-   * could begin two different epochs.
+   * True while this node is ending the epoch by force. It is set before the node asks the other voters for their state.
+   * Until the epoch has ended, the node refuses requests from other nodes that also want to end the epoch. Without
+   * this, two nodes could begin two different epochs.
    */
   #isForcing = false
 

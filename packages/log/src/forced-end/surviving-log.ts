@@ -1,7 +1,7 @@
 /**
  * Finds the slots that survive when an epoch is ended by force. The survivors are the voters that remain. The result
  * begins with the slots that at least one survivor knows to be decided. After them come the slots that may have been
- * chosen, collected from all survivors. So every survivor computes the same result.
+ * chosen, collected from all survivors. As a result, every survivor computes the same result.
  */
 import { bytesEqual, record, u53, unlessMalformed, type Bytes, type NodeId, decode, encode } from '@synod/codec'
 import { nextHash } from '../history/chain-hash.ts'

@@ -10,9 +10,9 @@
  * compare yet, they try again later. The right history is the one that a majority of the voters shares.
  *
  * The same exchange detects a disk that was set back. Each start of a node is identified by an `Opening`. In its
- * answer, a member also reports the latest start of this node that it has seen. If that start is later than the current
- * one, this node's whole disk, including the journal, is an older copy. In that case, the node begins a new incarnation
- * (incarnation.ts).
+ * answer, a member also reports the latest start of this node that it has seen. If that start is later than this node's
+ * current start, this node's whole disk, including the journal, is an older copy. In that case, the node begins a new
+ * incarnation (incarnation.ts).
  */
 import { bool, bytesEqual, bytesToHex, optional, record, u53, unlessMalformed, type Bytes, type NodeId, decode, encode } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
@@ -110,8 +110,8 @@ const meetingsMax = 20
 const tailSlots = 8
 const answerMs = 1000
 /**
- * The maximum number of unflushed slots that a node applies before it compares histories. Rebuilding a whole read side
- * may take hours, and the node should vote in the meantime.
+ * The maximum number of unflushed slots that a starting node applies before it compares histories. There is a limit
+ * because rebuilding a whole read side may take hours, and the node should vote in the meantime.
  */
 const unflushedSlotsMax = 16_384
 
@@ -178,13 +178,13 @@ export class HistoryComparison {
 
   /**
    * Whether `state` is still catching up with the slots that this node knew to be decided before it started. Until it
-   * has caught up, the node neither asks nor answers, because histories that differ in those slots would seem equal.
+   * has caught up, the node takes no part in comparisons, because they would miss any difference in those slots.
    */
   #isReplaying(): boolean {
     const { epochs, state, recovered, flushed } = this.#options
     if (!this.#hasBegun) return true
-    // A node that takes no part in its epoch fetches missing slots from its peers. It may have to compare histories
-    // with them first, so it must not wait for those slots.
+    // A node that takes no part in its epoch does not wait for missing slots. It fetches those slots from its peers,
+    // and may have to compare histories with the peers before it can do so.
     if (epochs.running.isFollowed) return state.slot < flushed && epochs.filled === undefined
     // The current epoch is looked up each time, because the decided slots may include a seal and void entries after it.
     const { base, configuration } = epochs.chain.current
@@ -209,7 +209,8 @@ export class HistoryComparison {
     await Promise.all(peers.map((peer) => this.#compare(peer)))
     const members = peers.map((peer) => this.#member(peer))
     const differing = peers.find((_, at) => members[at]!.isSame === false && !members[at]!.isReported)
-    // A difference can also disappear without a decision, if the member gets another store or is removed.
+    // A difference can also disappear before it is known which history is right: the member may get a new store, or be
+    // removed.
     if (differing === undefined) this.#isUndecided = false
     else if (!this.#closed) await this.#onDifference(differing, members)
     const isMeeting = members.some(({ isMet }) => !isMet) && ++this.#meetings < meetingsMax
@@ -334,7 +335,8 @@ export class HistoryComparison {
   async #onDifference(peer: NodeId, members: readonly Member[]): Promise<void> {
     const { self, store, state, warn, onFailure } = this.#options
     const what = `${self} and ${peer} have applied different entries at or before slot ${state.slot}`
-    // A member that has only confirmed earlier slots may share either history.
+    // Count only the members whose history matches at least up to the slot that differs. A member that was compared
+    // only at earlier slots could have either history.
     const { differsAt } = this.#member(peer)
     const same = members.filter(({ isSame, sameThrough }) => isSame === true && sameThrough >= differsAt).length + 1
     if (same * 2 > members.length + 1) {

@@ -28,13 +28,15 @@ interface ReconfigurationOptions extends Omit<ForcedEndOptions, 'provide'> {
   readonly addresses?: ReadonlyMap<NodeId, string>
   readonly loadLoglet: (protocol: string, protocolOptions: string) => Promise<LogletFactory>
   /**
-   * Connects to a node that is about to be added. Only the given address is tried. This verifies the address, which the
-   * other members will use too. For this node itself, only the form of the address is checked.
+   * Connects to a node that is about to be added. Only the given address is tried, to verify that it works, because the
+   * other members will use it too. If `node` is this node itself, only the format of the address is checked.
    */
   readonly connect: (node: NodeId, address: string) => void
   /** Connects to every member at its known addresses. */
   readonly connectMembers: () => void
-  /** Undoes `connect` if the node has never answered, and is neither a member nor in the config. */
+  /**
+   * Undoes `connect` if the node has never answered. Does nothing if the node is a member or is listed in the config.
+   */
   readonly disconnectStranger: (node: NodeId) => void
 }
 
@@ -48,7 +50,7 @@ const nearSlots = 64
 export class Reconfiguration {
   readonly #options: ReconfigurationOptions
   readonly #forcedEnd: ForcedEnd
-  /** The nodes that are being admitted, once for each request. */
+  /** The nodes that are being admitted. A node appears once for each request that is admitting it. */
   readonly #admitting: NodeId[] = []
 
   constructor(options: ReconfigurationOptions) {
@@ -83,7 +85,8 @@ export class Reconfiguration {
           throw error
         } finally {
           this.#admitting.splice(this.#admitting.indexOf(change.node), 1)
-          // A mistyped node would otherwise be dialled until a restart, and a transport may reserve its address for it.
+          // Disconnect, in case the node's name was mistyped. Otherwise, the transport would keep dialling that node
+          // until a restart, and might keep the address reserved for it.
           if (!this.#admitting.includes(change.node)) this.#options.disconnectStranger(change.node)
         }
         // In the meantime, another node may have changed the configuration, and may even have made a later incarnation
@@ -116,8 +119,8 @@ export class Reconfiguration {
   }
 
   /**
-   * Resolves as soon as a majority of the remaining voters is known to be serving. Otherwise, the next epoch could
-   * decide nothing, not even a change that adds the removed node again.
+   * Resolves as soon as a majority of the remaining voters is known to be serving. Without that majority, the next
+   * epoch could decide nothing, not even a change that adds the removed node again.
    */
   async #requireQuorum(next: Configuration, leaving: NodeId): Promise<void> {
     // With external durability, a minority of the nodes can continue, and must be able to remove the others.
@@ -158,7 +161,8 @@ export class Reconfiguration {
 
   /** Ensures that an epoch with this configuration can be opened. `to` is present if the protocol changes. */
   async #provide(next: Configuration, to: WantedProtocol | undefined): Promise<void> {
-    // Every node halts at a seal that it cannot decode, and halts there again after each restart.
+    // Check that the configuration can be decoded. Every node would halt at a seal that it cannot decode, and would
+    // halt there again after each restart.
     if (unlessMalformed(() => decode(configurationShape, encode(configurationShape, next))) === undefined)
       throw new LogError('refused', 'a name, an address or the options of the new configuration are too long')
     if (to === undefined) await provide(await this.#load(next), next)
@@ -212,7 +216,8 @@ export class Reconfiguration {
     // been removed.
     if (node === self) {
       if (former === undefined) throw removed(self)
-      // This node cannot try its own address, and a wrong one would cut it off from the other members.
+      // Refuse a new address that is not in this node's config. This node cannot test its own address, and a wrong
+      // address would cut it off from the other members.
       if (place && place.address !== former.address && place.address !== addresses?.get(self))
         throw new LogError(
           'refused',
@@ -231,7 +236,8 @@ export class Reconfiguration {
       try {
         const [joined] = await Promise.all([
           exchange.ask(node, 'join', question, answerMs),
-          // A new member that cannot load the protocol would make the quorum larger without ever voting.
+          // Check that a new member can load the protocol. Otherwise, it would make the quorum larger without ever
+          // voting.
           former === undefined && exchange.ask(node, 'prepare', encode(configurationShape, epochs.running.record.configuration), answerMs),
         ])
         const learner = decode(joinedShape, joined)
@@ -246,8 +252,9 @@ export class Reconfiguration {
           said = `${node} is ${behind} slots behind`
           continue
         }
-        // If the log is short, a node counts as caught up even before it has restarted, although it may never come
-        // back. Only a node that has opened its log answers a request for entries.
+        // Confirm that the node has restarted by asking it for entries, because only a node that has opened its log
+        // answers that request. Without this check, a short log would let the node count as caught up before its
+        // restart, even though it may never come back.
         const { branch } = epochs.chain.first
         if (learner.applied === 0) await exchange.ask(node, 'entries', encodeEntriesQuestion({ epoch: 1, branch }, 1), answerMs)
         return { ...former, ...place, node, incarnation: learner.incarnation }
@@ -342,8 +349,9 @@ export function answerJoin(exchange: LogExchange, { incarnation, configuration }
 
 /**
  * Answers requests to confirm that this node can load the protocol of a configuration. If the node cannot load it, the
- * request is refused. A node without a store passes its id as `empty`, and then confirms only if it is not a member
- * yet. As a member it would have no vote, so it must not count towards the majority that confirms a switch.
+ * request is refused. A node with an empty store passes its own id as `empty`, and does not answer if the configuration
+ * lists it as a voter. Such a node has lost its vote, so it must not count towards the majority that confirms a switch
+ * of protocol.
  */
 export function answerPrepare(exchange: LogExchange, loadLoglet: ReconfigurationOptions['loadLoglet'], empty?: NodeId): void {
   exchange.answer('prepare', async (_, body) => {

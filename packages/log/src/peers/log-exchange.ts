@@ -46,7 +46,9 @@ interface Question {
 export const answerMs = 1000
 /** The size of the parts of a large answer. A link has to carry one part within the timeout of a question. */
 export const partBytesMax = 128 * 1024
-/** A question times out after this long even if parts keep arriving, because they may belong to other answers. */
+/**
+ * A question times out after this long even if parts keep arriving, because those parts may belong to other answers.
+ */
 const answerMsMax = 60_000
 
 const questionChannel = 1

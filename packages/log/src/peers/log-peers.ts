@@ -64,8 +64,9 @@ export function connectNodes(
     try {
       if (node !== self && candidates.size > 0) transport.connect(node, [...candidates])
     } catch (error) {
-      // An address stays in the log for ever, even if another node has taken it over, or if it belongs to a transport
-      // that is no longer used. If such an address stopped this node, the node would stop again after each restart.
+      // Only warn about an invalid address. An address stays in the log forever, even if another node has taken it
+      // over, or if it belongs to a transport that is no longer used. So treating it as fatal would stop this node
+      // again after each restart.
       if (!(error instanceof TransportError && error.code === 'invalid_options')) throw error
       warn?.(`${self} cannot connect to ${node}: ${error.message}. Correct the peers in the config of ${self}`)
     }

@@ -109,7 +109,8 @@ export class PeerNetwork {
 
   constructor(options: PeerNetworkOptions) {
     this.#options = options
-    // A peer may still hold parts from a process that ran on a copy of this store. Their numbers must not be reused.
+    // Derive the first message number from the nonce, so that numbers are not reused. A peer may still have message
+    // parts from another process that ran on a copy of this store.
     this.#messages = (options.nonce % 2 ** 30) * 2 ** 22
     for (const { node, incarnation } of options.configuration.voters) this.#add(node, hexToBytes(incarnation))
     options.transport.onFrame((sender, frame) => this.#onFrame(sender, frame))
@@ -123,7 +124,10 @@ export class PeerNetwork {
     if (!this.#peers.has(node)) this.#add(node, undefined)
   }
 
-  /** Undoes `admit`. Later messages to the node are dropped, because their sender may have listed the peers earlier. */
+  /**
+   * Undoes `admit`. Later messages to the node are dropped without an error, because a caller may still be using an
+   * older list of peers.
+   */
   dismiss(node: NodeId): void {
     this.#peers.delete(node)
     this.#dismissed.add(node)

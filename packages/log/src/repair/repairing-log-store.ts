@@ -36,7 +36,9 @@ interface RepairingLogStoreOptions {
  */
 const cautiousSlots = 256
 
-/** A slot is damaged, and waiting does not help, because every peer has reclaimed it or knows that it is void. */
+/**
+ * Thrown if a slot is damaged and can never be repaired, because every peer has reclaimed it or knows that it is void.
+ */
 export class IrreparableError extends StoreError {}
 
 export class RepairingLogStore implements LogStore {

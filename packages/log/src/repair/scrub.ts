@@ -24,7 +24,7 @@ interface ScrubOptions {
 
 /** The key under which the scrub saves its progress: `#last` and, optionally, `#through`, each as a u53. */
 const scrubbedKey = 'scrubbed'
-/** The scrub begins this long after the node starts, because the node has more important things to do first. */
+/** The scrub begins this long after the node starts, so that it does not compete with the work of starting up. */
 const firstPauseMs = 10_000
 const pauseMsMin = 100
 /** The minimum time between the starts of two passes. */
@@ -103,7 +103,8 @@ export class Scrub {
     this.#slots = Math.max(1, Math.min(readSlotsMax, Math.round((this.#slots * readBytes) / Math.max(bytes, readBytes / 4))))
     this.#unsavedBytes += bytes
     if (this.#unsavedBytes >= saveBytes) await this.#save()
-    // The pause after a small read is never longer than the pause after a full read, because that would cap the rate.
+    // Pause for at least `pauseMsMin`, but never longer than after a full-sized read. A longer pause would keep the
+    // scrub below `bytesPerSecond`.
     const msPerByte = 1000 / bytesPerSecond
     return Math.max(Math.min(pauseMsMin, readBytes * msPerByte), bytes * msPerByte)
   }
@@ -114,7 +115,7 @@ export class Scrub {
     const piece = store.pieces(epoch, Number.MAX_SAFE_INTEGER).find((known) => known.to >= from)
     let bytes = 0
     if (piece?.keptBytes === undefined) {
-      // The read ends with the piece, because the next piece may have been reclaimed.
+      // Stop reading at the end of the piece, because the next piece may have been reclaimed.
       for await (const batch of store.read(epoch, from, Math.min(to, piece?.to ?? to))) {
         this.#last = base + batch.at(-1)!.index
         for (const { header, entry } of batch) bytes += header.length + entry.length

@@ -39,7 +39,7 @@ const nextPeerMs = 300
 /** How long to keep asking. This is enough for peers that were started together with this node on slow machines. */
 const patienceMs = 30_000
 const pauseMs = 250
-/** After an unsuccessful search, further searches fail immediately for this long. */
+/** After a search has failed, any new search within this time fails immediately. */
 const restMs = 1_000
 
 const keptShape = record<{ readonly epoch: Epoch; readonly branch: Bytes; readonly from: Index; readonly to: Index }>({

@@ -80,8 +80,8 @@ export async function installSnapshot(options: InstallSnapshotOptions): Promise<
     } catch (error) {
       if (!(error instanceof SnapshotError)) throw error
       options.onRefused?.()
-      // Reset the count of failures after any progress. Reinstalling machine pages from another snapshot is not
-      // progress until it gets further than before.
+      // Reset the count of failures after any progress. If machine pages are installed again from another snapshot,
+      // that counts as progress only once more pages are installed than before.
       if (installation.furthest > best) failures = 0
       best = installation.furthest
       if (++failures > failuresMax) throw error
@@ -160,9 +160,10 @@ class Installation {
   }
 
   /**
-   * Throws a LogError if this node's decided entries differ from those in the snapshot. The installation would keep
-   * those entries, but replace the hash that reveals them. The comparison begins at the slot of the log's saved state.
-   * If two histories diverged earlier, they differ in that slot too.
+   * Throws a LogError if this node's decided entries differ from those in the snapshot. Without this check, the
+   * installation would keep the wrong entries but overwrite the log's hash, and the difference could no longer be
+   * detected. The comparison begins at the slot of the log's saved state. If two histories diverged earlier, they
+   * differ in that slot too.
    */
   async #compareLog(peer: PeerSnapshot, { slot, meta, logPages }: Manifest): Promise<void> {
     const saved = logValue(this.#options.recovered, stateKey)
@@ -265,7 +266,10 @@ class Installation {
   }
 }
 
-/** Compares the stored slots from `from` to `to` with a page. Stops at a damaged slot, which proves nothing. */
+/**
+ * Compares the stored slots from `from` to `to` with a page, and returns the first index at which they differ. Stops at
+ * a damaged slot, which does not count as a difference.
+ */
 async function firstDifference(store: LogStore, page: LogPage, from: Index, to: Index): Promise<Index | undefined> {
   const given =
     page.kind === 'whole' ? page.slots.map(({ index, entry }) => ({ index, parts: [{ offset: 0, bytes: entry }] })) : page.entries

@@ -19,11 +19,11 @@ interface MissingSlotsOptions {
 const checkMs = 3_000
 const answerMs = 1_000
 /**
- * If a peer has the entry, it sends the whole entry, which delays catching up on a slow link. So the
- * pause after such a check is at least this many times as long as the check.
+ * After a check, the pause is at least this many times as long as the check took. A check can be costly: if a peer has
+ * the entry, it sends the whole entry, which delays catching up on a slow link.
  */
 const pauseFactor = 4
-/** The pause is capped, because a check can also be slow if the process was suspended. */
+/** The longest pause. There is a cap because a check also seems slow if the process was suspended during it. */
 const pauseMsMax = 120_000
 
 /**

@@ -21,8 +21,8 @@ export type SnapshotPart = 'manifest' | 'log' | 'machine'
 export type SnapshotRequest =
   | { readonly kind: 'latest' }
   /**
-   * Begins a backup. Like `latest`, but from now on, backups only get a snapshot that was begun after this request.
-   * They have to wait while a node installs an older one.
+   * Begins a backup. It works like `latest`, except that from now on, backups only get a snapshot that was begun after
+   * this request. While a node is still installing an older snapshot, backups have to wait.
    */
   | { readonly kind: 'fresh' }
   /** Ends a backup, which no longer needs this snapshot. The reply is `gone`. */

@@ -71,7 +71,7 @@ export class SnapshotSource {
   #cancelTimer: () => void = () => {}
   /** The time when a node last requested a page. */
   #installedAt = -Infinity
-  /** True if a backup has begun since the node began to take its last snapshot. No backup may use that snapshot. */
+  /** True if the last snapshot was begun before the latest backup began. No backup may use such a snapshot. */
   #isOlderThanBackup = false
   #serving = 0
   #isClosed = false
@@ -132,8 +132,8 @@ export class SnapshotSource {
     const taken = this.#taken
     if (taken === undefined || taken.name !== request.name) return { kind: 'gone' }
     if (request.kind === 'done') {
-      // Without this release, a node that is backed up every few minutes would always hold a snapshot, and would never
-      // reclaim anything.
+      // Release the snapshot unless a node has recently requested a page of it. Otherwise, a node that is backed up
+      // every few minutes would always have a snapshot, and would never reclaim anything.
       if (scheduler.now() - this.#installedAt > this.#options.idleMsMax) await this.#release()
       return { kind: 'gone' }
     }

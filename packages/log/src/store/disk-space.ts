@@ -35,7 +35,7 @@ export class DiskSpace {
       const folder = await this.#folder()
       if (folder === undefined) return void (this.#space = undefined)
       const { blocks, bavail, bsize } = await statfs(folder)
-      // A file system without a size of its own, such as /proc, has no blocks.
+      // Show no value for a file system that reports zero blocks, such as /proc.
       this.#space = blocks === 0 ? undefined : { bytes: blocks * bsize, freeBytes: bavail * bsize }
     } catch {
       this.#space = undefined

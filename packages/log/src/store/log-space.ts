@@ -16,7 +16,8 @@ export function logSpace(store: LogStore, chain: () => EpochChain, saved: () => 
       if (isHeld()) return []
       const found: Piece[] = []
       for (const { epoch, base, to } of chain().ranges(1, through))
-        // A store never reclaims the last decided slot of an epoch. In an epoch that has ended, this is the seal.
+        // Leave out the seal of an epoch that has ended. It is the epoch's last decided slot, which a store never
+        // reclaims.
         for (const piece of store.pieces(epoch, base + to === chain().endOf(epoch) ? to - 1 : to))
           found.push({ ...piece, from: base + piece.from, to: base + piece.to })
       return found
