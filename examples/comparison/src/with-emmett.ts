@@ -20,7 +20,7 @@ export const openEmmettShop: OpenShop = async ({ database, thank }) => {
   let consumer: ReturnType<typeof store.consumer<StockEvent>>
   let isOpen = true
   const thanks = (async () => {
-    // The consumer ends if `thank` fails, or if another instance is active.
+    // Restart the consumer in a loop, because it ends if `thank` fails or if another instance is active.
     for (; isOpen; await sleep(1000)) {
       consumer = store.consumer<StockEvent>()
       consumer.reactor<Extract<StockEvent, { type: 'PieceSold' }>>({

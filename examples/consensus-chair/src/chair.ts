@@ -107,7 +107,8 @@ export class Chair implements Protocol<ChairMessage> {
     else if (input.kind === 'barrier') this.#ask(input.kind, input.id, this.#options.noop)
     else if (input.kind === 'durable') this.#onDurable(input.token)
     else if (input.kind === 'learn') this.#onLearn(input.index, input.entry)
-    // `want` is ignored: missing entries are fetched every `beatMs`. `stepDown` is ignored: no other node can lead.
+    // Two inputs are ignored: `want`, because missing entries are fetched every `beatMs` anyway, and `stepDown`,
+    // because no other node can lead.
     this.#decide()
     return this.#effects
   }
@@ -181,7 +182,8 @@ export class Chair implements Protocol<ChairMessage> {
   #beat(): void {
     const { decided, stored, held, sentBefore, last, writes } = this.#state
     this.#send(this.#others, { kind: 'decided', through: decided })
-    // Resent entries would wait for the disk, and would pile up if it were stuck. Wait until it has caught up.
+    // Resend nothing while this node's disk is behind. `store` messages are held back until earlier writes are durable,
+    // so they would pile up if the disk were stuck.
     if (writes[0] !== undefined && writes[0].through <= sentBefore) return
     for (const member of this.#others) {
       let bytes = 0
@@ -229,7 +231,8 @@ export class Chair implements Protocol<ChairMessage> {
   #send(to: readonly NodeId[], message: ChairMessage): void {
     if (to.includes(this.#options.self)) return this.#onMessage(this.#options.self, message)
     if (to.length === 0) return
-    // `store` and `stored` say what is on this disk, so they wait for the write. The others stay true after a crash.
+    // `store` and `stored` imply that data is on this node's disk, so they must wait for the write. The other messages
+    // stay true even after a crash, so they can be sent at once.
     const isAboutDisk = message.kind === 'store' || message.kind === 'stored'
     this.#effects.push({ kind: 'send', to, message, ...(!isAboutDisk && { reveals: 'nothing' }) })
   }

@@ -24,7 +24,8 @@ const refusedFunctions = [
 
 /** Replaces the functions whose results could differ. `command` returns the command that is being applied. */
 export function replaceFunctions(database: DatabaseSync, command: () => Command): void {
-  // `authorize` cannot refuse these, because SQLite does not ask it about the functions in a column's DEFAULT.
+  // Replace the refused functions with ones that throw. `authorize` is not enough, because SQLite does not call it for
+  // the functions in a column's DEFAULT.
   for (const name of refusedFunctions)
     database.function(name, { varargs: true }, () => {
       throw new Error(`${name}() is not supported, because its result may differ between nodes`)
@@ -71,7 +72,8 @@ const refusedActions = Object.entries(constants).flatMap(([name, action]) => (re
  * action uses.
  */
 export function authorize(action: number, one: string | null, two: string | null, schema: string | null): number {
-  // A name such as `temp.mine` also makes something temporary. Creating it inserts a row into that schema.
+  // A statement can also create a temporary object by giving it a name such as `temp.mine`. SQLite reports that as an
+  // insert into the schema `temp`.
   if (action === constants.SQLITE_INSERT && schema === 'temp') return constants.SQLITE_DENY
   const names = /^(synod_applied|dbstat)$/i
   const isRefused = refusedActions.includes(action) || names.test(one ?? '') || names.test(two ?? '')
@@ -79,8 +81,8 @@ export function authorize(action: number, one: string | null, two: string | null
 }
 
 /**
- * The authorizer for queries. All queries share a connection, so one that began a transaction or created a temporary
- * table would change what the later ones see.
+ * The authorizer for queries. All queries share a connection, so a query must not begin a transaction or create a
+ * temporary table. That would change what later queries see.
  */
 export function authorizeQuery(action: number, _one: unknown, _two: unknown, schema: string | null): number {
   const isRefused = schema === 'temp' || (refusedActions.includes(action) && action !== constants.SQLITE_RECURSIVE)

@@ -69,7 +69,7 @@ export class SqliteMachine implements StateMachine<Answer> {
   }
 
   slotApplied(slot: Slot, hash: Uint8Array): void {
-    // `run` would throw if the last inserted rowid is too large for a JavaScript number.
+    // Use `exec`, because `run` throws if the last inserted rowid is too large for a JavaScript number.
     this.#writer.exec(`UPDATE synod_applied SET slot = ${slot}, hash = x'${Buffer.from(hash).toString('hex')}'`)
     if (this.#writer.isTransaction) this.#writer.exec('COMMIT')
     this.#slot = slot

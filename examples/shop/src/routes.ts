@@ -9,7 +9,8 @@ import { addProduct } from './products/add-product.ts'
 import { readProducts } from './products/product-list.ts'
 import type { ShopEvent } from './shop-event.ts'
 
-// The list of products must be able to store every event. Otherwise, it would retry that event forever.
+// Accept only values that Postgres can store. Otherwise, the projection of the product list would fail on the event and
+// retry it forever.
 const amount = Type.Integer({ minimum: 1, maximum: 2 ** 31 - 1 })
 const productParams = Type.Object({ product: Type.String({ pattern: '^[^\\u0000]+$' }) })
 

@@ -33,7 +33,7 @@ export class Link {
     this.#socket = this.#dial()
   }
 
-  /** Sends or drops the frame, and returns the counter to increment. It never retries: old frames are not wanted. */
+  /** Sends or drops the frame, and returns the counter to increment. Never retries, since old frames are useless. */
   send(frame: Uint8Array): 'framesSent' | 'droppedUnlinked' | 'droppedQueueFull' {
     const socket = this.#socket
     if (!this.#isUp) return 'droppedUnlinked'

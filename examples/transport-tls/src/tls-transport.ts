@@ -53,7 +53,8 @@ class TlsTransport implements Transport {
       return to === self && this.#links.has(from) ? secret : null
     }
     this.#server = createServer({ ...suite, handshakeTimeout, pskCallback }, (socket) => this.#receive(socket, greeted.get(socket) ?? ''))
-    // Node reports a handshake that has timed out, but leaves its connection open, and `close` would wait for it.
+    // Close the connection after a failed handshake. If a handshake times out, Node leaves its connection open, and
+    // `close` would wait for it.
     this.#server.on('tlsClientError', (_error, socket) => socket.destroy())
     // Warn only once, because every further attempt fails in the same way.
     this.#server.once('tlsClientError', ({ message }) =>

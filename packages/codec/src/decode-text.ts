@@ -1,7 +1,7 @@
 import type { Bytes } from './bytes.ts'
 import { MalformedError } from './malformed-error.ts'
 
-// `ignoreBOM` keeps a leading U+FEFF, which is part of the text here. Without it, the decoder would silently remove it.
+// The option `ignoreBOM` keeps a leading U+FEFF as part of the text. By default, the decoder silently removes it.
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 /** Names longer than this many bytes are not cached. */
 const nameBytesMax = 64
@@ -18,10 +18,10 @@ export function decodeText(bytes: Bytes): string {
 }
 
 /**
- * Decodes the bytes from `from` up to `end`, exclusive, and caches short ASCII texts. Returning the same string is faster
- * than decoding the bytes again. The string is also faster to look up in a map, because its hash is already known. Each
- * text has only one possible place in the cache, and replaces the text that was there. So the cache has a fixed size, and
- * does not have to track when each text was last used.
+ * Decodes the bytes from `from` up to `end`, exclusive, and caches short ASCII texts. Returning a cached string is
+ * faster than decoding the bytes again. A cached string is also faster to look up in a map, because its hash is already
+ * known. Each text has only one possible place in the cache, and replaces the text that was there. So the cache has a
+ * fixed size, and does not have to track when each text was last used.
  * @throws MalformedError
  */
 export function decodeName(bytes: Bytes, from: number, end: number): string {

@@ -115,8 +115,8 @@ export function recordTagsAt(bytes: Bytes): number {
   let at = fixedBytes
   at += 4 + u32(bytes, at)
   at += 4 + u32(bytes, at)
-  // Two fields have been skipped so far, because every record has a type and data. This loop skips one more field for
-  // each optional part. Most events are JSON without metadata, so their tags come next and the loop does nothing.
+  // The type and the data, which every record has, were skipped above. Now skip one more field for each optional part.
+  // Most events are JSON without metadata, so they have no optional parts.
   for (let left = partsBesidesData(content); left > 0; left--) at += 4 + u32(bytes, at)
   const tagsAt = at
   const tags = u32(bytes, at)

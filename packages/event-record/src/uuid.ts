@@ -4,8 +4,8 @@ const form = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/i
 const hyphen = 0x2d
 const hexCodes = Array.from('0123456789abcdef', (digit) => digit.charCodeAt(0))
 /**
- * The characters of the UUID that is being formatted. Converting all of them to a string in one call is faster than
- * joining strings.
+ * A buffer for the character codes of the UUID that is being formatted. Converting them to a string in one call is
+ * faster than joining strings.
  */
 const codes = Array.from({ length: 36 }, () => hyphen)
 const poolUuids = 256

@@ -73,8 +73,8 @@ export class FlushConnection {
       await finished(copy)
     }
     await writeCells(client, schema, cells)
-    // Postgres only accepts several statements in one message if they have no parameters. So the values are part of the
-    // text, which is safe because they are numbers.
+    // Postgres only accepts several statements in one message if they have no parameters. So the values are written
+    // into the SQL text, which is safe because they are numbers.
     await client.query(`delete from "${schema}".keys where sequence <= ${keysForgotten};
       update "${schema}".mark set slot = ${to.slot}, position = ${to.position}, streams = ${to.streams};
       commit`)
@@ -91,8 +91,8 @@ export class FlushConnection {
     })
     await client.connect()
     this.#client = client // from here on, `flush` closes the connection after a failure
-    // If Postgres does not notice that this connection is lost, its transaction keeps the mark locked. That transaction
-    // must end before the next attempt stops waiting for the lock.
+    // If this connection is lost and Postgres does not notice, its open transaction keeps the mark locked. The idle
+    // timeout ends that transaction before the next attempt to flush gives up waiting for the lock.
     const idleMs = Math.ceil(this.#settings.statementTimeoutMs / 2)
     await applySessionSettings(client, { synchronous_commit: 'off', idle_in_transaction_session_timeout: `${idleMs}` })
     return client

@@ -69,7 +69,8 @@ class PostgresReadSide implements ReadSide {
     try {
       await this.#migrate()
       await this.#refuseIncomplete()
-      // Without the transaction, this update could reach Postgres after the next process has started, and fence it.
+      // The update runs in an explicit transaction. Otherwise, a delayed update could reach Postgres after the next
+      // process has opened the read side, and would lock that process out (`fenced`).
       const { rows } = await inTransaction(this.#reads.pool, (client) =>
         client.query(
           `update "${schema}".mark set boot = boot + 1, settings = coalesce(settings, $1) where settings is null or settings = $1 returning ${markColumns}`,
@@ -126,7 +127,10 @@ class PostgresReadSide implements ReadSide {
     this.#counters.read_side_flush_ms += Math.round(performance.now() - begun)
   }
 
-  /** Commits an update and waits until its WAL is durable. This makes the WAL of all earlier commits durable, too. */
+  /**
+   * Makes all earlier flushes durable. To do so, commits an update and waits until its WAL is on disk, which implies
+   * that all earlier WAL is on disk too.
+   */
   async sync(): Promise<void> {
     if (this.#reads.lastMark === undefined) return // nothing was flushed
     const { schema } = this.#settings

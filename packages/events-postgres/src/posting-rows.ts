@@ -44,7 +44,8 @@ export function* postingRows(postings: readonly Postings[]): Iterable<CopyBuffer
 
 /**
  * If there are many postings, splits them into buckets by the first byte of their term. Terms are hashes, so each
- * bucket is small and quick to sort, unless a client has searched for terms that begin alike.
+ * bucket is small and quick to sort, unless a client has deliberately chosen texts whose hashes have the same first
+ * byte.
  */
 function shares(postings: readonly Postings[]): Postings[][] {
   if (postings.length <= copyTermsMax) return [postings.slice()]

@@ -126,8 +126,8 @@ export class Restoration implements MachineRestoration {
   }
 
   /**
-   * Empties the tables. TRUNCATE needs a lock that `pg_dump` withholds until it ends, so the rows are deleted if the
-   * lock does not come. The wait is long enough for autovacuum, which gives way after `deadlock_timeout`.
+   * Empties the tables. TRUNCATE cannot get its lock while `pg_dump` is running, so if the lock times out, this method
+   * uses DELETE instead. The timeout is long enough for autovacuum, which releases its lock after `deadlock_timeout`.
    */
   async #empty(): Promise<void> {
     const tables = [...tableNames, 'restoration'].map((table) => `"${this.#schema}".${table}`)

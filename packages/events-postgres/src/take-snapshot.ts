@@ -2,8 +2,8 @@
  * Takes a snapshot of the state as of the last flush. Everything is read in a single repeatable-read transaction, so
  * flushes can continue in the meantime without affecting the snapshot. The pages are stored in a separate table, which
  * is unlogged and therefore writes no WAL. This table is dropped when the snapshot is released, or else when the read
- * side is next opened. While another session has locked it, it remains, and the next snapshot reuses it. The
- * transaction delays vacuum, but that matters little, because few rows are ever updated or deleted.
+ * side is next opened. If another session holds a lock on the table, the table is kept, and the next snapshot reuses
+ * it. The transaction delays vacuum, but that matters little, because few rows are ever updated or deleted.
  */
 import { applySessionSettings, connectionOptions, dropUnlessLocked } from '@synod/postgres-schema'
 import type { Bytes } from '@synod/codec'
@@ -17,7 +17,10 @@ import { readSideErrorOf } from './postgres-failure.ts'
 import type { CheckedOptions } from './postgres-read-side-options.ts'
 import type { ReadPool } from './read-pool.ts'
 
-/** How long a release waits for locks. Autovacuum gives way only to a session that has waited for a second. */
+/**
+ * How long to wait for the lock on the table of pages when a snapshot is released. Autovacuum gives up its own lock
+ * only after another session has waited for a second.
+ */
 const releaseWaitMs = 2000
 
 /**
@@ -86,7 +89,7 @@ export async function takeSnapshot(
   }
 }
 
-/** Returns false if the table remains, because another session has locked it. */
+/** Drops the table of snapshot pages. Returns false if that is not possible because another session has locked it. */
 export function dropPages(client: Pick<pg.ClientBase, 'query'>, schema: string, waitMs?: number): Promise<boolean> {
   return dropUnlessLocked(client, `"${schema}".snapshot_pages`, waitMs)
 }

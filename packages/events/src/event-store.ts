@@ -154,8 +154,8 @@ export interface SubscribeOptions {
    */
   readonly room?: () => number | Promise<number>
   /**
-   * Called when the store no longer needs the room that `room` last returned, for example because a page had no
-   * matching events. A reader that sets room aside can then give it to others.
+   * Called when the store will not use the bytes that `room` last granted, for example because a page had no matching
+   * events. If the reader has reserved those bytes, it can now use them for other subscriptions.
    */
   readonly releaseRoom?: () => void
   readonly signal?: AbortSignal

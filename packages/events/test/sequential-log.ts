@@ -102,7 +102,7 @@ export class SequentialLog<O> implements Pick<OrderedLog<O>, 'propose' | 'read' 
     try {
       while (this.#waiting.length > 0 && !this.#crashed) await this.#decide(this.#waiting.splice(0, 64))
     } finally {
-      // Reset in the same turn in which the queue was found empty, so that no command is missed.
+      // Clear `#running` in the same turn in which the queue was found empty, so that no command is missed.
       this.#running = undefined
     }
   }

@@ -74,7 +74,7 @@ export class TickingCluster {
     await this.#node.store.retention.setMetadata(stream, {})
   }
 
-  /** Also flushes the event, because nodes without a `maxAge` only tick after a flush. */
+  /** Appends an event and flushes it. If no stream has a `maxAge`, nodes only tick after a flush. */
   async append(stream: string): Promise<void> {
     await appendEvents(this.#node.store, { stream, events: [event('E')], expected: 'any' })
     await this.#node.machine.flush()

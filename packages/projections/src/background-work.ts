@@ -5,7 +5,10 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { ClientClosedError } from '@synod/client'
 import { backOff } from './back-off.ts'
 
-/** The signal aborts when the work is stopped. It also aborts when the work ends, which ends its subscriptions. */
+/**
+ * The signal aborts when the work is stopped. It also aborts when the function returns or throws, so that any
+ * subscriptions that the function opened are closed.
+ */
 export type Work = (signal: AbortSignal, succeeded: () => void) => Promise<void>
 
 const restartMsMin = 100
@@ -28,7 +31,10 @@ export class BackgroundWork {
     this.#onError = onError
   }
 
-  /** Starts the work. Has no effect if it is already running. If it is stopping, it starts again when it has ended. */
+  /**
+   * Starts the work. Has no effect if the work is already running. If the previous run is still stopping, the new run
+   * begins after it has ended.
+   */
   start(): void {
     if (this.#lastRun?.controller.signal.aborted === false) return
     const controller = new AbortController()

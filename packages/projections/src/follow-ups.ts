@@ -1,7 +1,8 @@
 /**
  * The follow-ups of a reactor. Each one is scheduled by an event in a stream that only the reactor uses. When a
- * follow-up is due, every instance tries to append it, together with an event that marks it as appended. A condition
- * lets only the first append succeed. The stream contains the whole state; instances only keep a copy of it.
+ * follow-up is due, every instance tries to append it, together with a `FollowUpAppended` event that marks it as done.
+ * A condition lets only the first append succeed. The stream contains the whole state; instances only keep a copy of
+ * it.
  */
 import {
   ConditionFailedError,
@@ -39,9 +40,9 @@ const queueMax = 500
 /** The longest single wait for the next follow-up to become due. A newly scheduled follow-up ends the wait early. */
 const waitMsMax = 60_000
 /**
- * When a reactor starts, it hides the events that track a follow-up if they are at least this old and the follow-up has
- * been appended. While they are visible, they prevent the follow-up from being scheduled twice if the handler runs
- * again for the same event.
+ * How long the events that track a follow-up stay visible, at least. They prevent the follow-up from being scheduled
+ * twice if the handler runs again for the same event. When a reactor starts, it hides the older ones whose follow-ups
+ * have been appended.
  */
 const keptMs = 30 * 24 * 60 * 60 * 1000
 /**
@@ -61,7 +62,7 @@ export class FollowUps {
 
   /** Schedules a follow-up. Has no effect if a follow-up with this id was scheduled before. */
   async schedule(id: string, due: Date, stream: string, event: NewEvent): Promise<void> {
-    // The follow-up is stored inside a JSON object, in which a Buffer would silently become an object.
+    // Refuse bytes, because the follow-up is stored as JSON, which would silently turn a Buffer into a plain object.
     if (ArrayBuffer.isView(event.data) || ArrayBuffer.isView(event.metadata))
       throw new InvalidArgumentError('the data and metadata of a follow-up must be JSON, not bytes')
     const tags = [tagOf(id)]
@@ -129,15 +130,17 @@ export class FollowUps {
     try {
       await append([{ stream, events: { id, ...event } }, note])
     } catch (error) {
-      // If the stream is gone, or already has an event with the follow-up's id, only the note is left to append.
+      // If the stream is tombstoned, or already has an event with the follow-up's id, append only the event that marks
+      // the follow-up as done.
       if (!(error instanceof StreamTombstonedError || error instanceof EventIdConflictError)) throw error
       await append([note])
     }
   }
 
   /**
-   * The subject may have been forgotten since this instance read the event, so the event is read again. An append
-   * cannot check this as a condition, so a short race remains (docs/personal-data.md).
+   * Reads the scheduling event again to check whether its subject has been forgotten in the meantime. The subject can
+   * still be forgotten between this check and the append, because no condition can test for that
+   * (docs/personal-data.md).
    */
   async #isForgotten({ subject, revision }: FollowUp['scheduled']): Promise<boolean> {
     if (subject === undefined) return false
@@ -151,7 +154,7 @@ export class FollowUps {
     try {
       await this.#client.setStreamMetadata(this.#stream, { truncateBefore })
     } catch (error) {
-      // Hiding only saves space, so follow-ups also work for a client without the right to manage the stream.
+      // Ignore a missing right to manage the stream. Hiding only saves space, and follow-ups work without it.
       if (!(error instanceof ForbiddenError)) throw error
     }
   }

@@ -188,13 +188,13 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
   }
 
   /**
-   * Called when the saved checkpoint was refused. If the log has lost its last events, it will soon have other events
-   * at their positions, and would then accept the checkpoint. So the checkpoint is replaced by one that no log accepts.
+   * Replaces a saved checkpoint that was refused with one that no log accepts. This is needed if the log has lost its
+   * last events: new events will soon take their positions, and the log would then wrongly accept the old checkpoint.
    */
   async #markAsLost(lease: ProjectionLease<Db>, signal: AbortSignal): Promise<void> {
     const { position, checkpoint } = lease.start
-    // This throws if the checkpoint is from another log. Such a checkpoint is kept, because the client may be connected
-    // to the wrong cluster by mistake.
+    // Subscribing at position 0 throws if the checkpoint is from another log. In that case, the checkpoint is not
+    // replaced, because the client may just be connected to the wrong cluster.
     for await (const _ of this.#subscribe(checkpoint?.replace(/^\d+/, '0'), signal)) break
     await lease.save({ position, checkpoint: lostAt(position) }, false, () => Promise.resolve())
   }

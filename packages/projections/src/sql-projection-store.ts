@@ -197,7 +197,7 @@ function pauseLimit({ limitPause }: SqlDialect, milliseconds: number): string {
   return limitPause?.(milliseconds) ?? 'version'
 }
 
-/** Returns the identity of the log in a checkpoint such as `17@5ca1`. A restored cluster has a new one. */
+/** Returns the identity of the log in a checkpoint such as `17@5ca1`. A restored cluster has a new identity. */
 function logOf(checkpoint: unknown): string | undefined {
   return /@(\w+)/.exec(String(checkpoint))?.[1]
 }

@@ -185,8 +185,8 @@ export class AppendJudge implements CommandPart<AppendCommand> {
   }
 
   #isHidden({ stream, revision, position }: EventPlace): boolean {
-    // If the stream's state is not loaded, none of its events is hidden. The state can only be missing if no stream had
-    // hidden events when the batch was prefetched, and no command in the batch has referred to this stream since.
+    // A stream whose state is not loaded has no hidden events. This is because the state is missing only if no stream
+    // had hidden events when the batch was prefetched, and no command in the batch has referred to this stream since.
     const state = this.#streams.get(stream)
     return state !== undefined && !isShown(this.#visibility.hiddenIn(state), revision, position)
   }

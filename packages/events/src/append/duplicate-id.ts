@@ -3,8 +3,8 @@ import { recordIdOffset } from '@synod/event-record'
 import type { CommandWrite } from './append-command.ts'
 
 /**
- * A random odd factor. A Set hashes numbers without a seed. If this factor were fixed, a client could choose ids that
- * all land in the same bucket.
+ * A random odd factor for hashing ids. It must be random because a Set hashes numbers without a seed. With a fixed
+ * factor, a client could choose ids that all land in the same bucket of the Set.
  */
 const factor = crypto.getRandomValues(new Int32Array(1))[0]! | 1
 

@@ -38,7 +38,7 @@ export interface RequestedChange {
   readonly names: readonly string[]
 }
 
-/** Returns the changes in these entries, which must be in ascending order. It holds only one entry at a time. */
+/** Returns the changes in these entries, which must be in ascending order. Only one entry is in memory at a time. */
 export async function requestedChanges(entries: AsyncIterable<AppliedEntry>): Promise<RequestedChange[]> {
   const changes: RequestedChange[] = []
   let time: number | undefined

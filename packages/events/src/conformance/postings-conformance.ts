@@ -99,7 +99,7 @@ export function postingsConformance(use: SideUnderTest): void {
   })
 
   test('a flush with very many terms that begin with the same byte', async () => {
-    // Terms are hashes without a salt, so a client can search for tags whose terms begin alike.
+    // Terms are unsalted hashes, so a client can deliberately choose tags whose terms have the same first byte.
     const own = Array.from({ length: 150_000 }, (_, at) => ({ term: `\0${String(at).padStart(15, '0')}`, positions: [1] }))
     await use.side.flush({ ...use.samples.next([[1]]), postings: own })
     expect(await positionsOf(use.side, own.at(-1)!.term, { ...everywhere, backward: false, limit: 2 })).toEqual([1])

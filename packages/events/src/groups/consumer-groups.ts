@@ -24,11 +24,12 @@ export interface ConsumeOptions {
   readonly consumer?: string
   /** Returns how many bytes of records the consumer accepts in the next message, as in SubscribeOptions. */
   readonly room?: () => number | Promise<number>
-  /** Called when the room that `room` last returned is not needed, as in SubscribeOptions. */
+  /** Called when the store will not use the bytes that `room` last granted, as in SubscribeOptions. */
   readonly releaseRoom?: () => void
   /**
-   * Ends the consumer. Events whose handlers have begun count as failed, unless the signal's reason is an
-   * EventStoreError. Such a reason means that the node has ended the consumer, and the iteration throws it.
+   * Aborting this signal ends the consumer, and the events whose handlers have begun count as failed. The exception is
+   * an abort reason that is an EventStoreError, which means that the node itself has ended the consumer. Then no event
+   * counts as failed, and the iteration throws that error.
    */
   readonly signal?: AbortSignal
 }

@@ -32,13 +32,13 @@ export interface PartitionReport {
   readonly number: number
   readonly partition: number
   /**
-   * Every event of the partition up to this position is settled or acknowledged, except for events that are being
-   * replayed.
+   * Every event of the partition up to this position is settled, or has been acknowledged by the consumer. Events that
+   * are being replayed are an exception.
    */
   readonly through: number
   /**
-   * The positions of events that were acknowledged, skipped or hidden. Above `through`, this lists all of them. Up to
-   * `through`, it lists only the events that had been replayed, had failed or were parked.
+   * The positions of events that were acknowledged, skipped or hidden. All such events after `through` are listed. An
+   * event at or before `through` is listed only if it was replayed, had failed or was parked.
    */
   readonly settled: readonly number[]
   readonly failures: readonly Failure[]

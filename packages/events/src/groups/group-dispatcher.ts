@@ -1,11 +1,12 @@
 /**
  * Runs a group on one node: delivers events to its local consumers, and reports to the log how far they have got. Every
- * node with consumers of the group has a dispatcher. The dispatchers do not talk to each other. Each follows the
- * replicated state. A verdict may come late or never, so only that state says who is a member, which generation is
- * current and whether the group still exists (`#look`). State that lasts for only one generation is in local-group.ts.
+ * node with consumers of the group has a dispatcher. The dispatchers do not talk to each other. Each learns from the
+ * replicated state who is a member, which generation is current and whether the group still exists (`#look`). It cannot
+ * rely on verdicts for this, because a verdict may come late or never. State that lasts for only one generation is in
+ * local-group.ts.
  *
- * A dispatcher proposes only one command at a time, so no kind of command may keep the others waiting (`#next`,
- * `#giveUp`). Acknowledgements that arrive in the meantime go into the next command.
+ * A dispatcher proposes only one command at a time. Acknowledgements that arrive in the meantime go into the next
+ * command. `#next` and `#giveUp` ensure that one kind of command cannot keep the others waiting forever.
  *
  * If the outcome of a command is unknown, the command is proposed again, because applying it twice does no harm. There
  * is one exception: a join that is applied after its consumer has left creates a member without a consumer.
@@ -60,7 +61,10 @@ export class GroupDispatcher implements EventSource {
   readonly #pump: () => void
   #isLooking = false
   #isProgressDue = false
-  /** True if the last command was a settlement, and no consumer has begun to leave since that settlement began. */
+  /**
+   * True if joins and leaves get a turn before the next settlement. It is set when a settlement begins, and cleared
+   * when the next command is chosen, a consumer begins to leave, or the settlement has to be repeated.
+   */
   #isAfterSettlement = false
   #cancelProgress = (): void => {}
 
@@ -130,7 +134,7 @@ export class GroupDispatcher implements EventSource {
   }
 
   acknowledge(consumer: LocalConsumer, generation: number, positions: readonly number[]): void {
-    // A Set would take quadratic time for positions that a client has chosen to collide.
+    // Remove duplicates by sorting. A Set would take quadratic time if a client chose positions whose hashes collide.
     const distinct = positions.toSorted((a, b) => a - b).filter((position, at, sorted) => position !== sorted[at - 1])
     const stale = distinct.filter((position) => this.#take(consumer, generation, position)?.settle(position) !== true)
     this.#answered(consumer, generation, stale)
@@ -229,7 +233,8 @@ export class GroupDispatcher implements EventSource {
 
   /** Returns the next command, or undefined if there is nothing to propose. */
   #next(): Step | undefined {
-    // Busy consumers always have something to settle, so settlements have to take turns with joining and leaving.
+    // Give leaves and joins a turn after each settlement. Otherwise they could starve, because busy consumers always
+    // have something to settle.
     const change = this.#isAfterSettlement ? (this.#leaving() ?? this.#joining()) : undefined
     this.#isAfterSettlement = false
     return change ?? this.#settling() ?? this.#leaving() ?? this.#joining()
@@ -248,7 +253,8 @@ export class GroupDispatcher implements EventSource {
       command: settlement.command,
       onVerdict: (verdict) => this.#onSettled(verdict, settlement),
       onUnknown: () => {
-        // Repeat the settlement first, because a new generation would make it stale.
+        // Repeat the settlement before any join or leave. Those would start a new generation, in which the settlement
+        // is stale.
         this.#isAfterSettlement = false
         settlement.onUnknown(this.#local)
       },
@@ -302,7 +308,10 @@ export class GroupDispatcher implements EventSource {
     }
   }
 
-  /** Ends the consumers whose time to join is over, even if their joins are still waiting behind other commands. */
+  /**
+   * Ends the consumers that have missed their deadline for joining, even if their joins are still queued behind other
+   * commands.
+   */
   #giveUp(error: EventStoreError): void {
     const now = this.#options.scheduler.now()
     for (const consumer of this.#consumers) if (consumer.state === 'joining' && now >= consumer.joinBy) this.remove(consumer, error)

@@ -27,8 +27,8 @@ export function memberId(instance: string, number: number): string {
 }
 
 /**
- * Returns a function that says whether a replay covers a position. It avoids a Set, because V8 hashes numbers without a
- * seed. A client could choose positions that collide, and the Set would then take quadratic time.
+ * Returns a function that says whether a replay covers a position. It does not use a Set: V8 hashes numbers without a
+ * seed, so a client could choose colliding positions that make a Set take quadratic time.
  */
 export function replayFilter(positions: readonly number[] | undefined): (position: number) => boolean {
   if (positions === undefined) return () => true

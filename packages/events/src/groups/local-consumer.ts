@@ -55,8 +55,8 @@ export class LocalConsumer {
    */
   readonly late = new Map<number, PartitionFeed>()
   /**
-   * How many unanswered events the consumer may have. This grows by one with each answer, and is halved when an answer
-   * is late.
+   * How many unanswered events the consumer may have. The window grows by one with each answer, and is halved when an
+   * event misses its deadline.
    */
   window: number
   readonly #windowMax: number
@@ -88,8 +88,8 @@ export class LocalConsumer {
   }
 
   /**
-   * Called with what the log says about the consumer's membership. A member is removed if its node was presumed dead.
-   * The consumer then has to join again as a new member.
+   * Updates the consumer's state according to its membership in the replicated state. If the member was removed because
+   * this node was presumed dead, the consumer has to join again as a new member.
    */
   follow(isMember: boolean): void {
     if (this.state === 'joining' && isMember) {
@@ -131,8 +131,9 @@ export class LocalConsumer {
   }
 
   /**
-   * True if the consumer may get another event. A consumer may delay a retry for minutes, so retries that have not
-   * begun count towards `#windowMax`, but not towards `window`. Otherwise a few of them would hold up all other keys.
+   * True if the consumer may get another event. Retries that have not begun count towards `#windowMax`, but not towards
+   * `window`. This is because a consumer may delay a retry for minutes, and a few delayed retries would fill the window
+   * and block all other keys.
    */
   get hasWindow(): boolean {
     const { size } = this.inFlight

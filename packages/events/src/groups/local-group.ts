@@ -79,7 +79,7 @@ export class LocalGroup implements FeedSet {
     return this.#members.get(number)?.feeds ?? []
   }
 
-  /** Tells the consumer of a partition what has become of its answers. */
+  /** Tells the consumer of a partition whether its answers for these positions were settled or are stale. */
   notify(kind: 'settled' | 'stale', feed: PartitionFeed, positions: readonly number[]): void {
     this.#consumerOf(feed)?.notify({ kind, generation: this.generation, positions })
   }
@@ -96,9 +96,10 @@ export class LocalGroup implements FeedSet {
   }
 
   /**
-   * Lets the stopped partitions try again if there is room to park. The replicated state records only one of the events
-   * at which a partition has stopped. Once that event is settled, the others are reported again even if there is no
-   * room. Otherwise the status would not say why the partition is waiting.
+   * Lets the stopped partitions try again to park their waiting events, if the group has room. A partition also tries
+   * again without room if the replicated state no longer records it as stopped. That happens when the one event
+   * recorded in `stoppedAt` is settled while others still wait. Reporting those events again lets the status say why
+   * the partition is stuck.
    */
   resumeStopped(): void {
     const hasRoom = this.view.setAside < this.view.definition.parkedMax

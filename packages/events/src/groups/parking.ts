@@ -1,12 +1,12 @@
 /**
- * The parking rules that a partition's feed applies. A feed can only ask for an event to be parked. The log
- * decides (partition-state.ts), and refuses if the group has reached `parkedMax`. The event then waits for room, and
- * its partition is stopped. Every rule serves one of two goals:
+ * The parking rules that a partition's feed applies. A feed can only ask for an event to be parked. The state machine
+ * decides (partition-state.ts), and refuses if the group has reached `parkedMax`. The event then waits for *room*, a
+ * free place among the parked events, and its partition is stopped. Every rule serves one of two goals:
  *
- * - A replay must find the events of a key in order. So the events behind a parked one are parked too (`follows`), and
- *   no event gets room before an earlier one with its key (`inOrder`, `holdBack`).
- * - The waiting must end. A replayed event keeps its room until it is settled. So it never waits for room
- *   (`waitIfRefused`), and a stopped partition still delivers it (`mayDeliver`).
+ * - A replay must deliver the events of a key in order. So when an event is parked, later events with its key are
+ *   parked too (`follows`), and no event gets room before an earlier one with its key (`inOrder`, `holdBack`).
+ * - A partition must not stay stopped forever. A replayed event keeps its room until it is settled. So it never waits
+ *   for room (`waitIfRefused`), and a stopped partition still delivers it (`mayDeliver`).
  */
 import type { Failure } from './group-command.ts'
 import type { Parked } from './partition-state.ts'
@@ -18,13 +18,16 @@ interface OpenEvent {
   readonly reopened: number | undefined
 }
 
-/** Sorts the failures of a report. The log gives any remaining room to the failures that come first. */
+/**
+ * Sorts the failures of a report by position. If the group cannot park all of the events, it parks those that come
+ * first in the report.
+ */
 export function inOrder(failures: Iterable<Failure>): Failure[] {
   return [...failures].toSorted((a, b) => a.position - b.position)
 }
 
 export class Parking {
-  /** The failures whose events wait for room, by position. */
+  /** The failures whose events cannot be parked yet because the group has reached `parkedMax`, by position. */
   readonly waiting = new Map<number, Failure>()
   /** The parked events of each key, with their positions. */
   #parked = new Map<string, (readonly [number, Parked])[]>()
@@ -35,7 +38,10 @@ export class Parking {
     this.#parked = Map.groupBy(remaining, ([, { key }]) => key)
   }
 
-  /** Called when a parked event is about to be settled. Later events no longer have to follow it. */
+  /**
+   * Called when a parked event is about to be settled. Later events with its key no longer have to be parked because of
+   * it.
+   */
   forget(position: number, key: string): void {
     const others = this.#parked.get(key)?.filter(([other]) => other !== position) ?? []
     this.#parked.set(key, others)
@@ -46,9 +52,9 @@ export class Parking {
   }
 
   /**
-   * Returns true if the event has to be parked because an earlier event with the same key is parked. If the event was
-   * replayed, only the events that were parked after the replay count. The operator chose to replay it in spite of the
-   * others.
+   * Returns true if the event has to be parked because an earlier event with the same key is parked. For a replayed
+   * event, this ignores events that were parked before the replay, because the operator chose to replay the event in
+   * spite of them.
    */
   follows({ event, key, reopened }: OpenEvent): boolean {
     if (reopened === undefined) return this.hasKey(key)
@@ -60,8 +66,9 @@ export class Parking {
   }
 
   /**
-   * Called when the log has applied a failure without parking its event. Returns true if the event now waits for room.
-   * A replayed event is never refused, although it can look refused if `attemptsMax` was lowered in the meantime.
+   * Called when the state machine has applied a failure without parking its event. Returns true if parking was refused,
+   * in which case the event now waits for room. Parking is never refused for a replayed event, although it can seem so
+   * if `attemptsMax` was lowered in the meantime.
    */
   waitIfRefused({ reopened }: OpenEvent, failure: Failure, attemptsMax: number): boolean {
     const isRefused = reopened === undefined && (failure.parks || failure.attempt >= attemptsMax)

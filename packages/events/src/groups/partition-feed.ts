@@ -73,14 +73,17 @@ export class PartitionFeed {
   /** The events that may be delivered, ascending. */
   readonly #ready: HeldEvent[] = []
   /**
-   * The positions of the replayed events that were not settled yet when the generation began. `#reopened` lists the
-   * ones that have not been read yet.
+   * `#replayed` has the positions of the replayed events that were still unsettled when the generation began.
+   * `#reopened` lists those of them that have not been read yet.
    */
   readonly #replayed: ReadonlySet<number>
   readonly #reopened: number[]
   #pending = empty()
   #inFlight = empty()
-  /** Failures that may or may not have reached the log. Their events may be parked without this node's knowledge. */
+  /**
+   * The positions of failures whose report may or may not have been applied. These events may have been parked without
+   * this node's knowledge.
+   */
   readonly #uncertain = new Set<number>()
   readonly #parking = new Parking()
 
@@ -89,8 +92,8 @@ export class PartitionFeed {
     this.number = number
     this.#group = group
     this.next = this.view.settled + 1
-    // The last report may have parked the oldest event. If that filled `above`, the feed has no room to read, and only
-    // a report that moves past this event makes room.
+    // Skip the events directly after `settled` that are already in `above`, for example because the last report parked
+    // them. If `above` is full, the feed cannot read any events until it reports a position beyond these.
     while (this.view.above.has(this.next)) this.next++
     this.#reopened = [...this.view.reopened.keys()]
     this.#replayed = new Set(this.#reopened)
@@ -144,8 +147,8 @@ export class PartitionFeed {
   }
 
   /**
-   * True if there is something to report to the log. Merely advancing the partition's `settled` position is not worth a
-   * report until the replicated state lists many settled events above that position.
+   * True if there is something to report to the log. Progress alone, without acknowledgements or failures, is only
+   * worth a report once `above` in the replicated state is half full.
    */
   get hasPending(): boolean {
     const { acknowledged, failures } = this.#pending
@@ -244,7 +247,7 @@ export class PartitionFeed {
     this.#pending = empty()
     const { through, partition, number } = this
     // The report already covers all positions up to `through`, so `settled` normally lists only later positions. An
-    // earlier position is listed too if the replicated state tracks it individually, or might do so.
+    // earlier position is listed too if the replicated state has, or may have, a separate entry for it.
     const { reopened, attempts, parked, stoppedAt } = this.view
     const known = [reopened, attempts, parked, this.#uncertain]
     const settled = [...acknowledged].filter(
@@ -295,7 +298,8 @@ export class PartitionFeed {
   resume(): void {
     for (const [position, failure] of this.#parking.waiting) {
       const held = this.#held.get(position)!
-      // A follower is placed afresh, because the event that it follows may have been hidden or acknowledged since.
+      // If the event was only to be parked because of an earlier event with its key, decide again. The earlier event
+      // may have been hidden or acknowledged in the meantime.
       if (failure.reason === 'follows' && !held.isRejected) this.#place(held)
       else this.#pending.failures.set(position, failure)
     }
@@ -327,7 +331,10 @@ export class PartitionFeed {
     this.#place(held)
   }
 
-  /** Decides whether an event follows a parked one, may be delivered, or waits for an earlier event with its key. */
+  /**
+   * Decides what happens to an event: it is parked behind an earlier event with its key, becomes ready for delivery, or
+   * waits for its turn.
+   */
   #place(held: HeldEvent): void {
     if (this.#parking.follows(held)) this.#park(held, 'follows')
     else if (this.#keys.get(held.key)![0] === held) this.#offer(held)
@@ -366,7 +373,10 @@ export class PartitionFeed {
     this.#parking.waiting.delete(position)
   }
 
-  /** Parks the followers of a parked event at once, so that no event that is read later gets room before them. */
+  /**
+   * Removes a parked event, and immediately asks to park the waiting events with the same key. Otherwise, an event that
+   * is read later could take the remaining room before them.
+   */
   #onParked(parked: HeldEvent): void {
     this.#drop(parked)
     for (const held of this.#keys.get(parked.key) ?? [])

@@ -104,7 +104,8 @@ export class StoreGroups implements ConsumerGroups {
     // It is safe to check the start position before proposing: the log only grows, so a position that exists now will
     // still exist when the group is created.
     if (typeof from === 'number') await this.#requirePosition(from - 1)
-    // The group may be deleted before the verdict arrives, so its state is looked up while commands are applied.
+    // Capture the group's state while commands are applied, because the group may be deleted before the verdict
+    // arrives.
     let view: GroupView | undefined
     const stopListening = this.#index.groups.listen(() => (view = this.#index.groups.get(group) ?? view))
     const verdict = await this.#propose({ kind: 'put', group, definition: checked }, principal).finally(stopListening)
@@ -132,7 +133,7 @@ export class StoreGroups implements ConsumerGroups {
   async list({ consistency = 'linearizable' }: { readonly consistency?: Consistency } = {}): Promise<readonly GroupStatus[]> {
     this.#checkOpen()
     await this.#reach(consistency)
-    // A list may describe a million partitions, so only one list is built at a time.
+    // Build only one list at a time, because a list may describe a million partitions.
     const deadline = this.#scheduler.now() + answerMs
     const list = this.#listed.then(() => this.#list(deadline))
     this.#listed = Promise.allSettled([list]).then(() => {})
@@ -174,8 +175,8 @@ export class StoreGroups implements ConsumerGroups {
     const parked = view === undefined ? [] : [...parkedPlaces(view)].filter(({ position }) => isWanted(position))
     const verdict = found(group, await this.#propose({ kind: 'replay', group, ...(positions !== undefined && { positions }) }, principal))
     if (verdict.result !== 'done') return { replayed: 0 }
-    // The verdict also counts hidden events, which are not delivered again. Another command may have removed some of
-    // them from the parked events in the meantime, so the difference can be negative.
+    // Subtract the hidden events, which the verdict counts although they are not delivered again. The difference can be
+    // negative, because another command may have removed some of them from the parked events in the meantime.
     return { replayed: Math.max(0, verdict.count - (await this.#hidden(parked)).length) }
   }
 

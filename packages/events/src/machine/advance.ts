@@ -10,9 +10,9 @@
  * its prefixes. Looking up an event's keys gives the candidate filters, and the event is then checked against each
  * candidate in full.
  *
- * These checks block the whole node. So when an event fails a filter, the filter is moved to keys that this event does
- * not have. Similar events then no longer find the filter. If a filter has to move too often, its ticket fires early,
- * and the reader does the filtering itself.
+ * These checks block the whole node. So when an event does not pass a candidate filter, the filter is *moved*: it is
+ * registered under other keys, which this event does not have. The filter is then no longer a candidate for similar
+ * events. If a filter is moved too often, its ticket fires early, and the reader does the filtering itself.
  */
 import { categoryOf, contentMatches, streamMatches } from '@synod/event-record'
 import type { Scheduler } from '@synod/scheduler'
@@ -42,7 +42,10 @@ export interface Ticket {
 type Group = Set<Waiting>
 
 const noKeys: readonly string[] = []
-/** A ticket fires early once its moves add up to this many terms (types, tags, prefixes and categories). */
+/**
+ * Limits how often a filter is moved to other keys. Each move costs the filter's number of terms (types, tags, prefixes
+ * and categories). When the total cost reaches this limit, the ticket fires early.
+ */
 const movedTermsMax = 128
 
 class Waiting implements Ticket {
@@ -153,8 +156,9 @@ export class Advance {
   }
 
   /**
-   * Returns the stream's category and prefix keys, but only those that have registered readers. The result can be
-   * reused for further events of this stream, because an event never moves a reader to one of that event's own keys.
+   * Returns the stream's category and prefix keys, but only those that have registered readers. The result stays valid
+   * for further events of this stream, because a filter that rejects an event is only moved to keys that the event does
+   * not have.
    */
   #streamKeys(stream: string): readonly string[] {
     const keys = [categoryKey(categoryOf(stream))]

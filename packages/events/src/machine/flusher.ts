@@ -102,7 +102,7 @@ export class Flusher {
   async open(mark: ReadSideMark): Promise<void> {
     this.#mark = mark
     const point = await readCell(this.#options.readSide, pointCell, (reader) => ({ slot: reader.u53(), hash: reader.bytes() }))
-    // An older build advances the mark without writing the cell.
+    // Use the hash only if the cell is for the mark's slot. Older builds advance the mark without updating the cell.
     this.#hash = point?.slot === mark.slot ? point.hash : undefined
     this.#applied = { slot: mark.slot, hash: this.#hash ?? new Uint8Array(0) }
   }

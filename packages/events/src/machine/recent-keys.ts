@@ -171,8 +171,9 @@ export class RecentKeys {
   }
 
   /**
-   * Multiplies each 16-bit part of the key and of the stream's number by a separate random factor. Clients choose event
-   * ids. If the factors were fixed, a client could make the ids collide regardless of the seed.
+   * Multiplies each 16-bit part of the key and of the stream's number by a separate random factor. The factors must be
+   * random because clients choose event ids. With fixed factors, a client could make the ids collide regardless of the
+   * seed.
    */
   #hash(words: Uint32Array, from: number, stream: number): number {
     const factors = this.#factors

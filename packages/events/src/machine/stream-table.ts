@@ -1,9 +1,9 @@
 /**
  * Finds streams by name. Streams with events in the tail (tail.ts) are called hot, and are always in memory. A bounded
- * cache contains some of the other streams, and the names of streams that do not exist. The cache has two generations:
- * when the young one is full, it becomes the old one, and the previous old one is dropped. For many more streams, only
- * the number and the last revision are kept in memory (known-streams.ts). All remaining streams are only in the read
- * side. A stream whose retention was changed also stays in memory until the change is flushed.
+ * cache contains some of the other streams, and also remembers names for which no stream exists. The cache has two
+ * generations: when the young one is full, it becomes the old one, and the previous old one is dropped. For many more
+ * streams, only the number and the last revision are kept in memory (known-streams.ts). All remaining streams are only
+ * in the read side. A stream whose retention was changed also stays in memory until the change is flushed.
  *
  * Streams that `prefetch` has loaded must still be in memory when `apply` runs, however small the cache is. So the
  * cache only starts a new generation in `beginBatch`, when no prefetched command is waiting to be applied.

@@ -76,8 +76,8 @@ export class PostingsIndex {
   }
 
   /**
-   * Returns how many terms were added since the last call. A term counts again if it gets a new position after all its
-   * earlier ones were flushed. A flush writes about one row for each counted term.
+   * Returns how many terms were added since the last call. A term is counted again if it gets a new position after all
+   * its earlier positions were flushed. A flush writes about one row for each counted term.
    */
   takeListed(): number {
     const listed = this.#listed
@@ -161,7 +161,7 @@ export class PostingsIndex {
   #ask(questions: readonly PostingsQuestion[]): Promise<Answers> {
     const { promise, resolve, reject } = Promise.withResolvers<Answers>()
     this.#asked.push({ questions, resolve, reject })
-    // Other callers may ask in the same turn, and their questions go into the same call.
+    // Delay the call until a microtask, so that it also includes the questions of other callers in the same turn.
     if (this.#asked.length === 1) queueMicrotask(() => void this.#callReadSide())
     return promise
   }
@@ -237,7 +237,7 @@ export class PostingsIndex {
   }
 }
 
-/** Returns how many of the ascending positions are at or below this one. */
+/** Returns how many of `positions`, which are in ascending order, are at or below `position`. */
 function countUpTo(positions: readonly number[], position: number): number {
   return firstWhere(0, positions.length, (at) => positions[at]! > position)
 }

@@ -35,7 +35,7 @@ export interface ScanPage extends Page {
   readonly limit: number
   /**
    * Limits the work done for one page. The page ends after this many positions have been scanned, even if it is still
-   * empty. With a filter, the limit counts the steps of the scan (filtered-positions.ts) instead of positions.
+   * empty. With a filter, the limit applies to the steps of the scan (filtered-positions.ts) instead of its positions.
    */
   readonly scanMax: number
   /** Aborts the scan. The signal is checked between steps. */

@@ -58,7 +58,8 @@ export async function* lastChanges(
     let found = newestOf(await readSide.slotsHolding(from, next), from, next, met)
     steps += next - from + 1 + found.length * lookupSteps * (hasGap ? 2 : 1)
     if (hasGap && found.length > 0) {
-      // Look up each stream's next event. If there is none, `lastEvents` returns the event that was already found.
+      // Look up each stream's next event. If there is none, `lastEvents` returns the event that the walk has just
+      // found.
       const following = await readSide.lastEvents(
         found.map(({ number, revision }) => ({ streamNumber: number, revisionMax: revision + 1 })),
       )

@@ -2,9 +2,9 @@
  * Finds the positions of the events that match a filter's types, tags and categories. In this file, a *key* is a
  * position or, in a backward scan, its negative. So keys always ascend.
  *
- * Each type, tag and category has a list of postings. A list can seek its first key at or after a given one, and so can
- * unions and intersections of lists. The lists of an intersection skip ahead to each other's keys, so the work depends
- * on the rarest term, and only the necessary parts of the other lists are loaded.
+ * Each type, tag and category has a list of postings. To *seek* a key in a list is to find the first key in the list at
+ * or after it. Unions and intersections of lists support seeking too. The lists of an intersection skip ahead to each
+ * other's keys, so the work depends on the rarest term, and only the necessary parts of the other lists are loaded.
  *
  * A seek is synchronous. If the postings that it needs are not in memory, the answer is `missing`. Then all missing
  * postings are fetched together, and the seek is repeated. The end of a scan is fixed, and the events up to it never
@@ -21,9 +21,8 @@ const [firstFetch, lastFetch] = [64, 1024]
 /** The maximum number of individual keys to look up at once. */
 const pointsMax = 64
 /**
- * Decides whether to fetch another run of consecutive postings, or to look up the upcoming keys one by one. The unit is
- * the range of keys that the last run covered. If the upcoming keys span more than this many such ranges, they are
- * looked up one by one.
+ * A list looks up the upcoming keys one by one if they span more than this many times the range of keys that its last
+ * run of postings covered. Otherwise it fetches another run of consecutive postings.
  */
 const pointsStretches = 4
 /** The maximum number of postings lookups (`PostingsQuestion`) in one call to the read side. */
@@ -160,7 +159,8 @@ class TermList implements Seek {
     }
     this.#at = leap(this.#keys, this.#at, key)
     const at = this.#keys[this.#at]
-    // A run ends with one of its keys, unless it reaches the end of the scan.
+    // If the run has no further key, the scan has no further match. Only a run that extends to the end of the scan
+    // covers a range beyond its last key.
     return at === undefined ? nowhere : { at, isHit: true }
   }
 

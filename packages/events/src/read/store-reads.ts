@@ -143,7 +143,8 @@ export class StoreReads {
       // may be more events, so try again.
       if (events.length > 0) return events
       before = first
-      // The state may be a temporary object, which does not show the change that hid the events.
+      // Look up the state again. It may have been a temporary object, which does not reflect the change that hid the
+      // events.
       state = await this.#parts.machine.index.streams.findAny(state.name)
     }
   }

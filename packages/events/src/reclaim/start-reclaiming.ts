@@ -4,10 +4,10 @@
  * bound. Only the records of visible events are kept.
  *
  * The bound is the lowest of three slots. The first is the slot up to which every voter has flushed, according to
- * decided ticks: no peer will ask for those slots again. The second is the last slot that this node can skip when it
- * restarts. The third is the slot up to which this node has flushed: for those slots, its read side knows which records
- * have to be kept. A record may be reclaimed after a reader has found its event but before the record is read. The
- * reader then leaves the event out, because the event is hidden by then.
+ * decided ticks: no peer will ask for those slots again. The second is the slot up to which this node no longer needs
+ * the log in order to restart. The third is the slot up to which this node has flushed: for those slots, its read side
+ * knows which records have to be kept. A record may be reclaimed after a reader has found its event but before the
+ * record is read. The reader then leaves the event out, because the event is hidden by then.
  *
  * The work is throttled: it proceeds in steps of a few slots, each followed by a pause several times as long. A piece
  * that does not change is looked at less and less often.
@@ -117,7 +117,8 @@ class Reclaimer implements Reclaiming {
 
   #onFailure(error: unknown): void {
     this.#counters.reclaimFailures++
-    // These errors need no warning: the node already knows that its store has failed, or the next pass tries again.
+    // These errors need no warning. Either the store is closed or fenced, which the node already knows, or it is
+    // unavailable, and the next pass tries again.
     if (error instanceof StoreError && passing.includes(error.code)) return
     this.#options.warn(`space could not be reclaimed; the next pass will try again: ${String(error)}`)
   }
@@ -182,8 +183,8 @@ class Reclaimer implements Reclaiming {
 
   async *#kept(piece: Piece) {
     for await (const { kept } of this.#steps(piece)) if (kept.length > 0) yield kept
-    // The store drops the other records when this iterator ends. The changes that hide them must be durable by then, or
-    // a crash could make events visible again whose records are gone.
+    // When this iterator ends, the store deletes all records that were not yielded. So first make the changes that hid
+    // those events durable. Otherwise, after a crash, the events could be visible again without their records.
     const { machine } = this.#options
     await machine.flush().catch(() => Promise.reject(new Stopped('the node is stopping, because a flush has failed')))
     await machine.sync()

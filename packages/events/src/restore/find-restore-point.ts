@@ -94,7 +94,8 @@ class History {
       if (backup.takenAt > newest.takenAt) continue
       const manifest = await folder.manifest(backup)
       if (!isOneHistory(manifest, last)) continue
-      // Compare this backup with the next one, in which its slots are least likely to have been reclaimed.
+      // Skip this backup if its log has diverged. Compare it with the next backup, because that one is the least likely
+      // to have reclaimed this backup's last slot.
       const next = backups.find((each) => each.manifest.slot >= manifest.slot)?.manifest ?? last
       if (!(await endDifferently(folder, manifest, next))) backups.unshift({ backup, manifest, position: positionOf(manifest) })
     }
@@ -135,13 +136,14 @@ class History {
   /** Returns the last position before the first event that was recorded after this time. */
   async positionAt(time: number): Promise<number> {
     const at = new Date(time).toISOString()
-    // The first backup after this time may lack events from before it, if its node was cut off from the others. So the
-    // search continues in the next backups.
+    // Search the later backups too. The first backup taken after `time` may lack events from before `time`, if its node
+    // was cut off from the others.
     let searched: KnownBackup | undefined
     for (const later of this.#backups) {
       if (later.backup.takenAt.getTime() < time || later.position <= (searched?.position ?? -1)) continue
       for await (const { page, base } of backedUpLog(this.#options.folder, later.manifest, (searched?.manifest.slot ?? 0) + 1, Infinity)) {
-        // If the first late event was in a reclaimed slot, the result is too high, but `pointAt` then rejects it.
+        // If a reclaimed slot contained the first event after `time`, the result is too high, but `pointAt` then
+        // rejects it.
         if (page.kind === 'reclaimed') continue
         for (const { index, entry } of page.slots) {
           const late = eventsIn(entry).find((record) => recordTimeOf(record) > time)
@@ -215,12 +217,12 @@ async function entryIn(folder: BackupFolder, manifest: Manifest, slot: Slot): Pr
 }
 
 /**
- * Whether two backups have different entries in the last slot that both have. If the nodes were set back to older
- * copies and kept their history, this is the only sign that the slots were reused.
+ * Whether two backups have different entries in the last slot that both contain. This detects slots that were reused
+ * after the nodes were set back to older copies. If the nodes kept their chain of epochs, nothing else reveals it.
  */
 async function endDifferently(folder: BackupFolder, one: Manifest, other: Manifest): Promise<boolean> {
   const slot = Math.min(one.slot, other.slot)
-  // A damaged page must only stop the restores that need it.
+  // Ignore errors here, so that a damaged page only stops the restores that need that page.
   const [left, right] = await Promise.all([one, other].map((each) => entryIn(folder, each, slot).catch(() => undefined)))
   return left !== undefined && right !== undefined && !bytesEqual(left, right)
 }

@@ -81,8 +81,8 @@ export class AgeHorizon {
   }
 
   /**
-   * Inserts `ms` milliseconds of missed time after the tick with this position. All later ticks are shifted by that
-   * amount. This is for time that passed earlier, but has only now been detected.
+   * Inserts `ms` milliseconds of missed time (missed-time.ts) after the tick with this position. All later ticks are
+   * shifted by that amount.
    */
   insert(position: number, ms: number): void {
     const kept = this.#levels.toReversed().flat()

@@ -42,8 +42,8 @@ const minuteMs = 60_000
 const missedMsMin = 10 * minuteMs
 const trialMs = 24 * 60 * minuteMs
 /**
- * How much longer to wait for the remaining voters once a majority has completed the trial period (`trialMs`). The wait
- * gives their clocks a chance to outvote a clock that is behind.
+ * How much longer to wait for the remaining voters once a majority has completed the trial period (`trialMs`). If a
+ * clock in that majority is behind, the remaining voters can then outvote it.
  */
 const lateMsMax = 10 * minuteMs
 const missedMsMax = 366 * trialMs
@@ -62,8 +62,8 @@ interface Witness {
   readonly firstClock: number
   readonly clock: number
   /**
-   * Retention time as measured by this process alone. Unless the measurement is at least `missedMsMin` ahead of the
-   * cluster's retention time, it is capped at the cluster's value.
+   * Retention time as measured by this process alone. It is capped at the cluster's retention time, unless it is ahead
+   * by `missedMsMin` or more.
    */
   readonly time: number
   /** The last position that the node had applied before `time` ran ahead of retention time. */
@@ -100,8 +100,8 @@ export class MissedTime {
     const witness = merge(tick, before, this.#absence !== undefined, now)
     this.#witnesses = new Map([...this.#witnesses, [node, witness] as const].filter(([voter]) => voters.includes(voter)))
     if (witness.aheadBefore !== undefined) this.#absence ??= last
-    // If the node's previous process had measured missed time that was never added, the node's claim includes that
-    // time. So the claims must not count for events that were appended after the missed time.
+    // The node has restarted, and its previous process had measured missed time that was never added. The node's claim
+    // includes that earlier gap, so restrict the claims to the events that were appended before that gap.
     if (this.#absence !== undefined && before !== undefined && before.nonce !== tick.nonce && before.time > last.time)
       this.#absence = { ...this.#absence, position: Math.min(this.#absence.position, before.position) }
     const seen = this.#missing(voters, now, () => 0)
@@ -206,8 +206,8 @@ function claimOf({ aheadMin, aheadBefore }: Witness): number {
 }
 
 /**
- * Returns the largest value that at least n - f of the n voters have reached, where f = floor((n - 1) / 2). So f wrong
- * values cannot raise it.
+ * Returns the largest value that at least n - f of the n voters have reached, where f = floor((n - 1) / 2). So even if
+ * f values are far too high, the result is no higher than a correct value.
  */
 export function agreed(values: readonly number[]): number {
   return values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) / 2)] ?? 0

@@ -21,8 +21,8 @@ import { agreed, MissedTime, readMoment, writeMoment, type Missed, type Moment }
 import type { Tick } from './tick-command.ts'
 
 /**
- * The very first tick counts as this much elapsed time. Retention time therefore advances at once, which records a
- * `Moment` for the events that already exist.
+ * The very first tick counts as this much elapsed time. This makes retention time advance at once, so the events that
+ * already exist get a `Moment` and begin to age.
  */
 const firstStepMs = 1000
 

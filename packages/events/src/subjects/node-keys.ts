@@ -1,7 +1,7 @@
 /**
  * The keys of subjects on this node. Keys are never written to the log, so the nodes exchange them directly. The log
- * decides which tree of keys the cluster uses, and which subjects are forgotten. Before the log decides on a tree, a
- * majority of the nodes have the tree on disk. The other nodes fetch it. They wait up to `patienceMs` for it, and then
+ * decides which tree of keys the cluster uses, and which subjects are forgotten. A tree is proposed only after a
+ * majority of the nodes have it on disk. The other nodes fetch it. They wait up to `patienceMs` for it, and then
  * continue without the keys while they keep asking.
  */
 import { hash, randomBytes } from 'node:crypto'
@@ -96,8 +96,9 @@ export class NodeKeys {
   #peers: MachinePeers | undefined
   #isLoaded = false
   /**
-   * True once all peers have said that they lack the tree too. It stays true if a peer falls silent, because a node
-   * answers no questions while it waits for a snapshot, and would otherwise never get one.
+   * True once all peers have said that they lack the tree too. It stays true even if a peer stops answering. A peer
+   * answers no questions while it waits for a snapshot, and this node, lacking the keys, provides a snapshot only while
+   * this flag is true (`pages`).
    */
   #isLost = false
   readonly #closed = Promise.withResolvers<void>()
@@ -206,8 +207,8 @@ export class NodeKeys {
     this.#used = id
     this.#offered = undefined
     void this.fetch(id)
-    // Keep the other trees until this node has the chosen one. If no node has it, the read side may belong to another
-    // cluster, and one of the other trees may be the right one.
+    // Keep the other trees until this node has the chosen one. If no node has the chosen tree, the read side that names
+    // it may belong to another cluster. One of the other trees may then be the right one.
     if (this.isComplete) for (const other of this.#trees.keys()) if (other !== id) this.#drop(other)
     // A tree that was fetched from a peer may still contain keys that this node has forgotten. So remove every
     // forgotten key from the tree again.
@@ -234,8 +235,8 @@ export class NodeKeys {
 
   /**
    * Returns the pages for a snapshot. Throws an EventStoreError if this node lacks the keys, because a backup without
-   * them could not restore any personal data. It does not throw if no node has the keys, because all other data must
-   * still be backed up.
+   * them could not restore any personal data. But if the keys are lost on all nodes, returns no pages, so that all
+   * other data can still be backed up.
    */
   pages(): readonly Bytes[] {
     if (this.#isLost && !this.isComplete) return []
@@ -290,8 +291,9 @@ export class NodeKeys {
   }
 
   /**
-   * Saves a tree that has arrived. It may arrive again while it is being saved, so the calls take turns. By default, a
-   * second copy is ignored, because it may still contain keys that have been forgotten in the first.
+   * Saves a tree that this node has received. Calls run one after another, because the same tree may arrive again while
+   * it is being saved. A second copy is ignored unless `replaces` is set, because it may still contain keys that were
+   * already removed from the first copy.
    */
   #keep(id: string, tree: KeyTree, { replaces = false } = {}): Promise<void> {
     const keeping = this.#keeping.then(async () => {
@@ -308,8 +310,8 @@ export class NodeKeys {
   }
 
   /**
-   * Removes the saved parts that the tree does not have. They would override its trunk, and they may lack keys that
-   * were only forgotten in a history that has been discarded.
+   * Removes the saved parts that do not belong to this copy of the tree. Such a part comes from a history that has been
+   * discarded. It would override the trunk, and it may lack keys that were forgotten only in that history.
    */
   async #removeOtherParts(id: string, { parts }: KeyTree): Promise<void> {
     const { store } = this.#options

@@ -17,7 +17,10 @@ interface Reading {
   readonly page: Promise<Delivery | undefined>
 }
 
-/** A page that has been read. Only `held` may refer to its events, or dropping them would free no memory. */
+/**
+ * A page that has been read. Nothing except `held` may refer to the page's events. Otherwise, dropping the page would
+ * not free their memory.
+ */
 export interface Delivery {
   readonly held: HeldPage
   /** Where to continue when the whole page has been delivered. */

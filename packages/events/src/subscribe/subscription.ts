@@ -7,9 +7,9 @@
  *
  * A subscription works in rounds: find the current end; read pages up to there and deliver them; send the notices that
  * are due (`caughtUp`, `checkpoint`); wait. Before it looks for the end, it takes a ticket, which fires when an event
- * for this subscription is applied (advance.ts). Events that are applied between taking the ticket and its firing are
- * irrelevant to this subscription, so it skips them without reading them. A filtered subscription therefore costs
- * nothing while no events match. It still sends checkpoints, and continues at the event that fires its ticket.
+ * for this subscription is applied (advance.ts). Until the ticket fires, all newly applied events are irrelevant to
+ * this subscription, so it skips them without reading them. A filtered subscription therefore costs nothing while no
+ * events match. It still sends checkpoints, and continues at the event that fires its ticket.
  *
  * `caughtUp` is sent when the subscription reaches a fixed target: the end as it was when the subscription began or
  * last fell behind. The target is fixed because the subscription might never reach a moving end. Once there, the
