@@ -1,4 +1,4 @@
-/** The entries that visitors propose. Each consists of a word and a value that makes the entry unique. */
+/** The entries that visitors propose. Each entry consists of a word and a unique value. */
 import type { Bytes } from '@synod/codec'
 import { noop } from '@synod/consensus/lab'
 

@@ -1,6 +1,4 @@
-/**
- * The order of the pages in the sidebar. A page of docs/ that is missing here fails a test.
- */
+/** The order of the pages in the sidebar. A test fails if a page of docs/ is missing from this list. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 

@@ -45,7 +45,7 @@ export type Start =
    */
   | { readonly kind: 'afterPosition'; readonly position: number; readonly log?: string }
 
-/** A message always states what it expects of the stream. */
+/** Like the shared `StreamWrite`, except that `expected` is required in a message. */
 export type StreamWrite = Required<SharedStreamWrite>
 
 /** The fields that `read` and `query` share. */
@@ -79,8 +79,8 @@ export type ClientMessage =
       readonly visible?: readonly EventPlace[]
     }
   /**
-   * Reads a stream, or all streams if none is named. Answered by `page`, which may hold fewer events than `limit`; only
-   * an empty page means the end.
+   * Reads a stream, or all streams if none is named. Answered by `page`. A page may have fewer events than `limit`, so
+   * only an empty page marks the end.
    */
   | ({ readonly kind: 'read'; readonly stream?: string | undefined } & Reading)
   | {

@@ -1,4 +1,4 @@
-/** The messages from a node to a client as bytes. docs/client-protocol.md describes the format. */
+/** The binary encoding of the messages that a node sends to a client. docs/client-protocol.md describes the format. */
 import { bool, list, optional, record, string, u32, u53 } from '@synod/codec'
 import { messageFormat, type Body } from './message-format.ts'
 import { storedEvents } from './message-shapes.ts'

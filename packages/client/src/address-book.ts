@@ -1,7 +1,8 @@
 /**
  * The addresses where nodes may be found. Addresses from the caller are kept forever. An address that a node reported
  * is removed when a later report omits it, unless the client is connected to it. If all of the caller's addresses use
- * HTTPS, reported addresses without HTTPS are ignored. Using them would send the client's token and events unencrypted.
+ * HTTPS, reported addresses without HTTPS are ignored. Connecting to such an address would send the client's token and
+ * events unencrypted.
  */
 import type { Member } from '@synod/client-protocol'
 import { InvalidArgumentError } from './client-error.ts'

@@ -195,8 +195,9 @@ export function requireFewEntries(
 }
 
 /**
- * Throws if something may be too large for a message, for the same reason as `requireFewEntries`. `bytes` is an upper
- * bound: a text takes at most 3 bytes for each UTF-16 unit.
+ * Throws if a value may be too large for a message. Without this check, a node would close the connection every time
+ * the message was sent. `bytes` is an upper bound on the value's size, because a string takes at most 3 bytes per
+ * UTF-16 code unit.
  * @throws TooLargeError
  */
 export function requireFewBytes(what: string, bytes: number): void {

@@ -1,7 +1,7 @@
 /**
  * A call to one of the rarely used methods. Read-only and idempotent calls are retried until a node answers. Other
- * calls are retried only if they have certainly not been carried out, because repeating one could undo what another
- * client has done since.
+ * calls are retried only if they have certainly not been carried out, because a second execution could undo what
+ * another client did after the first.
  */
 import type { ClientMessage } from '@synod/client-protocol'
 import { requireFewBytes } from './arguments.ts'

@@ -102,10 +102,10 @@ export class ClientAppends {
   }
 
   /**
-   * Submits an append, and takes upcasting into account for its condition. A node checks the condition against the
-   * stored event types. So it may refuse the append because of an event that would no longer match after upcasting.
-   * When the condition fails, the client therefore runs the query itself. If no event matches after upcasting, the
-   * client sends the append again, with a condition that begins after the events it has just checked.
+   * Submits an append, and applies its condition to the upcast events. A node knows only the stored event types, so it
+   * may refuse the append because of an event that would no longer match after upcasting. So when the condition fails,
+   * the client runs the query itself. If no event matches after upcasting, the client sends the append again, with
+   * `after` moved past the events that it has just checked.
    */
   async #submitUpcast(message: AppendMessage, signal: AbortSignal | undefined): Promise<Appended> {
     const { condition, ...rest } = message

@@ -167,13 +167,13 @@ export class ForbiddenError extends ClientError {
 export class UnavailableError extends ClientError {
   readonly code = 'unavailable'
   /**
-   * True if the request may have been carried out, or may be carried out later. False if neither is possible. Always
-   * false for reads.
+   * True if the request may have been carried out, or may be carried out later. False if it will certainly never be
+   * carried out. Always false for reads.
    */
   declare readonly outcomeUnknown: boolean
   /**
-   * The event ids of the failed request, if it was an append. To retry, append the same events with these ids. They are
-   * then stored only once. Retry soon, because the cluster only recognises the ids of its newest events.
+   * The event ids of the failed request, if it was an append. To retry, append the same events with these ids. The
+   * events are then stored only once. Retry soon, because the cluster only recognises the ids of its newest events.
    */
   declare readonly eventIds: readonly string[]
   constructor(

@@ -116,9 +116,9 @@ export interface SubscribeOptions<F extends EventFilter = EventFilter> {
   readonly from?: bigint
   /**
    * Resumes after a message. Use this instead of `from`, and pass the message's `checkpoint`. You can also pass a bare
-   * *position* (never a revision, even if a stream is named). However, unlike a checkpoint, a position does not
-   * identify its log. So with a bare position, you would miss events if the cluster was re-created and its new log is
-   * already past that position.
+   * *position* (never a revision, even if a stream is named). A checkpoint is safer, because it also identifies the
+   * log. With a bare position, you would miss events if the cluster had been re-created and its new log were already
+   * past that position.
    */
   readonly after?: string | bigint | undefined
   readonly signal?: AbortSignal
@@ -128,8 +128,8 @@ export type SubscriptionMessage<E extends EventType = EventType> = {
   /** Save this together with what you build from the events. Pass it as `after` to resume after this message. */
   readonly checkpoint: string
   /**
-   * All events up to this position have been delivered. If a stored event is upcast to several events, only the last
-   * one that passes the filter carries the stored event's position. The earlier ones carry the position before it.
+   * All events up to this position have been delivered. If a stored event is upcast to several events, only the last of
+   * their messages has the stored event's position. The earlier messages have that position minus one.
    */
   readonly position: bigint
 } & ({ readonly kind: 'event'; readonly event: RecordedEvent<E> } | SubscriptionNotice<bigint>)

@@ -20,7 +20,7 @@ interface ConnectionNeeds {
   /** Whether any request needs a node. */
   readonly any: boolean
   /**
-   * Whether the client wants a connection to the leader. It does if it has appended recently, because appends are
+   * Whether the client wants a connection to the leader. True if the client has appended recently, because appends are
    * fastest at the leader.
    */
   readonly leader: boolean
@@ -184,8 +184,8 @@ export class ClusterConnections implements ConnectionOwner {
 
   onClosed(connection: NodeConnection, problem: string, requests: readonly ConnectionRequest[]): void {
     const address = this.#addresses.get(connection.url)
-    // Handle the loss only if this is still the address's current connection. Any other connection was closed on
-    // purpose by the client.
+    // Handle the loss only if this is still the address's current connection. Otherwise, the client closed the
+    // connection on purpose.
     if (address?.connection === connection) {
       address.connection = undefined
       if (!this.#isClosed) this.#onLost(address, problem, connection.topology !== undefined)
@@ -234,7 +234,10 @@ export class ClusterConnections implements ConnectionOwner {
     )
   }
 
-  /** Closes a connection that is no longer needed, or that must not be used. In the second case, `problem` says why. */
+  /**
+   * Closes a connection. `problem` says why the connection must not be used, and is undefined if the connection is just
+   * no longer needed.
+   */
   #drop(address: Address, problem: string | undefined): void {
     const { connection } = address
     if (problem !== undefined) {

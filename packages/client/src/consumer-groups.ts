@@ -36,11 +36,11 @@ export interface GroupDelivery<E extends EventType = EventType> {
    */
   readonly isCurrent: boolean
   /**
-   * Acknowledges the event. The promise never rejects. It resolves to true when the acknowledgement is replicated and
-   * the event will not be delivered again. It resolves to false if the acknowledgement had no effect or its outcome is
-   * unknown. The event may then be delivered again. You need not await the promise. If a stored event was upcast to
-   * several events, the stored event is acknowledged once you have called `ack` for all of them. All calls except the
-   * last resolve to false immediately.
+   * Acknowledges the event. The promise never rejects. It resolves to true once the acknowledgement is replicated,
+   * after which the event is not delivered again. It resolves to false if the acknowledgement had no effect or its
+   * outcome is unknown, in which case the event may be delivered again. You need not await the promise. If a stored
+   * event was upcast to several events, the stored event is acknowledged once you have called `ack` for all of them.
+   * All calls except the last resolve to false immediately.
    */
   ack(): Promise<boolean>
   /** Rejects the event. `reason` is stored with it if it is parked. */
@@ -70,8 +70,8 @@ export interface GroupConsumption<E extends EventType = EventType> extends Async
 
 export interface HandleOptions extends ConsumeOptions {
   /**
-   * How many events are handled at a time. They always belong to different partitions; events of one partition are
-   * handled one after another. Defaults to 1, at most 1,024.
+   * The maximum number of events that are handled concurrently. Concurrent events always belong to different
+   * partitions; events of one partition are handled one after another. Defaults to 1, at most 1,024.
    */
   readonly concurrencyMax?: number
   /**

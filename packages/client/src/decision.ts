@@ -3,10 +3,10 @@
  * functional event sourcing (initialState, evolve, decide), run against a stream or against the events that match a
  * query.
  *
- * Nothing is locked. Instead, the append only succeeds if nothing has changed: the stream still has the same last
- * revision or, for a query, no new event matches it (the dynamic consistency boundary of dcb.events). In addition, none
- * of the events that were read may have been hidden since. Without this check, the decision could be based on a state
- * that never existed, if a stream was deleted and re-created during the read.
+ * Nothing is locked. Instead, the append succeeds only if nothing has changed since the read. For a stream, the last
+ * revision must still be the same. For a query, no new event may match (the dynamic consistency boundary of
+ * dcb.events). In addition, all events that were read must still be visible. Otherwise, if a stream were deleted and
+ * re-created during the read, the decision could be based on a state that never existed.
  *
  * After a conflict the decision waits for a random time that grows with each attempt, and starts again.
  */
@@ -51,10 +51,10 @@ export interface QueryDecider<S, In extends EventType = EventType, Out extends E
 
 export interface DecideOptions {
   /**
-   * A UUID that identifies the decision, for example from the request that led to it. If the decision was already made,
-   * its events are returned and `decide` is not called. If the decision is based on a query, at least one of its events
-   * has to match the query, and a repeated call returns only the matching events. If all its events have been hidden,
-   * the decision is made again.
+   * A UUID that identifies the decision, such as the id of the request that led to the decision. If the decision was
+   * already made, its events are returned and `decide` is not called. If the decision is based on a query, at least one
+   * of its events has to match the query, and a repeated call returns only the matching events. If all its events have
+   * been hidden, the decision is made again.
    */
   readonly id?: string
   /**
@@ -128,7 +128,8 @@ export async function runDecision<S>(
     const request = isStream
       ? { writes: [{ stream: source, events: ids?.give(decided) ?? decided, expected: last ?? ('noStream' as const) }] }
       : { writes: withIds(decided, ids, source), condition: { failIfEventsMatch: source, after: last! } }
-    // Only a conflict of this append leads to another attempt. The caller's functions may throw the same errors.
+    // Retry only if this append has a conflict. If the caller's own functions throw a conflict error, that error must
+    // not cause a retry.
     const result = await store.append({ ...request, visible: folding.visible }, signal).catch((error: unknown) => {
       if (!isConflict(error)) throw error
       if (attempts === attemptsMax || performance.now() > end) throw new TooManyConflictsError(attempts, error)

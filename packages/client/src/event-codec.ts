@@ -2,8 +2,8 @@
  * Converts between a caller's events and stored records. An event is encoded once, when it is appended, and decoded
  * once, when the reader takes it. After decoding it is upcast, so it may become several events, or none. With schemas,
  * events are checked both when they are appended and when they are read. The store keeps the data that the caller gave,
- * not the schema's output, so a schema that transforms data does so at every read. A Standard Schema may be
- * asynchronous; only then do these methods return promises.
+ * not the schema's output, so a transforming schema is applied again at every read. The methods return promises only if
+ * a schema is asynchronous.
  */
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import type { StoredRecord } from '@synod/client-protocol'
@@ -82,8 +82,8 @@ export class EventCodec {
     const records = [...events].map((event, index) => toRecord(event, index, metadata))
     if (this.#schemas === undefined) return records
     const checks = checkAll(events, ({ type, data }, index) => {
-      // The schema checks the data as a reader will get it. Otherwise it could accept a Date now, and then refuse the
-      // stored string at every read.
+      // Validate the data in the form that a reader will get. Otherwise, the schema could accept a Date now, and then
+      // reject the stored string at every read.
       const read = isBytes(data) || isPlainJson(data) ? data : this.#parseJson(JSON.stringify(data))
       return this.#check(`event ${index}`, type as string, read, undefined)
     })
@@ -160,7 +160,7 @@ export class EventCodec {
 function checkAll<E>(events: readonly E[], check: (event: E, index: number) => unknown): unknown[] | Promise<unknown[]> {
   const results = events.map((event, index) => {
     const result = check(event, index)
-    // If a later check throws, nobody awaits this one. Its rejection would then end the process.
+    // Prevent an unhandled rejection, which would end the process. If a later check throws, nobody awaits this promise.
     if (result instanceof Promise) result.catch(() => undefined)
     return result
   })
@@ -174,7 +174,7 @@ function toRecord(event: GivenEvent, index: number, added: AddedMetadata | undef
   const metadata = mergeMetadata(event.metadata, added)
   if (typeof type !== 'string' || type === '') throw new InvalidArgumentError(`event ${index}: type must be a non-empty string`)
   const idBytes = id === undefined ? drawUuid() : typeof id === 'string' ? parseUuid(id) : undefined
-  // A node replaces an id of zeros with a random one, so it would not recognise a retry.
+  // Reject an all-zero id. A node would replace it with a random id, and so would not recognise a retry.
   if (!idBytes?.some((byte) => byte !== 0))
     throw new InvalidArgumentError(`event ${index}: id must be a UUID that is not all zeros, not ${show(id)}`)
   if (tags !== undefined && !(Array.isArray(tags) && tags.every((tag) => typeof tag === 'string'))) {

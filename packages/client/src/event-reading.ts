@@ -19,8 +19,8 @@ const pageEventsMax = 1024
 const firstPageEvents = 256
 
 /**
- * A read of any number of pages. `limit` is the maximum number of stored events that the caller gets. Infinity means to
- * read to the end.
+ * A read of any number of pages. `limit` is the maximum number of stored events that the caller gets. A limit of
+ * Infinity reads to the end.
  */
 export interface ReadRange extends PageQuery {
   readonly signal: AbortSignal | undefined

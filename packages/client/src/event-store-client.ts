@@ -109,7 +109,8 @@ export class EventStoreClient extends StreamCalls implements Client {
     this.#reads = new ClientReads(codec, askPage)
     this.#appends = new ClientAppends(codec, {
       counters: this.#counters,
-      // A condition applies to all events, whether or not this client has a schema for them.
+      // Use the unchecked codec, because a condition applies to all events, including those for which this client has
+      // no schema.
       reads: new ClientReads(codec.unchecked, askPage),
       isClosed: () => this.#closing !== undefined,
       submit: (request) => this.#submitAppend(request),

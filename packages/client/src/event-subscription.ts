@@ -7,8 +7,8 @@
  * contains the position before the stored event and the number of parts delivered so far: `16@5ca1…+1`. A reader that
  * resumes there gets only the remaining parts.
  *
- * The node may send only as many bytes of events as it has credit for. It gets new credit as the reader takes events,
- * so a slow reader never buffers more than the credit and does not hold up other requests on the connection.
+ * The node may send only as many bytes of events as it has credit for. The client grants new credit as the reader takes
+ * events. So a slow reader never buffers more than the credit, and does not hold up other requests on the connection.
  */
 import { checkpointText, frameBytesMax, type ClientMessage, type Start, type StoredRecord } from '@synod/client-protocol'
 import type { SubscriptionStart } from './arguments.ts'

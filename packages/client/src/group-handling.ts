@@ -11,8 +11,8 @@
  * - In a new generation, or through another node. The result of the running handler is then used to acknowledge or
  *   reject the new delivery.
  *
- * A handler may also succeed, but its acknowledgement may arrive after the generation has ended. If the event is then
- * delivered here again, it is acknowledged without running the handler again.
+ * The acknowledgement for a successful handler may reach the node after the generation has ended. If the event is then
+ * redelivered to this consumer, it is acknowledged without running the handler a second time.
  */
 import type { GroupDelivery, HandleOptions, Rejection } from './consumer-groups.ts'
 import type { RecordedEvent } from './event-types.ts'
@@ -23,8 +23,9 @@ import type { WaitingDelivery } from './group-membership.ts'
 type Handler = (event: RecordedEvent, delivery: GroupDelivery) => Promise<Rejection | void> | Rejection | void
 
 /**
- * The maximum number of events that are taken from the group but not handled yet. Delayed retries do not count, because
- * they would hold up other keys. The node limits their number.
+ * The maximum number of events that have been taken from the group but not handled yet. Events that wait for a delayed
+ * retry do not count, because they would then hold up events with other keys. The node limits the number of those
+ * retries.
  */
 const inHandMax = 256
 /**
@@ -128,7 +129,7 @@ export class GroupHandling {
     }
     const delay = waiting.delivery.attempt > 1 ? (this.#retryDelay?.(waiting.delivery.attempt - 1) ?? 0) : 0
     if (delay <= 0) return this.#enqueue(waiting)
-    // The event may still be waiting as part of an earlier generation.
+    // Cancel any retry timer that an earlier generation has left for this event.
     clearTimeout(this.#delays.get(event.position))
     const timer = setTimeout(
       () => {

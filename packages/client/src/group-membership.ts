@@ -60,7 +60,10 @@ export interface WaitingDelivery {
 const leaveTicksMax = 2000 / tickMilliseconds
 /** The maximum number of positions in one acknowledge message. If there are more, they are sent in several messages. */
 const acknowledgedAtOnceMax = 4096
-/** The reason for a rejection is cut to this length, so that it always fits into a message. Nodes keep even less. */
+/**
+ * The reason for a rejection is cut to this length, so that it always fits into a message. Nodes shorten the reason
+ * further before they store it.
+ */
 const reasonLengthMax = 1024
 
 export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
@@ -80,7 +83,7 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
   /**
    * The positions of events that this consumer has acknowledged, parked or skipped in the current `Term`. A position is
    * kept until the node confirms the outcome. If the node resends one of these events because its deadline has passed,
-   * the event is dropped.
+   * this consumer drops the duplicate.
    */
   readonly #answered = new Set<number>()
   /**
@@ -197,7 +200,8 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
     // acknowledgements.
     if (this.#leaving !== undefined) return
     for (const stored of events) {
-      // An earlier delivery of this event may still be waiting. Its credit must not be lost.
+      // An earlier delivery of this event may still be buffered. Drop that delivery first, so that its credit goes back
+      // to the node.
       this.#drop(stored.position)
       this.#items.set(stored.position, { term, stored })
       this.#bytes += stored.record.length

@@ -1,7 +1,7 @@
 const additionsMax = 512
 /**
- * The maximum size at which a collection is still replaced by a copy. A larger collection would take too long to copy,
- * and its entries would reach V8's old generation anyway.
+ * Only collections up to this size are replaced by a copy. A larger collection would take too long to copy, and its
+ * entries would reach V8's old generation anyway.
  */
 const sizeMax = 4096
 

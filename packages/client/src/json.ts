@@ -18,10 +18,11 @@ export function toJson(value: unknown, what: string): string {
 }
 
 /**
- * Throws if the value contains something that JSON cannot represent, such as a function, NaN or a Map. Properties that
- * are undefined, and objects with `toJSON`, are allowed. `key` is the value's index in a list or its key in an object.
- * It is undefined for the top-level value. `isConverted` is true if `toJSON` returned the value: JSON.stringify does
- * not call `toJSON` on such a value again.
+ * Throws if the value contains something that JSON cannot represent, such as a function, NaN or a Map. Undefined
+ * properties and objects with `toJSON` are allowed.
+ *
+ * `key` is the value's index or key in its parent, and is undefined for the top-level value. `isConverted` is true if
+ * the value is the result of a `toJSON` call. JSON.stringify does not call `toJSON` again on that result.
  */
 function requireNothingLost(value: unknown, key?: string | number, isConverted = false): void {
   if (typeof value === 'function' || typeof value === 'symbol') throw notJson(typeof value, key)
@@ -44,7 +45,8 @@ function requireNothingLost(value: unknown, key?: string | number, isConverted =
 
 /**
  * Whether a value consists only of primitives, lists and plain objects, and is therefore the same after a round trip
- * through JSON. A Date or an instance of a class is not. `toJson` must have accepted the value.
+ * through JSON. Returns false for a Date or an instance of a class. Call this only with values that `toJson` has
+ * accepted.
  */
 export function isPlainJson(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return true

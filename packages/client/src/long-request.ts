@@ -43,9 +43,8 @@ export interface LongRequestOptions extends CallerOptions {
 }
 
 /**
- * If a request's node has not been serving for this long, the request moves to another node, because a node without a
- * quorum delivers nothing new. The request does not move immediately, because during an election no other node would do
- * any better.
+ * How long a request stays at a node that is not serving. After that, the request moves to another node, because a node
+ * without a quorum delivers nothing new. The delay avoids a pointless move during an election, when no node is serving.
  */
 const notServingTicksMax = 3000 / tickMilliseconds
 /**

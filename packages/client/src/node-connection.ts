@@ -42,9 +42,10 @@ export interface ConnectionOwner {
 const pingTicks = 1000 / tickMilliseconds
 const silenceTicksMax = 3000 / tickMilliseconds
 /**
- * An address that is not a member's own may be a load balancer, and the client's only way into the cluster. If the node
- * behind it has not been serving for this long, the connection is closed, because the next one may lead to another
- * node. By then, the node has answered the requests that it accepted while it was serving.
+ * How long the client stays connected through a load balancer to a node that is not serving. Any address that is not a
+ * member's own may be a load balancer, and may be the client's only way into the cluster. After this time the client
+ * closes the connection, because a new connection may reach another node. The delay lets the node answer the requests
+ * that it accepted while it was serving.
  */
 const balancedTicksMax = 5000 / tickMilliseconds
 /** The time limit for the caller's token function to return a token. */
@@ -255,7 +256,7 @@ export class NodeConnection {
     for (const message of messages) {
       if (message.kind === 'topology') this.#onTopology(message)
       else if (message.kind !== 'pong') {
-        // Answers with an unknown request number are ignored: their request was cancelled.
+        // Ignore an answer with an unknown request number, because its request was cancelled.
         this.#requests.get(message.request)?.onAnswer(message)
       }
       // Handling the message may have closed this connection.

@@ -21,8 +21,8 @@ export interface PageQuery {
 export interface Page {
   readonly events: readonly StoredRecord[]
   /**
-   * If the node had to search: the position that it has scanned to. This page and the earlier ones cover all events up
-   * to that position.
+   * The position up to which the node has searched, or undefined if no search was needed. This page and the earlier
+   * pages cover all events up to that position.
    */
   readonly considered: number | undefined
   readonly isEnd: boolean
@@ -69,8 +69,9 @@ export class PageRequest extends PendingRequest<Page> {
 
   #pageOf(answer: AnswerMessage): Page | undefined {
     if (answer.kind === 'refused') {
-      // If the client may read only some streams, the node has to skip the events of all other streams, and may run out
-      // of time. A retry would stop at the same position. So a refusal that says how far the node got is an empty page.
+      // Treat a refusal that says how far the node got as an empty page, so that the read continues from there. A plain
+      // retry would stop at the same position again. Such refusals occur if the client may read only some streams: the
+      // node has to skip the events of all other streams, and may run out of time.
       const found = /"considered":(\d+)/.exec(answer.details)
       return found ? { events: [], considered: Number(found[1]), isEnd: false } : undefined
     }

@@ -5,10 +5,16 @@
  *
  * Not every refusal is final. An attempt is in doubt if its connection was lost before the answer came, or if the node
  * did not know the outcome. Such an attempt may be carried out even after a later attempt was refused. So a refusal
- * that follows an attempt in doubt is reported as an unknown outcome, except in these cases: the stream exists although
- * `noStream` was expected, the stream is already past the expected revision, an event id conflicts with a stored event,
- * an event matches the condition, an event in `visible` was hidden, or the stream is tombstoned. These causes persist
- * unless events are hidden in the meantime, so the earlier attempt would be refused too.
+ * that follows an attempt in doubt is usually reported as an unknown outcome.
+ *
+ * The following refusals are final all the same. Their causes persist unless events are hidden in the meantime, so the
+ * earlier attempt would be refused too:
+ *
+ * - The stream exists although `noStream` was expected.
+ * - The stream is already past the expected revision, or is tombstoned.
+ * - An event id conflicts with a stored event.
+ * - An event matches the condition.
+ * - An event in `visible` was hidden.
  */
 import type { ClientMessage } from '@synod/client-protocol'
 import { formatUuid, recordIdOffset } from '@synod/event-record'

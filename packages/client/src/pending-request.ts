@@ -52,11 +52,13 @@ export abstract class PendingRequest<T> implements ConnectionRequest {
   }
 
   abstract message(number: number): ClientMessage
-  /** Settles or fails the request with this answer. Returns false if the answer does not belong to such a request. */
+  /**
+   * Settles or fails the request with this answer. Returns false if the answer is of the wrong kind for this request.
+   */
   protected abstract accept(answer: AnswerMessage): boolean
   /**
    * Called when an attempt may or may not have been carried out, because its connection was lost or its node had a
-   * problem. An implementation may fail the request here. If it does not, the request is sent again.
+   * problem. An implementation may fail the request here. Otherwise, the request is sent again.
    */
   protected onDoubt(_problem: string): void {}
   /**

@@ -55,7 +55,7 @@ export function isRetryable(code: string): boolean {
   return !final.includes(code)
 }
 
-/** Converts a refusal to an error. The refusal's code must be one that is not retryable. */
+/** Converts a refusal to an error. Call this only if `isRetryable(code)` is false. */
 export function toClientError({ code, message, details }: RefusedMessage, { stream, group }: RequestSubject): ClientError {
   if (Object.hasOwn(errors, code)) return new errors[code as keyof typeof errors](message)
   if (code === 'stream_not_found' && stream !== undefined) return new StreamNotFoundError(stream)

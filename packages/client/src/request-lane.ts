@@ -1,8 +1,8 @@
 /**
- * Sends requests of one kind. The number of requests in flight is limited, and so is the queue behind them. If a node
- * is temporarily unable to serve requests, they all wait out one shared pause and are then sent again. Requests whose
- * connection was lost are sent again in their original order, before those that have not been sent yet. All paused
- * requests share one timer. Request timeouts are measured by the client's `Ticker`.
+ * Sends requests of one kind. Both the number of requests in flight and the number of queued requests are limited. If a
+ * node is temporarily unable to serve requests, the refused requests wait for one shared pause and are then sent again.
+ * Requests whose connection was lost are sent again in their original order, before those that have not been sent yet.
+ * All paused requests share one timer. Request timeouts are measured by the client's `Ticker`.
  */
 import { BusyError, UnauthenticatedError } from './client-error.ts'
 import type { ClientCounters } from './client-status.ts'
@@ -136,8 +136,8 @@ export class RequestLane {
       if (request.isAnswered) this.#rests = 0
       else connection.send({ kind: 'cancel', request: request.number })
     }
-    // After an abort or a timeout, the waiting requests may be about to fail for the same reason. They must not be sent
-    // now, so the room is left for the next answer or tick to fill.
+    // Send more requests only if this request was answered. After an abort or a timeout, the queued requests may be
+    // about to fail for the same reason, so leave them until the next answer or tick.
     if (request.isAnswered) this.pump()
     if (this.#open.size > 0) return
     clearTimeout(this.#restTimer)

@@ -1,7 +1,7 @@
 /**
- * The client's only clock. Timeouts are counted in ticks. If the process was busy or suspended and missed many ticks,
- * they count as a single tick. This gives the client a chance to read the messages that arrived in the meantime, before
- * it gives up on a node.
+ * The client's only clock. Timeouts are counted in ticks. If the process was busy or suspended, all the ticks that it
+ * missed count as a single tick. This gives the client a chance to read the messages that arrived in the meantime,
+ * before it gives up on a node.
  */
 export const tickMilliseconds = 250
 

@@ -1,7 +1,7 @@
 /**
  * Metadata that the client adds to events automatically, such as who sent the request or which event is being handled.
- * The code that appends the events does not have this information. The metadata is propagated through everything that a
- * call awaits. Browsers cannot propagate it, so no metadata is added in a browser.
+ * The code that appends the events usually lacks this information, so the metadata travels with the asynchronous call
+ * context. Browsers have no such context, so no metadata is added in a browser.
  */
 
 export type AddedMetadata = Readonly<Record<string, unknown>>
@@ -23,8 +23,8 @@ const hooks = (globalThis as Platform).process?.getBuiltinModule?.('node:async_h
 const storage = hooks && new hooks.AsyncLocalStorage()
 
 /**
- * Adds metadata to all events that are appended while `run` runs, even after an `await`. If an event already has one of
- * the keys, it keeps its own value. If an event's own metadata is not a JSON object, it is left unchanged. A key whose
+ * Adds metadata to all events that are appended while `run` runs, even after an `await`. If an event's metadata already
+ * has one of the keys, the event's own value wins. Metadata that is not a JSON object is left unchanged. A key whose
  * value is undefined adds nothing.
  */
 export function withMetadata<T>(metadata: AddedMetadata, run: () => T): T {

@@ -23,7 +23,7 @@ export class World {
   }
 
   async end(): Promise<void> {
-    // This does not wait for the client, because a test may leave appends without an answer.
+    // Do not wait for the clients to close, because a test may leave appends unanswered.
     for (const client of this.#clients) void client.close()
     await Promise.all(this.#nodes.map((node) => node.end()))
   }

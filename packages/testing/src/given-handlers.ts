@@ -62,7 +62,9 @@ export async function reactToEvents<E extends EventType>(
   return followUps
 }
 
-/** Throws if a running reactor could not schedule the follow-up. It stores the event and its time as JSON. */
+/**
+ * Throws if a real reactor could not schedule the follow-up. A real reactor stores the event and its due time as JSON.
+ */
 function check(event: NewEvent, due: Date): void {
   if (ArrayBuffer.isView(event.data) || ArrayBuffer.isView(event.metadata))
     throw new InvalidArgumentError('the data and metadata of a follow-up must be JSON, not bytes')

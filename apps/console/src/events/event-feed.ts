@@ -217,7 +217,7 @@ export class EventFeed {
       if (!(error instanceof StreamNotFoundError)) throw error
     } finally {
       this.#isReading = false
-      // The next read continues below `searchedDownTo`, even after a failure.
+      // Keep the events that were found, even after a failure, because the next read continues below `searchedDownTo`.
       events.addOlder(found)
     }
     events.isComplete = read < limited.limit && !isPageFull()

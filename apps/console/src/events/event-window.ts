@@ -4,8 +4,8 @@ import type { StoredEvent } from '../store.ts'
 const eventsMax = 10_000
 export const charactersMax = 32 * 1024 * 1024
 /**
- * When an event is counted towards the size limit, this many characters are added to the length of its data and
- * metadata.
+ * The estimated overhead of an event, in characters. It is added to the length of the event's data and metadata for the
+ * size limit.
  */
 const overhead = 256
 

@@ -55,13 +55,16 @@ export class Credentials {
   }
 }
 
-/** A pipe can be read only once, so its token is kept. */
+/**
+ * Returns a function that reads the token. If the path is a pipe, the token is cached, because a pipe can be read only
+ * once.
+ */
 function tokenReader(path: string): () => Promise<string> {
   let kept: string | undefined
   return async () => {
     if (kept !== undefined) return kept
     const token = await readToken(path)
-    // If the file has disappeared since, nothing is kept, and the next read reports the error.
+    // If the file has disappeared in the meantime, the token is not cached, and the next call reports the error.
     if ((await stat(path).catch(() => undefined))?.isFile() === false) kept = token
     return token
   }

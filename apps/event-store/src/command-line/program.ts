@@ -29,8 +29,8 @@ import type { SubscribeCommandOptions } from './read/subscribe.ts'
 
 /** Runs the command line and sets the exit code. */
 export async function runProgram(): Promise<void> {
-  // A command runs to its end even if the reader of its output has gone away (`synod start | head -1`). The commands
-  // that talk to a cluster stop early in that case, and exit on their own (run-command.ts).
+  // By default, a command runs to its end even if the reader of its output has gone away (`synod start | head -1`).
+  // Only the commands that talk to a cluster stop early in that case (see run-command.ts).
   let outputError: NodeJS.ErrnoException | undefined
   process.stdout.on('error', (error) => (outputError ??= error))
   // If standard error has no reader, messages are lost, but the exit code still reports the failure.

@@ -75,7 +75,7 @@ export async function runCommand(options: ClusterOptions, work: (run: CommandRun
     try {
       exitCode =
         (await work({ client, token: credentials.token, ask: credentials.ask, output, signal: ending.signal, note })) ?? exitCodes.ok
-      // The last output is only written now, and the disk may be full.
+      // Flush before reporting success, because writing the remaining output may fail, for example on a full disk.
       await output.flush()
       if (ending.signal.reason instanceof InputError) throw ending.signal.reason
     } finally {
@@ -111,7 +111,8 @@ export function reportError(error: unknown, isJson: boolean): void {
   } else {
     const isKnown = error instanceof ClientError || error instanceof CommandError || isSystemError(error)
     const text = isKnown ? (error as Error).message : ((error as Error).stack ?? String(error))
-    // A message may quote the input or the store, and may have several lines.
+    // Escape control characters, because the message may quote the input or stored data. Keep the message's line
+    // breaks.
     process.stderr.write(`${styleText('red', 'error:', { stream: process.stderr })} ${text.split('\n').map(printable).join('\n')}\n`)
   }
 }

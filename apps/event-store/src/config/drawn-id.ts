@@ -6,9 +6,9 @@ export function drawId(): string {
 }
 
 /**
- * Whether a person probably made up this id, like the ids in examples: its bytes are all the same, or rise or fall in
- * equal steps. Another cluster may have the same made-up id. The chance that a random id has such a pattern is 1 in
- * 2^112.
+ * Whether the id looks made up, like the ids in examples: its bytes are all the same, or rise or fall in equal steps. A
+ * made-up id is unsafe, because another cluster may have the same id. The chance that a random id has such a pattern is
+ * 1 in 2^112.
  */
 export function isMadeUp(id: string): boolean {
   const bytes = Buffer.from(id, 'hex')

@@ -14,8 +14,8 @@ export function operatingPort(httpPort: number): number {
 }
 
 /**
- * The URL of the node's operating listener. If the listener accepts connections on all addresses, the host is taken
- * from the node's URL for clients, so that other machines can use the URL.
+ * The URL of the node's operating listener. If the listener accepts connections on all addresses, the result has the
+ * same host as the node's client URL, so that other machines can use it.
  */
 export function operatingUrl({ id, peers, operating, http }: Pick<NodeConfig, 'id' | 'peers' | 'operating' | 'http'>): string {
   const { host, port = operatingPort(http.port) } = operating

@@ -11,8 +11,8 @@ export interface LeaderKill {
   readonly killedAt: number
   readonly newLeader: Promise<{ readonly id: string; readonly at: number }>
   /**
-   * Resolves when the killed node is ready again and has caught up. It has caught up once it reaches the position that
-   * the other nodes had at the time it became ready.
+   * Resolves when the killed node is ready again and has caught up. The node has caught up once it reaches the position
+   * that the other nodes had when it became ready.
    */
   readonly back: Promise<{ readonly readyAt: number; readonly caughtUpAt: number }>
 }

@@ -5,8 +5,8 @@ import type { ObservedCluster } from './observe-cluster.ts'
 import type { Site } from './site.ts'
 
 /**
- * Says which consumer groups the doctor could not see, if the token hides any. This is not a finding, because it says
- * nothing about the health of the cluster.
+ * Says which consumer groups the doctor could not see, if the token's rights do not cover all groups. This is not a
+ * finding, because it says nothing about the health of the cluster.
  */
 export function hiddenGroupsNote({ caller }: ObservedCluster): string | undefined {
   if (caller === undefined || (caller.groups.includes('') && caller.read.includes(''))) return undefined

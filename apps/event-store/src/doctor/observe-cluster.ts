@@ -37,7 +37,8 @@ export async function observeCluster(first: ClusterAnswer, signal: AbortSignal, 
   // Prefer the answer of a serving node, and then the latest epoch. A node that was removed, or that was cut off during
   // a change, still reports the previous members.
   const best = known.toSorted((a, b) => Number(isServing(b)) - Number(isServing(a)) || b.epoch - a.epoch)[0] ?? first
-  // Do not ask a node again if it did not answer. If it is cut off or hangs, each request takes the whole timeout.
+  // Skip the nodes that did not answer the first time. Each request to a node that is cut off or hangs would take the
+  // whole timeout.
   const silent = new Set(first.nodes.filter((_node, index) => views[index] === undefined).map(({ url }) => url))
   const serving = best.nodes.find(({ state, url }) => state === 'serving' && !silent.has(url))
   const [nodes, groups] = await Promise.all([

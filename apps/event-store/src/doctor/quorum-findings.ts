@@ -40,7 +40,8 @@ function nodeDown({ id, url }: ObservedNode, nodes: readonly ObservedNode[], quo
 function noQuorum(nodes: readonly ObservedNode[], down: readonly ObservedNode[], site: Site): Finding {
   const quorum = quorumOf(nodes)
   const lost = nodes.filter(({ state }) => lostStates.has(state))
-  // The newest stores come first, because events are discarded if only a node outside the new quorum has them.
+  // Put the most up-to-date stores first, so that they form the new quorum. Any event that exists only outside that
+  // quorum is discarded.
   const setBack = nodes
     .filter(({ state }) => state === 'recovering')
     .toSorted((a, b) => (b.position ?? 0) - (a.position ?? 0) || (b.decidedSlot ?? 0) - (a.decidedSlot ?? 0))
@@ -54,7 +55,8 @@ function noQuorum(nodes: readonly ObservedNode[], down: readonly ObservedNode[],
   const needed = `At least ${quorum} of the ${nodes.length} members have to take part.`
   const missing = quorum - (nodes.length - lost.length - setBack.length)
   const foreign = nodes.filter(({ state }) => state === 'foreign')
-  // The steps below give up data, but both the foreign store and the node's own store are probably intact.
+  // Advise fixing a foreign store first. Both that store and the node's own store are probably intact, whereas the
+  // steps further down would discard data.
   if (down.length === 0 && foreign.length > 0)
     return {
       ...common,
@@ -113,7 +115,8 @@ function withoutLost(nodes: readonly ObservedNode[], lost: readonly ObservedNode
       site.synod(force, survivor),
     ),
     ...lost.flatMap((node) => [
-      // A wiped node may just be using the wrong database. The right one and the journal may hold events and keys.
+      // Do not empty a wiped node. It may just be connected to the wrong database, and its real database and its
+      // journal may still contain events and keys.
       ...(node.state === 'wiped' ? [] : site.empty(node)),
       site.on(
         survivor.id,
@@ -133,7 +136,8 @@ function withoutSurvivor(nodes: readonly ObservedNode[], site: Site): readonly S
   if (first === undefined)
     return [{ what: 'Restore a backup into a new cluster (docs/backups.md). This finds the newest:', commands: ['synod verify /backups'] }]
   if (others.length === 0) return giveVotes([first], site)
-  // A node that keeps its history diverges again if it meets the other histories.
+  // The other nodes must be emptied. Otherwise, the node that keeps its history would diverge again when it compares
+  // histories with them.
   return [
     { what: 'Find out which node has the right history:', commands: others.map((other) => site.compare(first, other)) },
     {

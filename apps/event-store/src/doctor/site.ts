@@ -150,7 +150,10 @@ export class Site {
   }
 }
 
-/** The step has no command, because the nodes do not know the options and the environment of `synod start`. */
+/**
+ * Returns the step that starts the cluster again. The step has no shell command, because the nodes do not know the
+ * options and the environment that `synod start` was given.
+ */
 function startAgain(...before: readonly string[]): Step {
   return { what: [...before, 'Then start the cluster again, with the same command as before.'].join(' '), commands: [] }
 }

@@ -1,6 +1,6 @@
 /**
- * Asks nodes for their own state with `GET /node`. A node with access control answers only authenticated requests, so
- * `token` is either a caller's token or a node's pass, the token that nodes present to each other (see node-passes.ts).
+ * Asks nodes for their own state with `GET /node`. A node with access control answers only authenticated requests, so a
+ * request can carry a `token`. This is either a caller's token or a node's pass (see node-passes.ts).
  */
 import { nodeShape, type NodeAnswer } from './http/json/cluster-json.ts'
 import type { Member } from './node-view.ts'

@@ -26,7 +26,8 @@ export function checkUp({ config, node, backup }: CheckedNode): Checkup {
   return {
     id: config.id,
     time: Date.now(),
-    // `synod start` sets this variable. An IPC channel proves nothing, because process managers open one too.
+    // `synod start` sets this variable. Checking for an IPC channel would not be enough, because other process managers
+    // open one too.
     isSupervised: process.env.SYNOD_SUPERVISED === 'true',
     ...(node !== undefined && { formats: node.formats }),
     ...(damage !== undefined && { damage }),

@@ -50,9 +50,9 @@ export interface NodeCallbacks {
   /** Whether the members should found a new cluster if all their stores are empty. */
   readonly foundsTogether?: boolean
   /**
-   * The result of `openCertificates`. If it is given, a node that reopens does not depend on the certificate files,
-   * which may be damaged or only partly renewed at that moment. By default, the files are opened each time the node
-   * opens.
+   * The result of `openCertificates`. Pass it so that a node need not read the certificate files again when it reopens.
+   * At that moment, the files may be damaged or only partly renewed. By default, the files are opened each time the
+   * node opens.
    */
   readonly certificates?: CertificateFiles | undefined
   /** Aborts the opening of the node, if it has not finished yet. */
@@ -82,8 +82,8 @@ async function composeOn(store: LogStore, config: NodeConfig, configFile: string
   const certificates = callbacks.certificates ?? openCertificates(config, configFile, (message) => warn(message, 'transport'))
   const transportFactory = await loadTransport(config, configFile)
   const addresses = new Map(Object.entries(config.peers).map(([id, { address }]) => [id, address]))
-  // The transport opens before the log takes over the store. So if another process of the same node is running, this
-  // process fails because the address is in use, and does not take the store away from the running process.
+  // Open the transport before the log takes over the store. If the same node is already running in another process,
+  // this process then fails because the address is in use, before it can take the store away from that process.
   const genesis = await store.genesis()
   const founding = foundsTogether && genesis === undefined ? await foundingProtocol(config, configFile) : undefined
   const transport = await transportFactory.open({

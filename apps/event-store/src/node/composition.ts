@@ -1,8 +1,8 @@
 /**
- * Opens a node's packages, and reopens them when the node's log asks for that. For example, the log asks when a node
- * with an empty store has joined the cluster, when a snapshot has to be installed, or when the node has left an epoch
- * that still needs its vote. All packages are then closed and opened again. Meanwhile, the HTTP server keeps running
- * and reports the node's state.
+ * Opens a node's packages, and reopens them when the node's log asks for that. For example, the log asks for a
+ * reopening when a node with an empty store has joined the cluster, when a snapshot has to be installed, or when the
+ * node has left an epoch that still needs its vote. While the packages are closed and opened again, the HTTP server
+ * keeps running and reports the node's state.
  */
 import { LogError } from '@synod/log'
 import type { OpenNode } from './open-node.ts'
@@ -72,7 +72,7 @@ export class Composition {
     if (!this.#closing.signal.aborted) this.#options.onOpened(node)
     void asked.promise.then((error) => {
       this.#opening = this.#reopen(node, error).catch((failure: Error) => {
-        // A node that is being closed need not be opened again, so the failure does not matter.
+        // Ignore a failure to reopen if the node is being closed anyway.
         if (!this.#closing.signal.aborted) this.#options.onFailure(failure)
       })
     })

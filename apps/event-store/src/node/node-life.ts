@@ -158,9 +158,8 @@ export class NodeLife implements NodeView {
       } catch (error) {
         if (!(error instanceof LogError) || error.code === 'refused' || signal.aborted) throw error
       }
-      // If this node is removing itself, it checks its own configuration to see whether the removal is done. A node
-      // must be able to remove itself, because the operator may be unable to reach the operating listener of any other
-      // node.
+      // If this node is removing itself, check its own configuration to see whether the removal is done. A node must be
+      // able to remove itself, because the operator may be unable to reach the operating listener of any other node.
       const left = node.log.configuration()
       if (change.kind === 'remove' && change.node === this.id && left?.voters.every((voter) => voter.node !== this.id) === true)
         return this.#described(left)
@@ -192,8 +191,8 @@ export class NodeLife implements NodeView {
   }
 
   /**
-   * Checks that a new voter is really taking part in the cluster. It may have lost its store before it was asked to
-   * join, without having noticed the loss at that point.
+   * Checks that a new voter is really taking part in the cluster. The voter may have lost its store before it was asked
+   * to join, and noticed the loss only afterwards.
    */
   async #requireNewVoterServes(change: Change, { members }: ClusterConfiguration): Promise<void> {
     if (change.kind !== 'add' && change.kind !== 'replace') return

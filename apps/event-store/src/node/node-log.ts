@@ -117,8 +117,8 @@ export function openLogger(): Logger {
 }
 
 /**
- * Drops a line that cannot be written, for example because the disk is full. A stream that has failed is replaced,
- * because it would keep all further lines in memory.
+ * Returns a log destination that writes to standard error. A line that cannot be written, for example on a full disk,
+ * is dropped. The failed stream is then replaced, because it would buffer all further lines in memory.
  */
 function standardError(): DestinationStream {
   const open = (): DestinationStream => destination({ fd: 2, sync: true }).on('error', () => (stream = open()))

@@ -290,7 +290,7 @@ export function exitCodeOf(error: Error): number {
     return exitCodes.nodeRefused
   }
   const { code } = error as NodeJS.ErrnoException
-  // A transport reports the system's error as the cause of its own.
+  // Check the cause too, because a transport wraps the system error in an error of its own.
   const cannotListen = [error, error.cause].some((one) => (one as NodeJS.ErrnoException | undefined)?.syscall === 'listen')
   return error instanceof ServerError || cannotListen || code === 'EACCES' ? exitCodes.failure : exitCodes.nodeFailed
 }

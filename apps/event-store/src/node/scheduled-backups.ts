@@ -60,7 +60,7 @@ export class ScheduledBackups {
       await this.#look()
       const due = (this.#lastAt ?? 0) + this.#options.everyMinutes * minute
       const wait = Math.max(due - Date.now(), earliest - performance.now())
-      // Only the signal can end the pause early, and the next line checks the signal.
+      // Ignore the rejection, which only means that the signal has aborted. The next line checks the signal.
       await sleep(Math.max(0, Math.min(wait, lookMilliseconds)), undefined, { signal, ref: false }).catch(() => undefined)
       if (wait > lookMilliseconds || signal.aborted) continue
       earliest = performance.now() + ((await this.#take()) ? 0 : pauseMilliseconds)
@@ -70,7 +70,8 @@ export class ScheduledBackups {
   /** Finds the newest backup, which may have been taken by `synod backup` rather than by this node. */
   async #look(): Promise<void> {
     const backups = await new BackupFolder(this.#path).backups().catch(() => []) // taking the next one reports the error
-    // If the clock was wrong, a backup may be dated in the future. It must not delay all further backups until then.
+    // Ignore backups that are dated in the future because the clock was wrong. They would otherwise delay all further
+    // backups until that date.
     const lastAt = backups.map(({ takenAt }) => takenAt.getTime()).findLast((time) => time <= Date.now())
     if ((lastAt ?? 0) > (this.#lastAt ?? 0)) this.#failure = undefined
     this.#lastAt = lastAt

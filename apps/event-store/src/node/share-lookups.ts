@@ -5,11 +5,11 @@ import dns from 'node:dns'
  * cancel one. If every connection attempt had its own lookup, the lookups for one unresponsive name would pile up. No
  * other name could then be resolved in time.
  *
- * A slow answer arrives after the attempt that asked for it has given up. So each answer is cached for twice as long as
- * its lookup took, and a later attempt can use it.
+ * A slow answer may arrive after its connection attempt has given up. Each answer is therefore cached for twice as long
+ * as its lookup took, so that a later attempt can use it.
  *
- * This function replaces `dns.lookup` globally. `fetch` and pg use the same threads as the transport, and they have no
- * option for a custom lookup.
+ * This function replaces `dns.lookup` globally, because `fetch` and pg use the same lookup threads as the transport but
+ * have no option for a custom lookup.
  */
 export function shareLookups(): void {
   const { lookup } = dns

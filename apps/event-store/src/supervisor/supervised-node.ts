@@ -28,8 +28,8 @@ export interface SupervisedNodeOptions {
   readonly optionsOf: (name: string) => Promise<Readonly<Record<string, unknown>> | undefined>
   readonly restarts: boolean
   /**
-   * Whether the first process gets `--keep-history`. Later processes do not, because the operator has not vouched for
-   * them.
+   * Whether the node's first process gets `--keep-history`. Restarted processes do not get the option, because the
+   * operator has accepted the history only as it was at the first start.
    */
   readonly keepsHistory?: boolean
   readonly report: (message: string) => void
@@ -222,8 +222,8 @@ function lowerPriority({ pid }: PostgresServer): void {
     // The nodes inherit the priority of this process, which may run under `nice`.
     setPriority(pid, Math.min(getPriority() + PRIORITY_BELOW_NORMAL, PRIORITY_LOW))
   } catch {
-    // The system refuses if this process runs as root in a container, where Postgres belongs to another user. The
-    // cluster still works.
+    // Ignore the error, because the cluster also works at normal priority. The call fails if this process runs as root
+    // in a container, where Postgres runs as another user.
   }
 }
 

@@ -260,8 +260,8 @@ export class Supervisor {
   }
 
   /**
-   * Waits for the nodes of a supervisor that was killed. They stop on their own, but hold their locks and ports until
-   * then.
+   * Waits for the nodes that a killed supervisor has left behind. Those nodes stop on their own, but keep their locks
+   * and ports until they have stopped.
    */
   async #waitForLeftovers(ids: readonly string[]): Promise<void> {
     const deadline = performance.now() + leftoverMillisecondsMax

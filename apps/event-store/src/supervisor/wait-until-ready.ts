@@ -87,7 +87,7 @@ export async function waitUntilReady({ nodes, passes, signal, report, slowMillis
   }
 }
 
-/** Returns whether the node has been in the state `learning` for so long that it evidently has no vote. */
+/** Returns whether the node has been in the state `learning` for long enough to count as a node without a vote. */
 function isOver(since: Map<AwaitedNode, number>, node: AwaitedNode): boolean {
   const begun = since.get(node) ?? performance.now()
   since.set(node, begun)

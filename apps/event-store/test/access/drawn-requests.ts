@@ -8,7 +8,7 @@ import { call, record } from '../connection/records.ts'
 /** Returns a whole number that is at least 0 and less than `below`. */
 export type Dice = (below: number) => number
 
-/** A stream that exists, and to which the caller has no right. */
+/** A stream that exists, but that the caller has no right to use. */
 export const theirStream = 'invoice-1'
 export const theirGroup = 'billing'
 /** Only events that the caller may not read have this type. */

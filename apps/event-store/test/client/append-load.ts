@@ -59,7 +59,7 @@ export function startLoad(cluster: Pick<LocalCluster, 'ease'>, client: () => Cli
 }
 
 /**
- * Checks that each append was answered, and stored once, at the place that was acknowledged. Returns the last
+ * Checks that each append was answered, and was stored exactly once at the acknowledged position. Returns the last
  * position.
  */
 export async function requireStoredOnce(client: Client<Written>, load: Load, acknowledged: readonly Acknowledged[]): Promise<bigint> {

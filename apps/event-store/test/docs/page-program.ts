@@ -38,7 +38,7 @@ export class PageProgram implements Disposable {
     return stdout
   }
 
-  /** Runs the program with other addresses than those on the page. Returns the lines that it prints. */
+  /** Runs the program, with the page's addresses replaced by real ones. Returns the lines that the program prints. */
   async run(addresses: Readonly<Record<string, string>>): Promise<readonly string[]> {
     const text = Object.entries(addresses).reduce((code, [documented, real]) => code.replaceAll(documented, real), this.#code)
     writeFileSync(join(this.#folder, 'page.mjs'), stripTypeScriptTypes(text))

@@ -18,7 +18,7 @@ export async function appendSamples(client: Client): Promise<void> {
   await client.append('order-1', { type: 'Placed', data: 'last' })
 }
 
-/** Returns the state other than events that `appendSamples` created: retention, a tombstone and a group. */
+/** Returns the settings that `appendSamples` created besides the events: retention, a tombstone and a group. */
 export async function sampleSettings(url: string): Promise<object> {
   const group = (await (await fetch(`${url}/groups/mail`)).json()) as { definition: object; settled: number; parked: number }
   return {

@@ -50,7 +50,9 @@ export class ThreeMachines implements AsyncDisposable {
     this.#template.peers = Object.fromEntries(ids.map((id) => [id, this.#peer(id)]))
   }
 
-  /** Creates the databases and the config files. Nothing is founded yet. A cluster of fewer machines starts sooner. */
+  /**
+   * Creates the databases and the config files. Nothing is founded yet. A cluster with fewer machines starts faster.
+   */
   static async prepare(
     database: () => Promise<{ readonly connectionString: string }> = testDatabase,
     ids: readonly string[] = three,
@@ -119,8 +121,8 @@ export class ThreeMachines implements AsyncDisposable {
   }
 
   /**
-   * Moves nodes to other addresses and corrects the config files of all machines. A running node uses them after its
-   * next start.
+   * Moves nodes to other addresses and corrects the config files of all machines. A running node uses the new addresses
+   * after its next start.
    */
   async move(...moved: readonly string[]): Promise<void> {
     for (const id of moved) this.#peer(id).address = `127.0.0.1:${await freePort()}`

@@ -1,4 +1,6 @@
-/** The events used in the test that kills instances, and the value that its projection computes from them. */
+/**
+ * The events for the test that kills service instances, and the value that the test's projection computes from them.
+ */
 export interface Placed {
   readonly type: 'Placed'
   readonly data: { readonly n: number }

@@ -53,7 +53,7 @@ export function causingConformance(test: ClientTest): void {
         undefined,
         { user: 'ada' },
       ])
-      // A handler does not inherit metadata from the `withMetadata` call that started its event-handling loop.
+      // A handler does not inherit metadata from a `withMetadata` call that encloses `handleEvent`.
       const [{ id }] = events as [RecordedEvent]
       const append = (): Promise<unknown> => client.append(own, { type: 'T', data: 7 })
       await withMetadata({ user: 'barbara' }, () => handleEvent('loop', events[0]!, append))

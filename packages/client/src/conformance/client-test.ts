@@ -46,7 +46,7 @@ export async function takeEvents(messages: AsyncIterable<SubscriptionMessage>, c
   return events
 }
 
-/** Appends `count` events to a stream. The data of each is its revision. */
+/** Appends `count` events to a stream. Each event's data is its revision. */
 export async function fill(client: Client, stream: string, count: number): Promise<void> {
   await client.append(
     stream,

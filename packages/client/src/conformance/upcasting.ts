@@ -99,8 +99,8 @@ export function upcastingConformance(test: ClientTest): void {
       expect(ids).not.toContain(assigned!.id)
       const first = async (type: string) => (await all(client.readAll({ filter: { items: [{ types: [type], tags: [own] }] } })))[0]
       expect((await first('TeacherAssigned'))?.id).toBe(assigned!.id)
-      // A `StudentMoved` event has two possible new types, but is upcast to only one of them. It is not split, so it
-      // keeps its id.
+      // A `StudentMoved` event has two possible new types, but is upcast to only one of them. The event is not split,
+      // so it keeps its id.
       expect((await first('StudentLeft'))?.id).toBe(ids[4])
     })
 

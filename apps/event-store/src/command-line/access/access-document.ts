@@ -32,7 +32,8 @@ export function findAccessFile(configFile: string): AccessFilePlace {
   const { access, id, peers } = readClusterConfig(configFile, { environment: process.env })
   const others = Object.keys(peers).filter((peer) => peer !== id)
   const path = resolve(dirname(configFile), access ?? usualName)
-  // Replacing a symlink would leave a revoked token valid on the other nodes that read the link's target.
+  // Resolve symlinks, so that the commands replace the target and not the link. Otherwise, a revoked token would stay
+  // valid on other nodes that read the target.
   return { path: existsSync(path) ? realpathSync(path) : path, isUsed: access !== undefined, others }
 }
 
@@ -60,7 +61,7 @@ export class AccessDocument {
    * @throws ConfigError if a node could not use the new content. The file is then left unchanged.
    */
   save(): Promise<void> {
-    // The proxy keeps the order of the names. A plain object would list those that look like integers first.
+    // The proxy keeps the names in order. A plain object would move integer-like names to the front.
     const names = new Proxy(Object.fromEntries(this.names), { ownKeys: () => [...this.names.keys()] })
     const text = JSON.stringify({ ...this.#content, names }, undefined, 2)
     return writeWhole(this.path, `${text}\n`, { mode: 0o600, keepsReaders: true, beforeRename: checkAccessFile })
@@ -69,7 +70,7 @@ export class AccessDocument {
 
 /**
  * Waits until no other command is changing the access file at `path`, and locks the file. Without the lock, one command
- * could overwrite the change of another one, and bring back a revoked token.
+ * could overwrite another command's change, and so bring back a revoked token.
  */
 export async function lockAccessFile(path: string): Promise<Disposable> {
   for (const deadline = performance.now() + lockWaitMillisecondsMax; performance.now() < deadline; await sleep(20)) {

@@ -37,8 +37,8 @@ export function appendLines(options: AppendLinesOptions): Promise<number> {
 }
 
 /**
- * Returns the last position in the store, even if the event at that position is hidden. A query reports how far it has
- * searched. This query asks for a reserved type that no event has, so it reaches the end at once.
+ * Returns the last position in the store, even if the event at that position is hidden. The function queries for a
+ * reserved type that no event has. That query reaches the end of the log at once, and reports the position.
  */
 async function lastPosition({ client, signal }: CommandRun): Promise<bigint> {
   try {
@@ -125,7 +125,7 @@ class LinesRun {
   async #takeAll(): Promise<void> {
     const lines = inputLines(this.#input.chunks)
     while (!this.#appender.isStopped) {
-      // Each line gets its own promise. A race with one long-lived promise would leak memory for every line.
+      // Create a new promise for each line. Racing every line against one long-lived promise would leak memory.
       const next = await new Promise<IteratorResult<InputLine, void> | 'stopped'>((resolve) => {
         this.#stopWaiting = () => resolve('stopped')
         lines.next().then(resolve, (error: Error) => resolve(this.#onInputBroken(error)))

@@ -11,7 +11,8 @@ export interface AppendReportOptions {
   /** The name of the input. The event id of each line is derived in part from this name. */
   readonly source: string
   /**
-   * Whether running the same command again would use the same `source`. True if `--source` or a regular file was given.
+   * Whether running the same command again would use the same `source`. True if `--source` was given, or if the input
+   * is a regular file.
    */
   readonly isSourceGiven: boolean
   /** How many lines were skipped at the start of the input. */

@@ -134,7 +134,7 @@ export class LineAppender {
     const [first] = lines
     if (first === undefined) return true
     const { client, signal, onAppended, onFailed } = this.#options
-    // New events come after all events that were in the store before they were sent.
+    // Remember the last known position. If the answer's position is no higher, the lines were already in the store.
     const before = this.#head
     let answer: Appended
     try {

@@ -61,14 +61,14 @@ export class BackupArchive implements BackupTarget {
 export async function withBackups<T>(path: string, use: (folder: BackupFolder) => Promise<T>): Promise<T> {
   // A path that does not exist is treated as a folder without backups.
   if (path !== standardStream && (await stat(path).catch(() => undefined))?.isDirectory() !== false) return use(new BackupFolder(path))
-  // The folder holds a copy of all events, so it must not outlive an interrupted command. The handler sends the signal
-  // again. That ends the process, because the handler runs only once.
+  // Delete the folder if the command is interrupted, because the folder contains a copy of all events. The handler then
+  // sends the same signal again. This time the signal ends the process, because the handler runs only once.
   const onSignal = (name: NodeJS.Signals): void => {
     try {
       rmSync(cwd, { recursive: true, force: true, maxRetries: 5 })
     } finally {
       process.kill(process.pid, name)
-      // Process 1 of a container ignores that signal.
+      // Exit explicitly, because PID 1 in a container ignores a signal that has no handler.
       process.exit(128 + constants.signals[name])
     }
   }

@@ -37,7 +37,8 @@ async function restoreFrom(
   const backups = await folder.backups()
   const backup = named === undefined ? backups.at(-1) : backups.find(({ file }) => file === named)
   if (backup === undefined) throw new InputError(`there is no backup ${named ?? ''} in ${path}${list(backups)}`)
-  // Either the backup's date or this machine's clock is wrong, so the order of the dates cannot be trusted.
+  // If the last backup is dated in the future, either its date or this machine's clock is wrong. The dates then do not
+  // show which backup is the newest.
   if (named === undefined && backups.length > 1 && backup.takenAt.getTime() > Date.now())
     throw new InputError(
       `the last backup is dated in the future, so it may not be the newest. Name one with --backup ("synod verify ${path}" shows where each one ends)${list(backups)}`,
@@ -57,7 +58,7 @@ async function restoreFrom(
     last = await restoreStore(config, configFile, { folder, backup, until, onProgress, beforeFounding })
     process.stderr.write(`restored the events up to position ${last}\n`)
   }
-  // The command to run on the other nodes names this backup explicitly. They must restore the same events, even if a
+  // Name this backup in the command that is printed for the other nodes. They must restore the same events, even if a
   // newer backup exists by then.
   const command = (): string => `restore ${path} --backup ${backup.file}${until === undefined ? '' : ` --to-position ${last}`}`
   const code = await found(options, command, write, () => newClusterId(idFile, options.config)).finally(() => bar.stop())
@@ -72,7 +73,8 @@ async function restoreFrom(
 function newClusterId(idFile: string, configFile: string): string {
   const config = readFileSync(configFile, 'utf8')
   const kept = existsSync(idFile) ? readFileSync(idFile, 'utf8') : undefined
-  // If the config file has the id, that restore was completed, and the id must never be used for another cluster.
+  // If the config file already contains the kept id, the earlier restore was completed. A new cluster must never reuse
+  // that id.
   return kept === undefined || config.includes(kept) ? drawId() : kept
 }
 

@@ -31,8 +31,8 @@ export function compare(one: string, other: string, options: CompareOptions): Pr
       output.line(options.json === true ? JSON.stringify(difference) : text)
     const readBoth = (range: string): Promise<Page[]> =>
       Promise.all([one, other].map((url) => keepTrying(options.timeout, run, () => readPage(url, range, run))))
-    // A short page is not the end, because a page is also limited in bytes. An empty page may never come while clients
-    // append. So the comparison ends at the last event that both nodes have now.
+    // End the comparison at the last event that both nodes have now. The pages cannot show where to stop: a short page
+    // may just have reached its size limit, and an empty page may never come while clients keep appending.
     const ends = (await readBoth('direction=backward&limit=1')).map(({ events }) => events[0]?.position ?? 0)
     let reportedAt = performance.now()
     for (let last = options.from - 1; ;) {

@@ -64,12 +64,14 @@ async function foundNewCluster(configFile: string, cluster: string, write: Found
   const { mode, uid } = statSync(configFile)
   await writeWhole(realpathSync(configFile), withNewIds(readFileSync(configFile, 'utf8'), cluster), {
     mode,
-    // Only root may change the owner of a file.
+    // Keep the file's owner only if this process is root or is that owner. No other user may give the new file that
+    // owner.
     keepsReaders: [0, uid].includes(process.getuid?.() ?? 0),
     beforeRename: async (temporary) => (config = await foundFrom(temporary, configFile, write)),
   }).catch((cause: Error) => {
     if (config === undefined) throw cause
-    // For example, a file that is mounted into a container cannot be replaced. The store needs these ids.
+    // The store is founded, but the config file could not be replaced, for example because it is mounted into a
+    // container. Print the ids, because the node cannot use its store without them.
     const ids = JSON.stringify({ cluster: config.cluster, peers: config.peers }, undefined, 2)
     throw new InputError(
       `the store is founded, but ${configFile} cannot be written (${cause.message}). Copy "cluster" and "peers" to the config of every node:\n${ids}`,
@@ -78,7 +80,10 @@ async function foundNewCluster(configFile: string, cluster: string, write: Found
   return config!
 }
 
-/** The incarnations are derived from the cluster's id, so a resumed restore gets the same ones. */
+/**
+ * Returns the config text with the new cluster's id and an incarnation for each peer. The incarnations are derived from
+ * the cluster's id, so that a resumed restore gets the same incarnations.
+ */
 function withNewIds(text: string, cluster: string): string {
   let file: { readonly id?: unknown; readonly peers?: Readonly<Record<string, object>> }
   try {

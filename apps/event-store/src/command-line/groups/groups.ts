@@ -92,8 +92,8 @@ async function printStatus({ output }: CommandRun, status: GroupStatus, isJson: 
   for (const { consumer, node, partitions } of status.consumers) {
     await output.line(`  consumer ${printable(consumer)} at ${printable(node)}: ${counted(partitions, 'partition')}`)
   }
-  // Show only partitions with something to report, because listing all partitions would fill the screen. If the group
-  // has no consumer, every partition has the same `why` as the summary line, so that alone is not worth reporting.
+  // Show only partitions with something to report, because listing all partitions would fill the screen. A `why` that
+  // only repeats the summary line does not count. Every partition has that `why` if the group has no consumer.
   const known = status.consumers.length === 0 ? status.why : undefined
   for (const partition of status.partitions.filter(
     ({ inFlight, parked, oldest, why }) => inFlight + parked > 0 || oldest !== undefined || (why !== undefined && why !== known),

@@ -39,7 +39,8 @@ export class Output {
         void this.flush()
       })
     }
-    // Text that comes in small portions never fills a chunk, but it has to wait for a slow reader too.
+    // Wait for a slow reader here too. Text that arrives in small pieces never fills a chunk, so it would otherwise
+    // pile up.
     if (this.#stream.writableNeedDrain) return this.#written
   }
 

@@ -126,7 +126,7 @@ export class AccessFile implements Access {
     if (!isSigned || provider === undefined)
       throw unauthenticated('this node does not know the token: it may have been replaced, or be for another cluster')
     const { names, person, expiresAt } = await provider.verify(token)
-    // The file may have changed in the meantime, and the verdict of an earlier provider must not be kept.
+    // If the access file has changed the provider in the meantime, discard this result and verify the token again.
     if (provider !== this.#provider) return this.#verify(token, hash)
     const first = this.#firstOf(names)
     if (first === undefined)
@@ -230,7 +230,7 @@ function parse(path: string, text: string): Contents {
 
 /**
  * Puts the names of a valid access file into the order in which its text lists them. An object cannot keep that order,
- * because it lists keys that look like integers first.
+ * because it moves integer-like keys to the front.
  */
 export function inFileOrder<Entry>(names: Readonly<Record<string, Entry>>, text: string): Map<string, Entry> {
   const keyOf = ({ key }: JsonMember): string => JSON.parse(Buffer.from(key).toString()) as string
@@ -239,7 +239,7 @@ export function inFileOrder<Entry>(names: Readonly<Record<string, Entry>>, text:
   return new Map(listed.filter((name) => Object.hasOwn(names, name)).map((name) => [name, names[name]!]))
 }
 
-/** Returns as many whole characters of the text as the log accepts in a principal. */
+/** Truncates the text to the maximum size of a principal, without splitting a character. */
 function toPrincipal(text: string): string {
   const { read } = new TextEncoder().encodeInto(text, new Uint8Array(principalBytesMax))
   return text.slice(0, read).toWellFormed()

@@ -62,7 +62,8 @@ export class Caller {
   }
 
   end(): void {
-    // Only the consumers of groups use the reason. Without it, their running handlers would count as failed attempts.
+    // Abort with an EventStoreError, which tells a consumer group that the node ended the consumer. Otherwise, the
+    // consumer's running handlers would count as failed attempts.
     this.#controller.abort(new EventStoreError('unavailable', 'the rights or the token of this client have changed or expired'))
   }
 

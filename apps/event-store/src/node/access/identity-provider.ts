@@ -35,8 +35,8 @@ export interface Proven {
   /** The names in the token's claim, in the order in which the token lists them. */
   readonly names: readonly string[]
   /**
-   * The token's `sub` claim, which identifies the person. Set only if the configured claim is a list. In that case,
-   * `names` is taken to be the groups that the person belongs to.
+   * The token's `sub` claim, which identifies the person. Set only if the configured claim is a list, in which case
+   * `names` lists the person's groups.
    */
   readonly person: string | undefined
   readonly expiresAt: Date

@@ -44,8 +44,9 @@ export interface ConnectionOptions {
  */
 const answerGraceMilliseconds = 250
 /**
- * While a large frame is arriving, the node sends a pong at this interval. The client's pings wait behind the frame, so
- * a client on a slow link would otherwise assume that the node is dead, and send the frame again on a new connection.
+ * While a large frame is arriving, the node sends a pong at this interval. The client's own pings are stuck behind the
+ * frame. Without these pongs, a client on a slow link would assume that the node is dead, and would send the frame
+ * again on a new connection.
  */
 const pongMilliseconds = 250
 

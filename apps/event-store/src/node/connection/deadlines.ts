@@ -39,7 +39,7 @@ export class Deadlines {
       this.#open.delete(deadline)
       onEnd()
     }
-    // `onEnd` may begin another timeout. The timer is cleared last, so that this does not start a second timer.
+    // Reset `#timer` only after the loop. Otherwise, an `onEnd` that begins another timeout would start a second timer.
     this.#timer = undefined
   }
 }

@@ -1,8 +1,8 @@
 /**
  * Counts the bytes of large frames while they arrive. The WebSocket hands over a frame only when it is complete, and a
  * frame may be 16 MiB long. Until then, its bytes take up memory, so they count towards the same limit as the bodies of
- * HTTP requests. The first 64 KiB of a frame do not count, because a socket may buffer that much anyway. This allowance
- * also makes up for fragment headers, which inflate the count slightly.
+ * HTTP requests. The first 64 KiB of a frame do not count, because a socket may buffer that much anyway. This margin
+ * also covers the headers of fragments, which make the count slightly too high.
  */
 import type { BytesInFlight } from '../http/bytes-in-flight.ts'
 import type { AwakeClock } from './awake-clock.ts'

@@ -3,9 +3,9 @@
  * of that turn, as one frame, or as several if there is a lot to send.
  *
  * Bytes wait here until the operating system accepts them. Small answers can always be added. The code that produces
- * large messages, such as pages and batches of events, asks for room first, so that a client that reads nothing takes
- * up only about `bytesMax` of memory. A large frame is sent in fragments, so that a slow client can be told from a dead
- * one: a slow client still accepts some fragments.
+ * large messages, such as pages and batches of events, asks for room first. So a client that reads nothing takes up
+ * only about `bytesMax` of memory. A large frame is sent in fragments, so that the node can distinguish a slow client
+ * from a dead one: a slow client still accepts some fragments.
  */
 import type { Bytes } from '@synod/codec'
 import { nodeFrameWriter, type NodeMessage } from '@synod/client-protocol'

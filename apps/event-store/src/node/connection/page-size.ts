@@ -1,8 +1,8 @@
 /**
  * Chooses the size of a connection's pages, so that each takes about a second to arrive. A client sees nothing of a
  * page until it is complete, and gives up on a node that is silent for three seconds. The socket does not show how fast
- * the link is, because buffers along the way absorb megabytes. So a WebSocket ping follows a large page, and its pong
- * shows when the page has arrived.
+ * the link is, because buffers along the way absorb megabytes. So the node sends a WebSocket ping after a large page,
+ * and the pong shows when the page has arrived.
  */
 import type { Bytes } from '@synod/codec'
 import type { RecordedEvent } from '@synod/events'

@@ -119,7 +119,8 @@ abstract class Feed implements OpenRequest {
     } catch (error) {
       why = error
     }
-    // A consumer may still be waiting for room. If it got any after this point, it would never give it back.
+    // End the feed before releasing its room. A consumer may still be waiting for room, and any room granted after this
+    // point would never be released.
     this.end()
     this.room.release()
     if (requests.close(this.#request, this)) refuse(this.#request, why)

@@ -48,7 +48,7 @@ declare module 'fastify' {
     caller: Caller
   }
   interface FastifySchema {
-    /** Whether the route answers without a credential. Only routes that reveal nothing about events may do this. */
+    /** Whether the route answers without a credential. Set this only on routes that reveal nothing about events. */
     readonly isOpen?: boolean
     /** The right that the caller needs for any request to this route. */
     readonly right?: 'monitor' | 'operate'
@@ -135,9 +135,9 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     // for an upgrade.
     shouldUpgradeCallback: (request: IncomingMessage) => refusalOf(request) === undefined && accepts(request),
   }
-  // If client certificates are enabled, ask clients for one, but do not require it: whether it is needed is decided for
-  // each request. Turn off TLS session tickets, because a client could use one to resume an earlier session without
-  // having its certificate checked again.
+  // If client certificates are enabled, ask clients for one, but do not require it in the handshake, because each
+  // request is authenticated separately. Turn off TLS session tickets, because a client could use a ticket to resume an
+  // earlier session without having its certificate checked again.
   const [shown, secureOptions] =
     access === openAccess || !clientCertificates ? [{}, 0] : [{ requestCert: true, rejectUnauthorized: false }, constants.SSL_OP_NO_TICKET]
   const app = fastify({
@@ -184,8 +184,8 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
   })
   app.decorateRequest('caller')
   app.addHook('onRequest', async (request, reply) => {
-    // No route reads the body of a GET. If the connection stayed open, Node.js would read the whole body after the
-    // answer, however long the body is.
+    // Close the connection after a GET or HEAD request that has a body. No route reads that body. If the connection
+    // stayed open, Node.js would read all of it after the answer, however long it is.
     if (/^(GET|HEAD)$/.test(request.method) && hasBody(request.raw)) reply.raw.setHeader('connection', 'close')
     const refusal = refusalOf(request.raw)
     if (refusal !== undefined) throw refusal
@@ -199,9 +199,11 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     done()
   })
   app.addHook('onSend', (request, reply, payload: string | Buffer | undefined, done) => {
-    // Open routes answer with small or cached bodies. If those counted, anybody could cut off the answers of others.
+    // Do not count the answers of routes that need no credential. Their bodies are small or cached. If they counted, an
+    // anonymous client could use up the limit, and the node would close other clients' connections.
     answers.add(reply.raw, request.routeOptions.schema?.isOpen === true ? 0 : (payload?.length ?? 0))
-    // If the client has gone, fastify would report a stream as a failed request.
+    // Send a large answer as a stream of pieces, unless the client has gone. In that case, fastify would report the
+    // stream as a failed request.
     if (payload === undefined || payload.length <= pieceBytes || reply.raw.destroyed) return done()
     const bytes = typeof payload === 'string' ? Buffer.from(payload) : payload
     reply.header('content-length', bytes.length)
@@ -214,7 +216,8 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
   const routes = await registerAll(app, register)
   const allowedAt = methodFinder(routes)
   try {
-    // For `localhost`, fastify would open a second server, without the certificate and the limits of this one.
+    // Replace `localhost` with an IP address. Otherwise, fastify would open a second server, which would have neither
+    // the certificate nor the limits.
     await app.listen({ host: options.host === 'localhost' ? '127.0.0.1' : options.host, port: options.port, backlog: 1024 })
   } catch (error) {
     await Promise.all([onClose(), app.close()])
@@ -263,9 +266,9 @@ async function registerAll(app: App, register: ListenerParts['register']): Promi
 }
 
 /**
- * Returns a function that finds the HTTP methods allowed at a URL. Fastify cannot tell, because it only looks for a
- * route that matches the request's method. The alternative is to declare routes that refuse all other methods, but that
- * would take a twentieth of a node's start-up time.
+ * Returns a function that finds the HTTP methods allowed at a URL. Fastify cannot provide this list, because it only
+ * looks for a route that matches the request's method. The alternative is to declare routes that refuse all other
+ * methods, but that would take a twentieth of a node's start-up time.
  */
 function methodFinder(routes: ReadonlyMap<string, readonly string[]>): (url: string) => readonly string[] | undefined {
   const router = findMyWay({ maxParamLength: paramLengthMax })

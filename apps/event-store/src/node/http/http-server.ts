@@ -103,8 +103,8 @@ async function register(
 }
 
 /**
- * Returns the error for an operator's request that was sent to the listener for clients. The error says where to send
- * the request instead.
+ * Returns the error for an operator's request that arrived at the client listener. The error says where to send the
+ * request instead.
  */
 function operatedElsewhere({ id, operating }: NodeView): HttpError {
   return new HttpError(

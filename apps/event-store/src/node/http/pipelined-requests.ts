@@ -27,7 +27,8 @@ export function limitPipelinedRequests(server: Server): void {
     const responses = new Set<ServerResponse>()
     unanswered.set(socket, responses)
     socket.once('close', () => {
-      // Node.js 22 never closes a response that waits behind another one, so whatever it holds would not be released.
+      // Close the queued responses explicitly. Node.js 22 never closes a response that is queued behind another, so its
+      // resources would not be released.
       for (const response of responses) if (response.socket === null && !response.destroyed) response.destroy().emit('close')
     })
     return responses

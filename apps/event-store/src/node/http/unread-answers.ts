@@ -15,11 +15,14 @@ export class UnreadAnswers {
     this.#limits = limits
   }
 
-  /** Counts an answer until it is sent. If it does not fit, closes the connections of the oldest answers. */
+  /**
+   * Counts an answer against the size limit until the answer has been sent. If the new answer does not fit, closes the
+   * connections of the oldest answers.
+   */
   add(response: ServerResponse, bytes: number): void {
     if (response.destroyed || response.req.socket.destroyed) return
     const { sendBytesMax, subscriberStallMillisecondsMax } = this.#limits
-    // Node.js closes the connection if it makes no progress.
+    // Node.js closes the connection if no data is transferred for this long.
     response.setTimeout(subscriberStallMillisecondsMax)
     for (const oldest of this.#sizes.keys()) {
       if (this.#bytes + bytes <= sendBytesMax) break

@@ -10,8 +10,8 @@ const slot = integerFrom(0)
 const version = z.string().describe('The version of Synod that the node runs.')
 const appended = integerFrom(0).describe('The number of appends that this process has acknowledged.')
 
-// The shapes document the expected values of states and roles, and the format of URLs. They do not enforce these when
-// parsing an answer, because a newer node may report other values.
+// The shapes document the known states and roles, and the format of URLs. But parsing an answer does not enforce any of
+// them, because a newer node may report other values.
 
 /** The answer to `GET /node`. */
 export const nodeShape = z

@@ -19,7 +19,7 @@ export const proposedEventShape = z
     {
       id: z
         .guid('must be a UUID')
-        // The store would replace this id with a random one, so a retry would store the event again.
+        // Reject an all-zero id. The store would replace it with a random id, so a retry would store the event again.
         .refine((id) => /[^0-]/.test(id), 'must not be all zeros: give each event its own UUID, or leave the id out')
         .exactOptional()
         .describe(

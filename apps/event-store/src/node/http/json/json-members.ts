@@ -13,9 +13,13 @@ const closeBracket = 0x5d
 const openBrace = 0x7b
 const closeBrace = 0x7d
 
-/** The most characters that a number may have. Many languages refuse longer ones, or take minutes to read them. */
+/**
+ * The maximum number of characters in a number. Many languages refuse longer numbers, or take minutes to parse them.
+ */
 const numberLengthMax = 1_000
-/** The most objects and arrays that a request may have. A million empty ones take half a second to parse. */
+/**
+ * The maximum number of objects and arrays in a request. Even if they are empty, a million take half a second to parse.
+ */
 const partsMax = 524_288
 
 /**

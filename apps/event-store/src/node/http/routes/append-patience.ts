@@ -2,18 +2,21 @@ import type { NodeView } from '../../node-view.ts'
 import type { BytesInFlight } from '../bytes-in-flight.ts'
 
 /**
- * A node that has applied no slot for this many periods counts as stuck, even if it is serving. By default, that is
- * enough to write the largest slot at 1 MB/s, and leaves a client time to try another node.
+ * A node counts as stuck, even if it is serving, once it has applied no slot for this many periods of
+ * `answerMillisecondsMax`. With the default period, that is long enough to write the largest slot at 1 MB/s, and still
+ * leaves a client time to try another node.
  */
 const idleTimesMax = 4
 
 /**
  * Decides how long an append that has just arrived may take, over HTTP and on client connections. Returns a function to
- * call each time `answerMillisecondsMax` has passed. Its result says whether to wait that long again.
+ * call each time `answerMillisecondsMax` has passed. That function returns true if the append may wait for another
+ * period.
  *
- * A large append needs more time on a slow disk or link, and so does an append that waits behind many others. If it
- * were refused, the client would send a copy, which all nodes would have to write too. The appends ahead of it count
- * only while the node is working through them, because the clients of a stuck node should try another one.
+ * A large append needs more time on a slow disk or link, and so does an append that waits behind many others. If the
+ * node gave up on the append, the client would send a copy, which all nodes would have to write too. An append gets
+ * extra time for the appends ahead of it only while the node is making progress, because the clients of a stuck node
+ * should try another node.
  */
 export function appendPatience(node: Pick<NodeView, 'status'>, inFlight: Pick<BytesInFlight, 'bytes'>, ownBytes: number): () => boolean {
   const ownTimes = timesFor(ownBytes)

@@ -132,9 +132,9 @@ const unreachable = {
 }
 
 /**
- * Describes one member of the cluster. `part` is the answer from the process that is now at the member's address, if
- * any. `refusal` says why the member has no peer connection to this node. The connection can be missing even if the
- * member answers over HTTP.
+ * Describes one member of the cluster. `part` is the member's own answer, or undefined if the member did not answer.
+ * `refusal` says why the member has no peer connection to this node. The connection can be missing even if the member
+ * answers over HTTP.
  */
 function toClusterNode({ id, url }: Member, part: NodeAnswer | undefined, refusal: string | undefined): ClusterNode {
   const { cluster: _cluster, why: ownWhy, ...rest } = part ?? { cluster: '', why: undefined, ...unreachable }

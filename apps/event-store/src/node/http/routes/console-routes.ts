@@ -1,7 +1,7 @@
 /**
  * Serves the web console (`apps/console`) at `/`, and the page that shows how consensus works (`apps/consensus-page`)
  * at `/consensus/`. The console uses the same API as every other client, so it needs no permissions of its own. The
- * other page does not use the API.
+ * consensus page does not use the API.
  */
 import { createRequire } from 'node:module'
 import { dirname } from 'node:path'

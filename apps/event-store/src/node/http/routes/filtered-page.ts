@@ -2,10 +2,10 @@ import type { EventStore, QueryOptions, QueryPage } from '@synod/events'
 import { HttpError } from '../http-error.ts'
 
 /**
- * Reads a page of filtered events. Its reader takes an empty page to be the end. The store searches for rare
- * events in steps of limited length, so a step may find nothing. In that case, this function continues with the next
- * step. If it has found nothing by the deadline, the answer is a 503 that says how far the search got and where to
- * continue, never an empty page that looks like the end.
+ * Reads a page of filtered events. Clients treat an empty page as the end, so this function returns one only at the
+ * end. The store searches in steps of limited length, and a step may find nothing if matching events are rare. This
+ * function then continues with the next step. If it has found nothing by the deadline, it throws a 503 that says how
+ * far the search got and where to continue.
  * @throws HttpError 503 `unavailable` or `busy` with `considered`, and whatever the store throws
  */
 export async function filteredPage(store: Pick<EventStore, 'query'>, options: QueryOptions): Promise<QueryPage> {
@@ -19,7 +19,8 @@ export async function filteredPage(store: Pick<EventStore, 'query'>, options: Qu
     } catch (error) {
       if (considered === undefined) throw error
       if (isLate()) throw continueFrom(considered, isBackward)
-      // Each step counts against the caller's rate limit, so a search that began again would stop at the same place.
+      // Tell the client how far the search got. Each step counts against the caller's rate limit, so a search that
+      // started over would stop at the same position.
       if (error instanceof HttpError && error.code === 'busy') throw new HttpError(503, 'busy', error.message, { considered })
       throw error
     }

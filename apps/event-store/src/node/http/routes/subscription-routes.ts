@@ -48,7 +48,8 @@ const common = {
 /** `GET /streams/{stream}/subscription` and `GET /events/subscription`. */
 export function subscriptionRoutes(app: App, node: NodeView, limits: HttpLimits, subscriptions: OpenSubscriptions): void {
   const follow = async (request: FastifyRequest, reply: FastifyReply, given: SubscribeOptions): Promise<void> => {
-    // The client may have gone while its credential was checked. The 'close' event below would then never come.
+    // Stop if the client disconnected while its credential was being checked, because the 'close' listener below would
+    // never be called.
     if (reply.raw.destroyed) return
     const { from, ...followed } = given
     const options = { ...followed, ...(resumption(request, node.log) ?? (from !== undefined && { from })) }
@@ -148,8 +149,8 @@ async function write(
 ): Promise<void> {
   response.writeHead(200, { 'content-type': 'text/event-stream; charset=utf-8', 'cache-control': 'no-store', 'x-accel-buffering': 'no' })
   response.write(': subscribed\n\n')
-  // Skip the keep-alive comment while the client is not reading, because the comments would pile up. This also keeps
-  // them from getting between the pieces of a message.
+  // Skip the keep-alive comment while the client is not reading, because the comments would pile up. Skipping also
+  // ensures that no comment is written between the pieces of a message.
   const comments = setInterval(() => response.writableNeedDrain || response.write(':\n\n'), commentMilliseconds)
   try {
     for (let result = await first; result.done !== true; result = await messages.next()) {
@@ -163,7 +164,10 @@ async function write(
   }
 }
 
-/** Waits for room in the socket. Returns at once if the subscription ends, so that no message is cut short. */
+/**
+ * Waits for room in the socket. If the subscription ends, returns at once instead of throwing, so that the caller still
+ * writes the rest of the current message.
+ */
 async function drained(response: ServerResponse, controller: AbortController, milliseconds: number): Promise<void> {
   const timer = setTimeout(() => response.destroy(), milliseconds)
   try {

@@ -19,7 +19,10 @@ interface WebFile {
  * files with new ones, so without a limit the old files would pile up.
  */
 const filesMax = 32
-/** For a longer name, file systems report an error other than "no such file". */
+/**
+ * The maximum length of a file name. For a longer name, the file system would report an unexpected error instead of "no
+ * such file".
+ */
 const nameLengthMax = 255
 
 const types: Readonly<Record<string, string>> = {
