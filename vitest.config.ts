@@ -54,7 +54,8 @@ function projectsOf(mode: string): TestProjectInlineConfiguration[] {
     .filter((file) => file.endsWith('.long.test.ts') === isLong)
   // Test files in the same worker share their loaded modules, because reloading them for each file took minutes in
   // total. A file gets its own process if it measures memory, because garbage from other files would distort the
-  // measurement. So do the long tests that lower their priority, fill the heap, or change environment variables.
+  // measurement. A long test also gets its own process if it lowers its priority, fills the heap, or changes
+  // environment variables.
   const isAlone = (file: string): boolean =>
     /\/(simulation|explorer|hostile-doors)\.long\./.test(file) ||
     readFileSync(join(import.meta.dirname, file), 'utf8').includes('process.memoryUsage')
@@ -74,12 +75,13 @@ export default defineConfig(({ mode }) => ({
     outputFile: { json: `test-results/${mode}.json` },
     testTimeout: 60_000,
     hookTimeout: 60_000,
-    // On a busy machine, the condition that a test waits for may take longer.
+    // A generous timeout, because conditions take longer to become true on a busy machine.
     expect: { poll: { timeout: 30_000 } },
     sequence: { sequencer: LongestFirst },
     // Tests start thousands of processes, so cache the compiled code for later processes.
     env: { NODE_COMPILE_CACHE: join(tmpdir(), 'node-compile-cache') },
-    // There are more workers than the two cores of CI, because tests often wait. Long tests wait less.
+    // Use more workers than CI's two cores, because tests spend much of their time waiting. Long tests wait less, so
+    // they get fewer workers.
     maxWorkers: mode === 'long' ? 3 : 4,
     projects: projectsOf(mode),
   },

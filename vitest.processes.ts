@@ -1,7 +1,7 @@
 /**
- * Tests start thousands of Node processes, and most of their processor time went into loading some 900 small modules.
- * This global set-up bundles the modules of the app and its packages into a few files. The processes that tests start
- * load these files instead, because `loadJoinedModules` is in their `NODE_OPTIONS`.
+ * Tests start thousands of Node processes, which would spend most of their processor time loading some 900 small
+ * modules. This global set-up bundles the modules of the app and its packages into a few files. The processes that
+ * tests start load these files instead, because `loadJoinedModules` is in their `NODE_OPTIONS`.
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'

@@ -1,7 +1,7 @@
 /**
  * The certificate of this node, its private key, and the certificate of the cluster's authority, as files. The files
  * are read again while the node runs, so that the certificates can be renewed. If the new files cannot be used, the
- * previous ones stay in use, and the operator is told.
+ * previous ones stay in use, and a warning tells the operator.
  */
 import { createPrivateKey, type X509Certificate } from 'node:crypto'
 import { readFileSync } from 'node:fs'

@@ -96,7 +96,9 @@ function toFileName(client: string): string {
   return encoded.slice(0, encodedLengthMax - end.length) + end
 }
 
-/** Loaded only when a certificate is issued, because loading it would slow down the start of a node. */
+/**
+ * Imports the issuing code only when a certificate is issued, because the import would slow down the start of a node.
+ */
 const loadIssuer = () => import('./issue-certificate.ts')
 
 function read(path: string, remedy: string): string {

@@ -36,7 +36,7 @@ interface DownloadOptions {
  * Downloads a Debian package once and unpacks it into `<cache>/<name>`, without running its scripts. By default,
  * dependencies are not included. apt keeps all its state in a temporary folder, so this does not require root and
  * changes nothing else on the machine. It takes about 3 s.
- * @throws the error of apt-get or dpkg, or an error that they are not installed
+ * @throws the error of apt-get or dpkg, or an error saying that they are not installed
  */
 export function downloadDebianPackage(name: string, cache: string, options: DownloadOptions = {}): Promise<void> {
   const kept = join(cache, name)

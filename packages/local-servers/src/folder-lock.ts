@@ -15,7 +15,7 @@ export function lockFolder(file: string): { release(): void } {
   for (let attempt = 0; attempt < 10; attempt++) {
     try {
       writeFileSync(aside, mine)
-      linkSync(aside, file) // the file appears complete or not at all, so no process reads one without an owner
+      linkSync(aside, file) // a hard link makes the file appear atomically, with its owner already in it
       return { release: () => release(file, mine) }
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error
@@ -56,12 +56,13 @@ function release(file: string, mine: string): void {
   try {
     if (readOwner(file) !== mine) return
   } catch {
-    // A running process never loses its lock. If the file stayed, not even this process could lock the folder again.
+    // Remove the file even if it cannot be read. This process is still running, so the lock would never count as stale,
+    // and no process could lock the folder again, not even this one.
   }
   rmSync(file, { force: true })
 }
 
-/** Returns '' if the file does not exist. A file that cannot be read may have a live owner, so that is an error. */
+/** Returns '' if the file does not exist. Throws if the file cannot be read, because its owner may still be running. */
 function readOwner(file: string): string {
   try {
     return readFileSync(file, 'utf8')

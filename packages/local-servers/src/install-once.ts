@@ -9,7 +9,8 @@ const running = new Map<string, Promise<void>>()
 
 /**
  * Calls `install`, unless `folder` is already complete. If another process is installing into the same folder, waits
- * for it first. Callers in this process share one attempt, so that they do not repeat it after a failure or a Ctrl-C.
+ * for it first. Callers in this process share one attempt, so that a failed or interrupted installation is not repeated
+ * for each caller.
  * @param proof the name of an entry that exists in `folder` only if the installation is complete
  * @param signal aborts the wait for another process
  */

@@ -35,8 +35,9 @@ export function bootId(): string {
 }
 
 /**
- * Returns the `cluster_name` for the server in `folder`. Postgres shows this name in the command lines of all its
- * processes, which every user can read. In a container, not even root can read their working directories.
+ * Returns the `cluster_name` that identifies the server in `folder`. Postgres shows this name in the command lines of
+ * all its processes, and every user can read command lines. The working directory would be less reliable: in a
+ * container, not even root can read the working directory of those processes.
  */
 export function clusterNameOf(folder: string): string {
   const { dev, ino } = statSync(folder, { bigint: true })
@@ -54,7 +55,7 @@ export function postgresProcessesIn(folder: string): number[] {
       try {
         const command = readFileSync(`/proc/${pid}/cmdline`, 'utf8')
         if (command.includes(`\0cluster_name=${name}\0`) || command.startsWith(`postgres: ${name}: `)) return true
-        // A server that was started by hand has no such name, but its working directory is the folder.
+        // A server that was started by hand lacks this `cluster_name`, so recognise it by its working directory.
         return basename(readlinkSync(`/proc/${pid}/exe`)).startsWith('postgres') && clusterNameOf(`/proc/${pid}/cwd`) === name
       } catch {
         return false // the process has ended, or belongs to another user

@@ -110,8 +110,8 @@ function natsArguments({ jetstream, cluster }: NatsOptions, at: NatsPlaces): str
 }
 
 /**
- * Returns the text of a config file. It contains the settings that have no command-line option, and those that other
- * users of the machine must not see.
+ * Returns the text of a config file. The file contains the settings that have no command-line option, and the
+ * credentials, which other users could see on a command line.
  */
 function natsConfig({ payloadBytesMax, credentials }: NatsOptions): string {
   const lines: string[] = []

@@ -44,7 +44,7 @@ async function startIn(folder: string, settings: Readonly<Record<string, string>
     async restart() {
       await server.stop('immediate')
       const next = await startIn(folder, settings)
-      guard.dismiss() // the new server has its own watchdog by now, so the folder is never without one
+      guard.dismiss() // the new server already has its own watchdog, so the folder is always guarded
       return next
     },
   }

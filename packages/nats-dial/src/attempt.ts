@@ -48,8 +48,9 @@ export class Attempt {
   abandon(): void {
     this.#abandoned = true
     for (const socket of this.#sockets) end(socket)
-    // With TLS, nats.js writes to a second socket that wraps ours. It has to be closed now. Otherwise, its cancelled
-    // writes raise an error after nats.js has removed its listeners, and that error ends the process.
+    // Also close the nats.js connection now. With TLS, nats.js writes to a second socket that wraps ours. If that
+    // socket stayed open, its cancelled writes would raise an error after nats.js has removed its listeners, and the
+    // unhandled error would end the process.
     void this.#opened?.close()
   }
 
@@ -61,8 +62,9 @@ export class Attempt {
     if (this.#over) return
     this.#sockets.add(socket)
     socket.once('close', () => this.#sockets.delete(socket))
-    // nats.js gives TLS no name for a server that is known by its IP address. Node then compares the server's
-    // certificate with the socket's undocumented `_host`, or with "localhost" if that is not set.
+    // Set `_host` so that TLS checks the certificate against the server's IP address. When a server is given by IP
+    // address, nats.js passes no server name to TLS. Node then falls back to the socket's undocumented `_host`, or to
+    // "localhost" if `_host` is not set.
     socket.once('connect', () => Object.assign(socket, { _host: socket.remoteAddress }))
     // Node reports a new socket before connecting it. If we destroyed the socket now, it would connect anyway, so wait
     // for the next turn.

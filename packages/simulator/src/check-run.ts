@@ -47,10 +47,12 @@ async function check(run: Run): Promise<void> {
   const [serving] = servings
   if (serving === undefined) throw new Error('no node of the quorum is up')
   const { applied, pages } = await readAlike(run, servings)
-  // The group is read before the log, because a tick that is under way may hide an event that the group then omits.
+  // Read the group's state before the log. A tick that is still in flight may hide an event, which the group then
+  // omits. The log must include that tick to explain the omission.
   const groupEnd = await readGroupEnd(run, serving)
   let log = await readLog(serving, archive)
-  // An append that its client has given up on may still be decided, and subscribers may already have its events.
+  // Read the log again if a node has applied more slots in the meantime. An append can be decided after its client has
+  // given up, and subscribers may already have received its events.
   while (servings.some((other) => other.log.status().applied > log.length)) {
     await run.world.sleep(50)
     log = await readLog(serving, archive)
@@ -217,8 +219,8 @@ function checkAnswered({ agreement, onViolation }: Run, answered: number, slots:
 /**
  * Checks that every decided slot on every node's disk matches the log. This includes nodes that the simulator has
  * frozen. If a node has reclaimed a slot, the copy in the archive is checked instead. Slots after the seal of an epoch
- * do not belong to the log, and are not checked. The seals are taken from the disk with the latest epoch, because a
- * frozen node may have missed some.
+ * do not belong to the log, and are not checked. The ends of the epochs are taken from the disk with the latest epoch,
+ * because a frozen node may have missed some seals.
  */
 function checkDisks({ nodes, archive, onViolation }: Run, log: readonly LogSlot[]): void {
   const chains = nodes.flatMap(({ disk }) => disk.chain ?? [])

@@ -86,7 +86,7 @@ function isAllHeld(run: Run, survivors: readonly SimNode[], lost: readonly SimNo
     const decided = lost.filter(({ serving }) => (serving?.log.status().applied ?? 0) >= slot).map((node) => entryAt(node, slot))[0]
     const held = survivors.flatMap((node) => entryAt(node, slot) ?? [])
     if (decided === undefined || held.length === 0 || held.some((entry) => !bytesEqual(entry, decided))) return false
-    // A forced end replaces a seal that no survivor has applied (surviving-log.ts).
+    // If no survivor has applied a seal, a forced end replaces it (surviving-log.ts), so the seal would be lost.
     if (decodeEntry(decided).kind === 'seal') return false
   }
   return true

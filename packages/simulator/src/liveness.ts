@@ -9,8 +9,8 @@ import { parkedMaxWide } from './workload/group-consumer.ts'
 import type { SimNode } from './world/sim-node.ts'
 
 /**
- * A quorum has to serve within 10 s after it was healed. The slowest of 1,000 seeds took 4.4 s, including delays from
- * client retries and slow clocks.
+ * A quorum has to serve requests within 10 s of being healed. The slowest of 1,000 seeds took 4.4 s, including delays
+ * from client retries and slow clocks.
  */
 export const convergeMsMax = 10_000
 const settleMsMax = 30_000
@@ -27,8 +27,8 @@ export const returnMsMax = 4 * 6_000 + convergeMsMax
 export async function heal(run: Run): Promise<number | undefined> {
   const { world, dice, nodes, trace } = run
   const healthy = dice.shuffled(nodes.filter(({ isWiped }) => !isWiped))
-  // If this seed reconfigures the cluster, the voters may no longer be the founding ones. So all nodes that still have
-  // their votes must be healed.
+  // In a seed that reconfigures the cluster, a quorum of the founding members may no longer be enough. So heal all
+  // nodes that still have their votes.
   const quorum = run.plan.changeRate > 0 ? healthy.filter(({ hasLostVote }) => !hasLostVote) : firstQuorum(run, healthy)
   const returning = healthy.filter(({ hasLostVote }) => hasLostVote)
   trace.add(world.now, 'world', 'heal', quorum.map(({ id }) => id).join(' '))
@@ -56,8 +56,8 @@ async function demandReturn(run: Run, quorum: readonly SimNode[], returning: rea
 }
 
 /**
- * Waits until each node has accepted an append and answered a linearizable read. If a node does not do this in time,
- * that is a violation, unless so many disks are lost that no cluster could continue.
+ * Waits until each node has accepted an append and answered a linearizable read. Reports a violation if a node is too
+ * slow. No violation is reported if so many disks are lost that the cluster cannot continue.
  */
 export async function demandServing(run: Run, nodes: readonly SimNode[], when: string, msMax = convergeMsMax): Promise<boolean> {
   const { world, clients, tally, violations, onViolation } = run
@@ -87,8 +87,8 @@ function isMember({ latest }: Run, { id }: SimNode): boolean {
 
 /**
  * True if no quorum of intact disks is left. This happens if a membership change removed a node with an intact disk
- * while another node lost its disk. The previous configuration is checked too, but only if none of the nodes that have
- * to serve knows that its epoch has ended.
+ * while another node lost its disk. The previous configuration needs a quorum too, until one of the `serving` nodes has
+ * reached the latest epoch.
  */
 function isBeyondRepair({ latest, nodes }: Run, serving: readonly SimNode[]): boolean {
   const hasFormerEnded = serving.some(({ disk }) => disk.chain?.current.configuration.epoch === latest.configuration.epoch)
@@ -129,8 +129,8 @@ export async function settle(run: Run): Promise<void> {
   const clients = clientsOf(run)
   let clientsLeft = clients.length
   for (const client of clients) void client.done.then(() => clientsLeft--)
-  // `applied` is undefined while a node is starting. That can happen even now: a node that was already stopping when it
-  // was healed may have served requests first, and only then stopped and begun to restart.
+  // `applied` is undefined while a node is starting, which can happen even this late. A node may have begun a clean
+  // stop before it was healed, served a few more requests, and only then exited and restarted.
   const isEqual = (): boolean => {
     const applied = quorum.map(({ serving }) => serving?.log.status().applied)
     return applied[0] !== undefined && new Set(applied).size === 1

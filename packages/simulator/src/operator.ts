@@ -24,7 +24,7 @@ export async function operate(run: Run): Promise<void> {
     await demand(run, dice, change)
     if (violations.length > 0) return
     asked.nodes = run.nodes.filter((node) => hasVote(run, node))
-    // Start these nodes, because one of them may have become a voter in the safety phase and may still be stopped.
+    // Start all voters. A node may have become a voter during the safety phase, and may still be stopped.
     mend(run, asked.nodes)
     await demandServing(run, asked.nodes, `after ${changeText(change)}`)
   }

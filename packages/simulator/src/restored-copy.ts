@@ -10,8 +10,7 @@ import type { Run } from './run.ts'
 
 export async function restoreCopy(run: Run): Promise<void> {
   const { plan, world, asked, trace, tally, violations, onViolation } = run
-  // Consider only the nodes that clients use. Any other node may still be stopped, even if it has received a vote since
-  // the quorum was healed.
+  // Consider only the nodes that clients use. Other nodes may be voters too, but they may still be stopped.
   const voters = run.dice.named('copy').shuffled(asked.nodes.filter((node) => hasVote(run, node)))
   const [node, ...others] = voters
   if (!plan.restoresCopy || violations.length > 0 || node === undefined) return
@@ -29,7 +28,7 @@ export async function restoreCopy(run: Run): Promise<void> {
   trace.add(world.now, 'world', 'restore', node.id)
   tally.add('copies restored')
   node.setBack(disk)
-  // The read side may be in another database, which nobody has restored.
+  // Do not always restore the read side. It may be in another database, which the restore did not affect.
   if (run.dice.named('read side of the copy').chance(0.7)) restoreReadSide()
   const { incarnation } = node.disk
   node.isKeptUp = true

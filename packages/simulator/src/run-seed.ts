@@ -257,10 +257,10 @@ function population(
 }
 
 /**
- * Returns a function that reads from a node that has just opened without its vote. Such a node usually catches up
- * within milliseconds, so the other clients rarely reach it while it is behind. Seeds with slow reads are excluded,
- * because a slow read draws from the disk's generator, and that would change the seeds of regression tests and planted
- * faults.
+ * Returns a function that reads from a node that has just started without its vote. The aim is to test reads from a
+ * node that is behind. Ordinary clients rarely manage this, because the node usually catches up within milliseconds.
+ * The function does nothing in seeds with slow reads. A slow read would draw from the disk's random generator, and so
+ * change the runs that regression tests and planted faults rely on.
  */
 function earlyReader(
   { world, plan, trace, tally, onViolation }: Surroundings,
@@ -285,8 +285,8 @@ function configurationOf(members: readonly NodeId[], plan: SeedPlan): Configurat
     voters: members.map((node, at) => ({
       node,
       incarnation: (at + 1).toString(16).padStart(2, '0').repeat(16),
-      // If nodes move to new addresses in this run, record their original addresses in the log. Normally, the log only
-      // has the addresses of members that were added or replaced.
+      // Record the founding members' addresses in the log if nodes move to new addresses in this run. Normally, the log
+      // only has the addresses of members that were added or replaced.
       ...(plan.faults.move > 0 && { address: node, url: `http://${node}` }),
     })),
   }

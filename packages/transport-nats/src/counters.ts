@@ -17,8 +17,8 @@ export function peerCountersFromZero() {
     /** Frames that were dropped because the queue for the peer would have exceeded `queueBytesMax`. */
     droppedQueueFull: 0,
     /**
-     * Frames that were dropped because they were too large for the server. The server's limit became known only after
-     * `send` had accepted the frames.
+     * Frames that `send` accepted, but that were dropped later because the server turned out to have a lower size
+     * limit.
      */
     droppedTooLargeForServer: 0,
     /** Frames that were dropped because frames from a newer connection of the same peer had already arrived. */
@@ -32,7 +32,8 @@ export function peerCountersFromZero() {
     /** Links that were closed because the peer did not answer two probes. */
     linksSilent: 0,
     /**
-     * How many times the peer's NATS subject was answered by the wrong node, or by a node that does not know this node.
+     * How many times a message to the peer's subject was refused, either by a different node, or because the peer does
+     * not know this node.
      */
     linksMisdirected: 0,
   }

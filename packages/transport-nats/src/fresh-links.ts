@@ -13,8 +13,8 @@ export class FreshLinks {
   readonly #links = new Map<NodeId, Map<number, number>>()
 
   /**
-   * Returns false for a message from an earlier connection. Call this only for known peers, because it keeps state for
-   * every sender.
+   * Returns false for a message from an earlier connection. Call this only for known peers, because the method keeps
+   * state for every sender that it sees.
    */
   isFresh(from: NodeId, life: number, link: number): boolean {
     let lives = this.#links.get(from)

@@ -70,9 +70,9 @@ export class Handshakes {
   }
 
   /**
-   * Begins a handshake, unless one with this peer is in progress. An unanswered handshake is restarted if it went to
-   * another subject. It is also restarted if `isThere` says that the peer is certainly listening now, because the peer
-   * must have missed the first message.
+   * Begins a handshake with the peer. If one is already in progress, it is replaced only if it is still unanswered, and
+   * one of two conditions holds. Either it was sent to a different subject, or `isThere` is true. `isThere` means that
+   * the peer is known to be listening now, so it must have missed the first message.
    */
   begin(peer: NodeId, subject: string, isThere = false): void {
     const former = this.#begun.get(peer)

@@ -18,8 +18,8 @@ import type { Session } from './session.ts'
 const probesMissedMax = 2
 /**
  * Frames are packed into one message until it reaches this size or the server's limit. A message with a single frame
- * may be larger. Larger messages would not be faster, and they would waste memory: as long as the receiver holds on to
- * one small frame, the whole message stays in memory.
+ * may be larger. A higher limit would not be faster, and it would waste memory: as long as the receiver holds on to one
+ * small frame, the whole message stays in memory.
  */
 const messageBytesMax = 64 * 1024
 
@@ -72,7 +72,7 @@ export class PeerLink implements Link<string> {
     return this.#with.counters
   }
 
-  /** The subject on which the peer is believed to receive. */
+  /** The subject on which this node currently expects the peer to listen. */
   get subject(): string {
     return this.#subjects[this.#turn]!
   }

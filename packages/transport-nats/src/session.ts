@@ -9,8 +9,8 @@
  *   sealed message = "SYNs" · version u8 · session 8 · number u53 · content, encrypted with AES-256-GCM · tag 16
  *
  * The number is the nonce, and increases with every message. The receiver refuses a message unless its number is higher
- * than all previous numbers. So it refuses repeated messages, and also messages that were overtaken, which happens only
- * after the sender has switched to another server.
+ * than all previous numbers. So it refuses both repeated and reordered messages. Messages are reordered only when the
+ * sender switches to another server.
  */
 import { createCipheriv, createDecipheriv, createSecretKey, type KeyObject } from 'node:crypto'
 import type { TLSSocket } from 'node:tls'

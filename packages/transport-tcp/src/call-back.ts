@@ -25,7 +25,7 @@ export interface CallBackOptions {
  * not answer.
  */
 export async function callBack({ addresses, ...question }: CallBackOptions): Promise<Verdict> {
-  // While certificates are optional, the member might not have one.
+  // If certificates are optional, also try without TLS, because the member may not have a certificate yet.
   const mayBePlain = question.credentials?.isRequired === false
   const answers = addresses.map(
     async (address) => (await ask(question, address)) ?? (mayBePlain ? ask({ ...question, credentials: undefined }, address) : undefined),

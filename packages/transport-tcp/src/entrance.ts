@@ -1,7 +1,7 @@
 /**
- * Finds out whether a new connection uses TLS. The connection's first byte shows whether it does. A node with
- * credentials asks the other side for a certificate, which is later checked against the greeting. If certificates are
- * not required, the node also accepts connections without TLS.
+ * Detects from the first byte of a new connection whether it uses TLS. A node with credentials asks the other side for
+ * a certificate, which is later checked against the greeting. If certificates are not required, the node also accepts
+ * connections without TLS.
  */
 import type { Socket } from 'node:net'
 import type { Credentials } from '@synod/transport'

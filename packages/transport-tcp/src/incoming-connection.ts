@@ -77,9 +77,9 @@ export class IncomingConnection {
   }
 
   /**
-   * Called once per `pingMs` of this node. Closes the connection if the peer has been silent for too many ticks.
-   * Counting ticks instead of measuring time helps if this process was suspended: it gets to read the data that arrived
-   * in the meantime before it gives up on the peer.
+   * Called once per `pingMs` of this node. Closes the connection if the peer has been silent for too many ticks. The
+   * connection counts ticks instead of measuring time, because this process may have been suspended. After it resumes,
+   * it can read the data that has arrived before it gives up on the peer.
    */
   tick(): void {
     if (++this.#ticksSilent > this.#ticksSilentMax) {

@@ -44,7 +44,7 @@ export class Incoming {
       credentials: options.credentials,
       onEntered: (socket, doubt) => this.#receive(socket, doubt),
       onRefused: (why) => {
-        // `close` cuts off the handshakes that are in progress, which is not the fault of the other side.
+        // Do not count or report a handshake that failed because `close` cut it off.
         if (!this.#server.listening) return
         options.counters.strangersMalformed++
         options.warn(`${options.self} refused a connection ${why}`)

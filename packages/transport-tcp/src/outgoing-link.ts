@@ -107,8 +107,8 @@ export class OutgoingLink implements Link<Address> {
   }
 
   /**
-   * A message for the operator that says why the link failed to open the last time the peer answered. Undefined while
-   * the link is up.
+   * A message for the operator that says why the link could not be opened although the peer answered. It describes the
+   * latest such attempt. Undefined while the link is up.
    */
   get refusal(): string | undefined {
     return this.#refusal
@@ -197,8 +197,8 @@ export class OutgoingLink implements Link<Address> {
       this.#onData(chunk)
       if (this.#up) clearTimeout(late)
     })
-    // Every error is followed by 'close', which counts the failure. An error before the connection is open only means
-    // that the peer cannot be reached, so it says nothing about TLS.
+    // Ignore errors here, because 'close' follows every error and counts the failure. Only an error after 'connect' is
+    // reported as a TLS error. An earlier one just means that the peer cannot be reached.
     socket.on('error', () => {})
     if (credentials !== undefined) socket.once('connect', () => socket.on('error', (error) => this.#onTlsError(error, credentials)))
     socket.once('close', () => {

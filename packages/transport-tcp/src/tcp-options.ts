@@ -19,7 +19,7 @@ export interface TcpOptions extends LinkOptions {
 export function parseTcpOptions(given: unknown): TcpOptions {
   const ranges = {
     frameBytesMax: { initial: 4 * 1024 * 1024, min: 1024, max: 256 * 1024 * 1024 },
-    // Sending the default 32 MiB takes a second at 270 Mbit/s. Frames that wait longer than that are stale.
+    // The default of 32 MiB takes a second to send at 270 Mbit/s. A longer queue would only hold stale frames.
     queueBytesMax: { initial: 32 * 1024 * 1024, min: 1028, max: 4 * 1024 * 1024 * 1024 },
     pingMs: { initial: 1000, min: 20, max: 60_000 },
     greetingMsMax: { initial: 2000, min: 20, max: 60_000 },

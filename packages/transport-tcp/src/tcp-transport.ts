@@ -9,7 +9,7 @@
  * With credentials, both connections use TLS 1.3, and each side proves with a certificate which node it is.
  *
  * Frames sent from one callback leave together in one write. A frame is never kept for later. Without a connection, it
- * is dropped, because no protocol has any use for a frame from before an interruption.
+ * is dropped, because it would be outdated by the time the connection is back.
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import { checkNodeId, LinkedTransport, SeldomWarning, TransportError, type Credentials, type LinkState } from '@synod/transport'

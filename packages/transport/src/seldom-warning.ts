@@ -20,8 +20,8 @@ export class SeldomWarning {
   }
 
   /**
-   * True if suppressed messages with this reason are being counted. At most `reasonsMax` reasons are tracked at a time,
-   * and messages with any further reason are not counted.
+   * True if this reason is being tracked, so that its suppressed messages are counted. At most `reasonsMax` reasons are
+   * tracked at a time.
    */
   counts(reason: string): boolean {
     return this.#reasons.has(reason)

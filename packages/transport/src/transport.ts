@@ -14,8 +14,8 @@ export interface Transport {
   /**
    * Makes a node a peer, or replaces the addresses of a peer. The peer listens at one of these addresses. They are
    * tried in turn, starting with the first, and an outdated address is not an error. An existing link to any of the
-   * addresses is kept. Calling this for the node itself has no effect, so callers can pass all members. Throws a
-   * TransportError `invalid_options` if none of the addresses is valid, even for the node itself.
+   * addresses is kept. Throws a TransportError `invalid_options` if none of the addresses is valid. If `peer` is this
+   * node itself, the addresses are validated and nothing else happens, so callers can pass all members.
    */
   connect(peer: NodeId, addresses: readonly string[]): void
   /**
@@ -48,8 +48,8 @@ export interface Transport {
    */
   peerCounters?(): ReadonlyMap<NodeId, Readonly<Record<string, number>>>
   /**
-   * For each peer that answers but has no link, returns why there is no link. The text is meant for operators. This
-   * method is optional.
+   * Returns the reason why a link could not be opened, for each peer that is reachable but has no link. The text is
+   * meant for operators. This method is optional.
    */
   refusals?(): ReadonlyMap<NodeId, string>
   /**

@@ -25,8 +25,8 @@ export interface BenchResult {
   readonly plan: BenchPlan
   readonly eventBytes: number
   /**
-   * The processor time that all stores together use while none is under load, in cores. This is what the idle stores
-   * take away from the store being measured.
+   * The total processor use of all stores while they are idle, in cores. This much capacity is unavailable to the store
+   * being measured.
    */
   readonly idleCores?: number
   /** Ordered by load. Within a load, Synod comes first. */

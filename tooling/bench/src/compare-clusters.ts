@@ -1,7 +1,7 @@
 /**
- * Compares appends on two clusters. Both clusters are up at the same time, and take turns running a round. This is
- * necessary because the speed of a shared machine fluctuates by more than most of the differences being measured. Each
- * ratio compares two rounds that ran one after the other.
+ * Compares appends on two clusters. Both clusters are up at the same time, and take turns running a round. They have to
+ * take turns because the speed of a shared machine fluctuates over time, often by more than the difference being
+ * measured. Each ratio compares two rounds that ran one after the other.
  */
 import { loadavg } from 'node:os'
 import Table from 'cli-table3'

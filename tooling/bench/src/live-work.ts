@@ -66,7 +66,7 @@ async function runLiveRound(door: LiveDoor, { count, perSecond, firstNumber, sig
     const index = number - firstNumber
     if (index < 0 || index >= count || sentAt[index] === 0) return
     microseconds.record(Math.max(1, Math.round((performance.now() - sentAt[index]!) * 1000)))
-    sentAt[index] = 0 // an event that arrives again must not make up for one that is missing
+    sentAt[index] = 0 // ignore duplicates, so that they cannot hide a missing event
     if (microseconds.count === count) allArrived.resolve()
   }, signal)
   const startedAt = performance.now()

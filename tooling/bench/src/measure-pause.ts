@@ -24,7 +24,8 @@ export async function measurePause(
   // Leave out the protocol's counters, because a killed node cannot report them.
   const { protocol: _, ...uncounted } = target
   const watched = { ...uncounted, append: (turn: number) => target.append(turn).then(look) }
-  // The kill first waits for all nodes to serve, which can take arbitrarily long. So the round has no fixed length.
+  // Run the round until it is aborted, not for a fixed time. `kill` first waits until all nodes are serving, which can
+  // take arbitrarily long.
   const ending = new AbortController()
   const appending = runRound(watched, { inFlight, milliseconds: Infinity, signal: AbortSignal.any([signal, ending.signal]) }).catch(
     (error: unknown) => {

@@ -43,7 +43,8 @@ export async function memoryWork(targets: readonly Target[], { plan, report, sig
   const nodes = await target.nodes()
   const milliseconds = plan.memoryMilliseconds
   report(`memory: ${target.name}, ${inFlight} in flight for ${milliseconds / 1000} s`)
-  // The kernel tracks the peak, because sampling would miss a peak between two samples.
+  // Reset the peak that the kernel records for each node. We use the kernel's figure because sampling would miss a peak
+  // between two samples.
   for (const { pid } of nodes) forgetPeak(pid)
   const samples = nodes.map((): number[] => [])
   const sample = (): void => nodes.forEach(({ pid }, index) => samples[index]?.push(residentBytes(pid)))
@@ -83,7 +84,7 @@ function forgetPeak(pid: number): void {
   try {
     writeFileSync(`/proc/${pid}/clear_refs`, '5')
   } catch {
-    // The process has ended, or the system does not allow this. The peak then counts from the start of the process.
+    // The process has ended, or the system does not allow the reset. The peak then covers the process's whole lifetime.
   }
 }
 

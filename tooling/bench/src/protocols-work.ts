@@ -1,6 +1,6 @@
 /**
- * Measures Synod with each of its consensus protocols. Each round of a protocol starts a new cluster and stops it
- * again, so only one cluster runs at a time. Five idle clusters would take up a good part of a small machine. The
+ * Measures Synod with each of its consensus protocols. Only one cluster runs at a time, because five clusters would
+ * take up a good part of a small machine even when idle. So each round starts a new cluster and stops it again. The
  * protocols still take turns, round by round.
  */
 import { medianRound, type AppendFigures } from './append-work.ts'

@@ -36,7 +36,7 @@ const stopMillisecondsMax = 45_000
 const messageCharactersMax = 4_000
 
 /**
- * Runs `start` as a new user would, on free ports and with data in a temporary folder.
+ * Runs `start` in the same way as a first-time user, on free ports and with data in a temporary folder.
  * @throws BenchError with the output of `start`, if the command exits or is not ready within two minutes
  */
 export async function startSynod(

@@ -56,7 +56,7 @@ export async function judge(cluster: Cluster, load: Load): Promise<readonly Viol
 
 /**
  * Waits until a node has applied everything that was acknowledged. The node may be restarting even though the cluster
- * seemed healthy, because it does not notice lost flushes until a moment after its Postgres is back.
+ * seemed healthy. That happens because a node notices lost flushes only a moment after its Postgres is back.
  */
 function caughtUp(id: string, url: string): Promise<void> {
   return recovered(async () => {

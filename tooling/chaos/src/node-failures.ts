@@ -3,13 +3,16 @@ import type { Violation } from './judge.ts'
 import type { Machine } from './machines/machine.ts'
 
 /**
- * The allowed ways for a node's process to end. Exit code 70 does not say why the node failed, so its log is checked
- * for that.
+ * The exit codes and signals with which a node may end. Exit code 70 does not say why the node failed, so the reason is
+ * checked in the node's log.
  */
 const expectedExits = new Set([0, 70, 'SIGKILL', 'SIGTERM'])
-/** The faults can fill a node's disk and take its database away. */
+/** The failures that a node may log, because faults can fill its disk and make its database unavailable. */
 const expectedFailure = /"code":"(disk_full|unavailable)"/
-/** If Postgres crashes and is back before the node gives up, the node may find that its last flushes are lost. */
+/**
+ * A failure that a node may log after Postgres has crashed. If Postgres is back before the node gives up, the node may
+ * find that its last flushes are lost.
+ */
 const expectedAfterCrash = /"code":"set_back"/
 /** These log lines mean that a request has hit a bug. `unforeseen` is for requests on client connections. */
 const unexpectedError = /"event":"(requestFailed|subscriptionFailed)"|"kind":"unforeseen"/

@@ -36,9 +36,9 @@ export async function checkOutBuild(commit: string, signal: AbortSignal): Promis
 }
 
 /**
- * Returns a commit to compare with: `origin/main` or, failing that, `HEAD~1`. The commit must differ from the current
- * one and contain `file`. If neither qualifies, returns the current commit. Returns undefined if this folder is not a
- * git repository.
+ * Returns a commit to compare with: the first of `origin/main` and `HEAD~1` that differs from the current commit and
+ * contains `file`. If neither qualifies, returns the current commit. Returns undefined if this folder is not a git
+ * repository.
  */
 export async function lastOfMain(file: string): Promise<string | undefined> {
   const git = (...given: readonly string[]): Promise<string | undefined> =>

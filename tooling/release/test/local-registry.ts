@@ -65,7 +65,7 @@ export class LocalRegistry implements AsyncDisposable {
     return new LocalRegistry(url, folder, end)
   }
 
-  /** Publishes all packages of the clone with the command of a release. It builds them first. */
+  /** Builds and publishes all packages of the clone, with the same command as a real release. */
   async publishAll(): Promise<void> {
     const settings = join(this.#folder, 'npmrc')
     // The registry lets everybody publish, but the client refuses to do so without a token.

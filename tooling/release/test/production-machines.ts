@@ -93,7 +93,7 @@ export class ProductionMachines implements AsyncDisposable {
     return this.run(id, change(commands))
   }
 
-  /** Runs commands of an operator. Rejects with what they printed if one of them fails. */
+  /** Runs shell commands as the operator of a machine. If one of them fails, rejects with their output. */
   async run(id: string, commands: string): Promise<string> {
     const { stdout } = await this.#user.run(
       'sh',
@@ -118,7 +118,7 @@ export class ProductionMachines implements AsyncDisposable {
     })
   }
 
-  /** Waits until all nodes take appends. */
+  /** Waits until all nodes accept appends. */
   async ready(): Promise<void> {
     const isReady = (id: string): Promise<boolean> =>
       fetch(`${this.url(id)}/health/ready`).then(

@@ -74,12 +74,12 @@ export class UserMachine {
     const ports = await reservePortBlock()
     const { port } = ports
     const startedAt = performance.now()
-    // At a terminal, npx asks whether it may install the package. --yes is the answer.
+    // `--yes` answers npx's question whether it may install the package.
     const child = spawn('npx', ['--yes', 'synod', 'start', '--port', String(port)], {
       cwd: this.folder,
       env: this.environment,
       stdio: ['ignore', 'pipe', 'pipe'],
-      detached: true, // a group of its own, like a command at a terminal
+      detached: true, // a process group of its own, as for a command at a terminal
     })
     let printed = ''
     child.stderr.on('data', (text: Buffer) => (printed += text.toString()))

@@ -1,7 +1,7 @@
 /**
  * Checks the events that were hidden because of their age. Each event must really have reached its stream's maximum
- * age, measured in true time, which no node knows. Wrong wall clocks must not matter. Only the drift of the monotonic
- * clocks may make an event look older than it is.
+ * age, measured in true time (the simulator's clock, which nodes cannot read). A wrong wall clock must not affect the
+ * age. Only the drift of the monotonic clocks may make an event look older than it is.
  */
 import type { Keepable } from './retention-model.ts'
 import type { Violation } from './violation.ts'

@@ -57,8 +57,9 @@ export function checkBoundaryAppends(operations: readonly BoundaryAppend[], witn
 }
 
 /**
- * Returns the reason, if any, why the append should have been refused when the log ended at `head`. An event that was
- * hidden while the log ended there may have been hidden before or after the append, so it is never a reason.
+ * Returns the reason, if any, why the append should have been refused when the log ended at `head`. If an event was
+ * hidden while the log ended at exactly `head`, we cannot tell whether that happened before or after the append. So
+ * both orders are accepted.
  */
 function reasonToRefuse({ checks = [], condition, visible = [] }: BoundaryAppend, events: WitnessEvents, head: number): string | undefined {
   for (const { stream, expected } of checks) {

@@ -71,7 +71,8 @@ export function checkGroup(group: string, history: GroupHistory, end: GroupEnd):
     if (before !== undefined && generation < before.generation) continue
     if (before !== undefined && before.at < at) accuse(`position ${event.position} was settled, but was delivered again to ${consumer}`)
   }
-  // A parked event is no longer listed once it is hidden, but its followers stay parked.
+  // Find the first parked event of each key. A hidden event counts too if a handler started on it. It may have been
+  // parked before it was hidden, in which case it is no longer listed, but the later events with its key stay parked.
   const firstParked = new Map<string | undefined, number>()
   for (const { position, key, isHidden = false } of end.wanted.toReversed())
     if (parked.has(position) || (isHidden && history.begun.has(position))) firstParked.set(key, position)

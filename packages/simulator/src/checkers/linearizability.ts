@@ -4,11 +4,11 @@
  * highest coordinate of all operations that have returned. An operation that is called later must not be below that
  * coordinate.
  *
- * Some operations could have any coordinate in an interval. When such an operation is called, it gets the lowest
- * possible one, because that restricts later operations the least. So the sweep never reports a violation in a history
- * that has a valid order. An unanswered append must not be below the operations that returned before it was called.
- * However, it does not restrict later operations. A local read may be stale, but it must match some state of the log.
- * It also must not show an append that was called after the read returned.
+ * Some operations could have any coordinate in an interval. The sweep gives each of them the lowest coordinate that is
+ * possible at the time of its call, because that choice restricts later operations the least. So the sweep never
+ * reports a violation in a history that has a valid order. An unanswered append must not be below the operations that
+ * returned before it was called. However, it does not restrict later operations. A local read may be stale, but it must
+ * match some state of the log. It also must not show an append that was called after the read returned.
  */
 import { coordinateOfAppend, intervalOf, whileRevisionIs, type Interval } from './coordinates.ts'
 import type { AppendOperation, HistoryOperation } from './history.ts'
@@ -98,8 +98,8 @@ class Sweep {
     if (place >= 0) this.#calledBy[place] = operation.call
     const { outcome } = operation
     if (outcome.kind === 'rejected') {
-      // A refused append is checked like a read. But if the append is in the log, another attempt took effect. In
-      // that case, treat the refusal as if no answer had arrived.
+      // A refused append is normally checked like a read. But if the append is in the log, another of its attempts took
+      // effect, so treat it as an append that got no answer.
       if (place >= 0) return { low: coordinateOfAppend(place), high: coordinateOfAppend(place) + 1, part: 2 }
       return { ...whileRevisionIs(operation.stream, outcome.actual, this.#witness), part: 1 }
     }

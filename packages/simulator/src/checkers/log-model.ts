@@ -41,8 +41,8 @@ interface Executed {
   readonly boot: number
   highest: number
   /**
-   * The entry numbers below `highest` that were skipped. Their entries have not been executed yet, but will still be
-   * executed if they arrive late.
+   * The entry numbers below `highest` that were skipped. An entry with one of these numbers is still executed if it
+   * arrives late.
    */
   overtaken: readonly number[]
 }
@@ -112,7 +112,8 @@ export class LogModel {
    * The model remembers all entries, so it notices if the production code has forgotten one.
    */
   #isNew({ node, boot, nonce, number }: EntryId): boolean {
-    // A node with a new store counts its boots from the beginning again, so the boot alone does not identify a process.
+    // Include the nonce, because the boot number alone does not identify a process: a node with a new store counts its
+    // boots from the beginning again.
     const name = `${node} ${nonce} ${boot} ${number}`
     if (this.#everExecuted.has(name) || !this.#isInTime(node, boot, number)) return false
     this.#everExecuted.add(name)
@@ -241,7 +242,7 @@ export class LogModel {
 
   /**
    * Returns the position of the newest visible event that matches the condition, or 0 if there is none. If the node's
-   * own search found a match, this looks no further than that search did (`through`).
+   * own search found a match, only the positions that the node searched (up to `through`) are considered.
    */
   #newestMatch({ after, items, through, found }: Condition): number {
     if (found === 'tooBroad') return 0

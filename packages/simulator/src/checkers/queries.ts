@@ -65,8 +65,8 @@ function wrong(
     : all
         .filter((event) => event.position >= considered && event.position <= (from ?? Infinity) && passes(event, filter))
         .toReversed()
-        // The newest events of the final log may have been appended after the read. Only the first event of the page
-        // reveals where the log ended at that time.
+        // Leave out events that may have been appended after the read. At the time of the read, the log is only known
+        // to have included `reached` and the page's first event.
         .filter(({ position }) => position <= Math.max(first?.position ?? 0, reached))
   const seen = events.map(({ position }) => position).join(' ')
   const should = wanted

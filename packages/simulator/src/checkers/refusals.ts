@@ -1,5 +1,5 @@
 /**
- * Checks that the reason in a refusal is true of the request that the client sent. `LogModel` cannot check this,
+ * Checks that each refusal gives a reason that really applies to the client's request. `LogModel` cannot check this,
  * because it sees only the command and the verdict, not the original request or the error that the client got. The
  * reason must have held at some moment between the call and the return.
  */

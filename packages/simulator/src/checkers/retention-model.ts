@@ -59,9 +59,9 @@ interface Moment {
 interface Told extends Moment {
   readonly nonce: number
   /**
-   * The clock reading from which this process measures elapsed time. If the process contributed to the last advance of
-   * retention time, this is the reading that was counted. Otherwise it is the reading at the process's first tick after
-   * that advance, or undefined until that tick arrives.
+   * The clock reading from which this process measures elapsed time. If the process was one of the majority that last
+   * advanced retention time, this is the reading that it had reported by then. Otherwise, it is the reading in the
+   * process's first tick after that advance, or undefined until that tick arrives.
    */
   from: number | undefined
 }

@@ -17,7 +17,8 @@ export function checkSessions(history: readonly HistoryOperation[], witness: Wit
     if (interval === undefined) continue
     const key = `${operation.client} at ${operation.session}`
     const before = bounds.get(key)
-    // Concurrent operations have no defined order, so an earlier operation sets no bound if it overlaps this one.
+    // The previous operation sets a lower bound only if it returned before this one was called. Concurrent operations
+    // have no defined order.
     const bound = before === undefined || before.returned > operation.call ? 0 : before.coordinate
     const coordinate = operation.kind === 'append' && operation.outcome.kind === 'appended' ? interval.low : Math.max(interval.low, bound)
     const isOldAnswer = operation.kind === 'append' && coordinate < bound

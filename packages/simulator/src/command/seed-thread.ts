@@ -46,8 +46,8 @@ export class SeedThread {
   }
 
   #start(): Worker {
-    // A seed creates many short-lived objects. With the default size of the young generation, garbage collection takes
-    // 10 % longer.
+    // Enlarge the young generation, because a seed creates many short-lived objects. With the default size, garbage
+    // collection takes 10 % longer.
     const resourceLimits = { maxYoungGenerationSizeMb: 192 }
     const worker = new Worker(new URL('worker.ts', import.meta.url), { workerData: this.#faultsPlanted, resourceLimits })
     worker.on('message', (report: SeedReport) => this.#run?.resolve(report))
@@ -58,8 +58,8 @@ export class SeedThread {
   }
 
   /**
-   * Ends a seed that has used too much processor time, because it is in a loop that never waits. Virtual time stands
-   * still during such a loop, so nothing inside the thread can end the loop.
+   * Ends a seed that has used too much processor time, and so is presumably stuck in a busy loop. Virtual time stands
+   * still during a busy loop, so no timeout inside the thread can end it.
    */
   async #look(worker: Worker): Promise<void> {
     const run = this.#run

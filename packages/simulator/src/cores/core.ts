@@ -19,7 +19,7 @@ export interface Core<Name extends string = string> {
    */
   readonly isReplayed: boolean
   /**
-   * Picks random options for the protocol: timeouts, and limits that are low enough for a run to reach. Changing how
+   * Picks random timeouts and limits for the protocol. The limits are low, so that a run can reach them. Changing how
    * many random numbers this method draws also changes all later random choices for the same seed.
    */
   drawOptions(dice: Dice): CoreOptions

@@ -10,8 +10,8 @@ const explored: ExploredCore<FastPaxosMessage> = {
     heartbeatMs: 100_000,
     fastTimeoutMs: 100_000,
     electionTimeoutMs: neverMs,
-    // This timeout can grow to eight times its initial value. Even at that length, it still expires during one of the
-    // explorer's wait steps, which advance the node's clock by `waitMs`.
+    // The explorer lets timeouts expire by advancing a node's clock by `waitMs`. This timeout can grow to eight times
+    // its initial value, and even then it does not exceed `waitMs`.
     retransmitMs: 50_000,
     offerTimeoutMs: neverMs,
     readTimeoutMs: neverMs,
@@ -20,15 +20,14 @@ const explored: ExploredCore<FastPaxosMessage> = {
   learnsHeaders: false,
   greetings: (boot) => [{ kind: 'statusAck', boot, sequence: 1, decidedThrough: 0, high: 0 }],
   carry(message, slots) {
-    // Refusals are dropped. After a timeout, the node would take the same action anyway, and a refusal only makes it
-    // act sooner.
+    // Deliver only the messages of a round. Refusals (`nack`) can be dropped, because they only make a node do sooner
+    // what it would do anyway after a timeout.
     const isOfRound = message.kind === 'prepare' || message.kind === 'promise' || message.kind === 'accept' || message.kind === 'accepted'
     return isOfRound && message.index <= slots ? 'sent' : 'lost'
   },
   roundOf: (message) => (message.kind === 'prepare' ? roundText(message.ballot) : undefined),
-  // Ignore the fields that only affect how long a node waits. `missing` determines when the node closes slots that
-  // other nodes left open. `waitMs` is how long a round waits. `lost` counts the attempts that were lost to other
-  // nodes.
+  // Ignore the fields that only affect how long a node waits: `missing` (when to close the slots that other nodes left
+  // open), `waitMs` (how long a round waits) and `lost` (how many attempts the node lost to other nodes).
   timeless: (digest) => withoutTimes(digest).replaceAll(/\bmissing:Map\{[^{}]*\}|\b(?:lost|waitMs):\d+/g, ''),
 }
 

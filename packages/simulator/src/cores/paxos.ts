@@ -13,8 +13,8 @@ const neverAgain = { retransmitMs: neverMs, offerTimeoutMs: neverMs, readTimeout
 const fetchesAndPreVotes = /\b(?:fetchedTo|fruitless|target|seenThrough|nonce):\d+|\bpeer:"\w+"|\bgrants:Set\{[^{}]*\}/g
 
 /**
- * Loads the steps of the specification lazily, because their module imports the core's package, which must not be
- * loaded early (see `Core.load`).
+ * Loads the steps of the specification lazily. Their module imports the core's package, and that package must not be
+ * loaded before faults are planted (see `Core.load`).
  */
 const specified = (hasNoops: boolean) => async (): Promise<SpecifiedSteps<PaxosMessage>> =>
   (await import('../explorer/paxos-steps.ts')).paxosSteps(hasNoops)
@@ -44,8 +44,8 @@ const explored: Record<'basic' | 'multi', ExploredCore<PaxosMessage>> = {
         const { boot, nonce } = message
         return [{ kind: 'preVoteReply', boot, nonce, granted: true, promised: { round: 0, node: '', boot: 0 }, decidedThrough: 0 }]
       }
-      // A ballot covers all later slots. So when a leader acts on a slot beyond the explored range, the explored slots
-      // are affected too. The search does not continue from such a step.
+      // Stop the search when a leader acts on a slot beyond the explored range. Simply dropping the message would be
+      // wrong: a leader's ballot covers all later slots, so the action affects the explored slots too.
       const isBeyond =
         (message.kind === 'prepare' && message.index > slots) ||
         (message.kind === 'accept' && message.slots.some(({ index }) => index > slots))
@@ -62,8 +62,8 @@ function carry(message: PaxosMessage, slots: number): 'sent' | 'refusal' | 'lost
     case 'prepare':
       return message.index <= slots ? 'sent' : 'lost'
     case 'promise': {
-      // If any node has voted under this ballot, phase 1 has finished, and the ballot's proposer ignores further
-      // promises.
+      // Drop a promise that reports a vote under the promised ballot itself. The vote shows that phase 1 has finished,
+      // so the proposer would ignore the promise.
       const isLate = message.slots.some(({ ballot }) => roundText(ballot) === roundText(message.ballot))
       return message.index <= slots && !isLate ? 'sent' : 'lost'
     }

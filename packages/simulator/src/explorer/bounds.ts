@@ -23,8 +23,8 @@ export interface Bounds {
   /** The maximum number of crashes, summed over all nodes. After a crash, a node restarts from its durable data. */
   readonly crashes: number
   /**
-   * True if it takes two separate steps to complete a write and to send the messages that wait for it. A crash can then
-   * happen between the two steps.
+   * True if completing a write and sending the messages that wait for it are two separate steps. A crash can then
+   * happen between the two.
    */
   readonly isApart: boolean
   /** True if phase-2 quorums are one node too small. The exploration must then find a violation. */

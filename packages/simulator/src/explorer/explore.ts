@@ -25,8 +25,8 @@ export interface Exploration {
   /** A hash of the node states that were reached. Explorations that reached the same node states have the same hash. */
   readonly nodesHash: string
   /**
-   * The number of node states that were merged with an equivalent state, and verified to behave like it. This is 0
-   * unless `checksMerged` is set.
+   * How many node states were merged with an equivalent state and verified to behave in the same way. Always 0 unless
+   * `checksMerged` is set.
    */
   readonly mergedNodes: number
   /** The number of different sets of messages and decisions that were reached. */
@@ -56,8 +56,8 @@ export interface ExploreOptions {
    */
   readonly isReduced?: boolean
   /**
-   * True to verify that node states that were merged as equivalent really behave the same way. The search throws if
-   * they do not. Default: false.
+   * True to verify that merged node states really behave in the same way. The search throws if they do not. Default:
+   * false.
    */
   readonly checksMerged?: boolean
   /**

@@ -1,7 +1,8 @@
 /**
- * The states of individual nodes, which make up the states of the search. In this file, "node" means such a node state.
- * Each distinct node is stored once under a number, together with its reaction to each input. So the core runs only
- * once for each node and input, however many states of the search contain the node.
+ * A table of node states. Each state of the search contains one node state for each node. The table stores each
+ * distinct node state once, under a number, together with its reaction to each input. So the core runs only once for
+ * each node state and input, no matter how often the search encounters them. In this file, "node" is short for "node
+ * state".
  */
 import { hash } from 'node:crypto'
 import { bytesToHex, type NodeId } from '@synod/codec'
@@ -24,8 +25,8 @@ export interface Transition {
 export type Exchange = readonly number[]
 
 /**
- * The maximum number of equivalent node states that `checkMerged` compares with each other. Equivalent states share one
- * number in the table. The limit is needed because a great many states may differ only in their clocks.
+ * Equivalent node states share one number in the table. This is the maximum number of them that `checkMerged` compares
+ * with each other. The limit is needed because a great many states may differ only in their clocks.
  */
 const mergedMax = 4
 
@@ -45,8 +46,8 @@ export class NodeTable {
   readonly #inputNumbers = new Map<string, number>()
   readonly #itemImages: (number | undefined)[][] = []
   /**
-   * For each number, the distinct node states that share it, for `checkMerged` to compare. Undefined if that check is
-   * off.
+   * For each number in the table, the distinct node states that share it. `checkMerged` compares them. Undefined if
+   * that check is off.
    */
   readonly #merged: Map<string, ExploredNode>[] | undefined
 

@@ -31,7 +31,10 @@ export interface NodeSetting {
   /** The maximum number of rounds that one node may begin. */
   readonly rounds: number
   readonly isApart: boolean
-  /** False if nothing ever reads the disk. In that case, nodes that differ only in their disks count as equal. */
+  /**
+   * True if the disk is ever read, either after a crash or to compare it with the specification. If false, nodes that
+   * differ only in their disks count as equal.
+   */
   readonly isDiskRead: boolean
   /**
    * `clockMs` is the time at which the clocks begin, and `seed` seeds the random generators. The result of an
@@ -211,8 +214,8 @@ export class ExploredNode {
         ]
       : []
     const own = `${rename(id)} ${boot} ${offers} ${[...known].toSorted((left, right) => left - right).join()}`
-    // The core identifies its writes by numeric tokens. Only the order of the pending writes matters, so the tokens are
-    // removed from the digest.
+    // Remove the tokens by which the core identifies its writes from the digest. Their values do not matter, only the
+    // order of the pending writes.
     const digest = explored.timeless(core.digest(rename))
     return [own, onDisk.join(), writes.length, writesText.join(), digest.replaceAll(/\w+Token:\d+/g, '')].join('\n')
   }
@@ -248,8 +251,8 @@ class Stepping {
   }
 
   /**
-   * Lets the node's timeouts expire. Sometimes this takes two ticks: at the first one, the node only notices something,
-   * and at the second one, it acts.
+   * Lets the node's timeouts expire. This may take two ticks, because a node sometimes only notices a condition at the
+   * first tick, and acts on it at the second.
    */
   wait(): void {
     for (let ticks = 0; ticks < 2 && this.sent.length === 0 && this.data.writes.length === 0; ticks++)

@@ -1,9 +1,9 @@
 /**
- * Finds the steps that other nodes can notice. Some steps neither send nor decide anything new, for example if a node
- * receives the first of several promises. Such a step can just as well be taken later, because messages can be
- * delivered at any time. So the search postpones an unnoticed step until the node's next step that sends or decides
- * something. Even then, the search takes the unnoticed step only if it affects that next step. The search still reaches
- * every possible message and decision.
+ * Finds the steps that other nodes can notice, meaning those that send or decide something new. All other steps are
+ * "unnoticed", for example receiving the first of several promises. An unnoticed step can just as well be taken later,
+ * because messages can be delivered at any time. So the search postpones it until just before the node's next
+ * noticeable step, and takes it only if it affects that step. The search still reaches every possible message and
+ * decision.
  */
 import type { SpecificationEvent } from '../specification/specification-event.ts'
 import type { NodeTable } from './node-table.ts'

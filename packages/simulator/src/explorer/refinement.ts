@@ -180,8 +180,8 @@ export class Refinement {
         if (model.proposal(state, ballot) !== this.#values.get(event.value)) return 'that is not the value of the 2a'
         return perform({ kind: 'accept', acceptor, ballot }, isAccepted, 'there is no such 2a, or it has promised a higher ballot')
       case 'says2b': {
-        // The node that sent this vote may already know the decision. If this ballot proposed the chosen value, the
-        // vote changes nothing. Any other vote must be a valid step of the model.
+        // A node that knows the decision may send a vote without writing it. If the vote's ballot proposed the chosen
+        // value, the vote changes nothing. Any other vote must be a valid step of the model.
         const isDone = isAccepted || model.chosen(state).has(model.proposal(state, ballot))
         return perform({ kind: 'accept', acceptor, ballot }, isDone, 'there is no such 2a, or it has promised a higher ballot')
       }

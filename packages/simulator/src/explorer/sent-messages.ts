@@ -32,8 +32,8 @@ export interface SentSet {
   /** For each node, the items that concern it: what it sent, what was sent to it, and all decisions. */
   readonly views: readonly string[]
   /**
-   * A cache, indexed by permutation of the nodes. Each element is the `id` of the set that this set becomes under that
-   * permutation.
+   * Caches the permuted versions of this set. Element i is the `id` of the set that results from applying permutation i
+   * of the nodes.
    */
   readonly images: (number | undefined)[]
 }

@@ -10,8 +10,8 @@ export interface Patch {
   /** The path from the root of the repository. */
   readonly file: string
   /**
-   * The code to replace. It must occur in the file exactly once, ignoring formatting. Any other count is an error,
-   * which keeps the list of faults up to date.
+   * The code to replace. It must occur in the file exactly once, ignoring formatting. Otherwise planting the fault
+   * fails, so an outdated patch cannot go unnoticed.
    */
   readonly find: string
   readonly replace: string
@@ -33,7 +33,7 @@ export interface PlantedFault {
   /** The rule that the fault breaks, in plain words. */
   readonly breaks: string
   readonly patches: readonly Patch[]
-  /** The checks (seeds, explorations or tests) that must detect the fault. It is not enough if only some of them do. */
+  /** The checks (seeds, explorations or tests) that must detect the fault. Every one of them has to detect it. */
   readonly killers: readonly Killer[]
 }
 

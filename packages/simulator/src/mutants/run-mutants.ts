@@ -92,8 +92,8 @@ function attempt(killer: Killer, faultsPlanted: readonly string[]): Promise<Tria
 }
 
 /**
- * Returns jobs that rerun seeds on the unchanged product, where they must find nothing. Only the seeds that detected a
- * fault are rerun.
+ * Returns jobs that take each seed that detected a fault, and run it again on the unchanged product. There, the seed
+ * must pass.
  */
 function unpatchedSeeds(tried: readonly Tried[]): Job[] {
   const seeds = new Map<string, SeedToTry>()

@@ -52,7 +52,7 @@ async function run({ folder, file, titles, faultsPlanted }: TestTask): Promise<T
       const path = pathInRepository(pathToFileURL(id.split('?')[0] ?? id).href)
       if (path === undefined || !patches.some((patch) => patch.file === path)) return undefined
       left.delete(path)
-      return { code: patchedText(path, code, patches), map: null } // so line numbers in messages may be wrong
+      return { code: patchedText(path, code, patches), map: null } // no source map, so line numbers may be wrong
     },
   }
   const root = join(repositoryFolder, folder)

@@ -5,8 +5,7 @@ export interface Trial {
   /** True if the killer noticed the fault. */
   readonly isKilled: boolean
   /**
-   * The number of seeds, states or tests that it took to detect the fault. If the fault was not detected, the number
-   * that were tried.
+   * How many seeds, states or tests it took to detect the fault. If the fault was not detected, how many were tried.
    */
   readonly count: number
   readonly unit: 'seeds' | 'states' | 'tests'

@@ -234,7 +234,7 @@ class Replay {
   /**
    * Checks that the node may send a vote or promise with this ballot. Returns undefined if it may, and otherwise the
    * reason. The check applies only if a single promise covers every slot. In that case, writing a vote also raises that
-   * promise. So every vote and promise that a node sends must have the ballot of the node's latest promise.
+   * promise, so the ballot must equal that of the node's latest promise.
    */
   #belowFloor(node: NodeId, ballot: Ballot): string | undefined {
     if (!this.#isSuffix) return undefined

@@ -99,10 +99,9 @@ export class SlotReplay {
   }
 
   /**
-   * Checks a vote that was sent. The vote must be durable, unless the node knows the decision. In that case, the node
-   * votes without writing to disk, and the check depends on the ballot. If the ballot is at or above the ballot that
-   * chose the value, the vote changes nothing, because the value is the same. If the ballot is lower, the model must
-   * allow the vote as a new step.
+   * Checks a vote that was sent. The vote must be durable, unless the node knows the decision and therefore votes
+   * without writing to disk. An unwritten vote changes nothing if its ballot proposed the chosen value. Otherwise, the
+   * model must allow the vote as a new step.
    */
   compareVote(acceptor: number, ballot: Ballot, isKnown: boolean): string | undefined {
     const rank = this.#rank(ballot)

@@ -40,8 +40,8 @@ export type SpecificationEvent =
   /** A prepare request. It covers one slot or, if `scope` is `suffix`, every slot starting at `index`. */
   | { readonly kind: '1a'; readonly ballot: Ballot; readonly scope: 'suffix' | 'slot'; readonly index: Index }
   /**
-   * A promise for the slots that the 1a covers. If the disk write that stores the promise also contains a vote for the
-   * slot, that vote is in `report`.
+   * A promise for the slots that the 1a covers. If the promise is stored in a slot that holds an earlier vote, `report`
+   * contains that vote.
    */
   | { readonly kind: '1b'; readonly node: NodeId; readonly ballot: Ballot; readonly index?: Index; readonly report?: Report }
   | { readonly kind: '2a'; readonly ballot: Ballot; readonly index: Index; readonly value: string }
@@ -102,7 +102,7 @@ export function eventsOfWrite(node: NodeId, operations: readonly StoreOperation[
       events.push({ kind: '1b', node, ballot: header.promised, index, report: { decidedThrough: 0, decided: [], votes } })
     }
   }
-  // One write can contain both a vote and a promise that covers every slot.
+  // If the write contains a promise that covers every slot, that promise comes before any votes in the same write.
   return promised === undefined ? events : [{ kind: '1b', node, ballot: promised }, ...events]
 }
 

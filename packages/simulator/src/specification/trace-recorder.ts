@@ -88,10 +88,9 @@ export class TraceRecorder {
 }
 
 /**
- * Returns how many of these writes reached the disk before a crash. A crash loses only the most recent writes. So if
- * the first n writes survived, each slot and each promise on the disk has the last value that those n writes gave it.
- * The decided prefix alone does not prove that a write survived, because an earlier write may have stored the same
- * prefix.
+ * Returns how many of these writes reached the disk before a crash. A crash loses only the most recent writes. So the
+ * result is the largest n for which the disk matches the combined effect of the first n writes. Slots and promises are
+ * compared as well as the decided prefix, because an earlier write may have stored the same prefix.
  */
 function survivors(writes: readonly OutstandingWrite[], recovered: RecoveredEpoch): number {
   for (let count = writes.length; count > 0; count--) {

@@ -216,7 +216,10 @@ export class Client {
     return outcome.kind !== 'unknown'
   }
 
-  /** Checks both replies to an append that was sent twice at once, because the history only gets one of them. */
+  /**
+   * Checks that the two replies agree, for an append that was sent to two nodes at once. The final checks cannot do
+   * this, because the history records only one reply.
+   */
   #compare(replies: readonly Reply<Appended>[], append: Append): void {
     const [one, other = one] = replies
       .map((reply) => this.#outcomeOf(reply, append))

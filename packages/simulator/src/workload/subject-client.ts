@@ -77,7 +77,7 @@ export class SubjectClient {
     if (reply.kind !== 'answer') return void this.#doubtful.add(subject)
     tally.add('people forgotten')
     trace.add(world.now, name, 'forgotten', `${subject} ${reply.value.position}`)
-    // Whatever position the node reports, the request covers everything that was acknowledged before it.
+    // The data of all appends acknowledged so far must be forgotten, even if the node reports a lower position.
     this.#forgotten.set(subject, Math.max(reply.value.position, this.#position))
   }
 

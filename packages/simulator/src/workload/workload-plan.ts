@@ -1,7 +1,7 @@
 import type { Dice } from '../world/dice.ts'
 
 /**
- * What the nodes forget after only a short time in this seed: event ids, idempotency keys, or nothing
+ * Which data the nodes remember only briefly in this seed: event ids, idempotency keys, or neither
  * (`verdict-bounds.ts`).
  */
 export type Forgotten = 'ids' | 'keys' | 'nothing'
@@ -68,15 +68,16 @@ export const noBoundaries = { boundaryClients: 0, filteredSubscribers: 0, consum
 
 export function drawWorkload(dice: Dice, forgets: Forgotten): Omit<WorkloadPlan, 'largeRate'> {
   const clients = dice.whole(1, 6)
-  // Random values that were added to the plan later come from their own generators, as in `seed-plan.ts`. This way,
-  // each seed still draws the same values for everything else.
+  // Values that were added to the plan later are drawn from separate generators, as in `seed-plan.ts`. So adding them
+  // did not change the other values that a seed draws.
   const apart = dice.named('reads')
   const boundaries = dice.named('boundaries')
   const hasBoundaries = boundaries.chance(0.4)
   const hasGroup = hasBoundaries && boundaries.chance(0.5)
   const retention = dice.named('retention')
   const hasRetention = hasBoundaries && retention.chance(0.6)
-  // The generator's name was chosen so that none of the seeds in the regression tests gets a subject client.
+  // The generator's name determines which seeds get a subject client. With this name, no seed in the regression tests
+  // gets one.
   const subjects = dice.named('forgetting')
   return {
     clients,

@@ -38,8 +38,8 @@ interface DiskStoreOptions {
   readonly onLife: (life: Bytes) => void
   readonly onReclaim: (epoch: number, slots: readonly StoredSlot[]) => void
   /**
-   * Called when this store receives slots that a peer has reclaimed, so that only their kept parts arrive. These slots
-   * then count as reclaimed in this store too.
+   * Called when this store receives slots that a peer has reclaimed. Only the parts that the peer kept arrive, so the
+   * slots count as reclaimed in this store too.
    */
   readonly onKept: (epoch: number, range: Pick<Piece, 'from' | 'to'>) => void
 }

@@ -41,9 +41,7 @@ export interface DiskCopy {
   readonly keys: ReadonlyMap<string, Bytes>
 }
 
-/**
- * A placeholder for the incarnation of a disk that was set back. It is used until the node starts a new incarnation.
- */
+/** Stands in for the incarnation of a disk that was set back, until the node starts a new incarnation. */
 const noLife = 'none'
 
 export class Disk {

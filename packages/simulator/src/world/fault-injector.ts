@@ -55,8 +55,8 @@ export class FaultInjector {
 
   end(): void {
     this.#isOver = true
-    // Normally, a damaged slot is fetched from another node. But from now on, the simulator may freeze the nodes that
-    // have an intact copy, so the damage is repaired here.
+    // Repair damaged slots here. A node would normally fetch an intact copy from a peer, but in the liveness phase, all
+    // peers with an intact copy may be frozen.
     for (const { disk } of this.#options.nodes) disk.content.undamage()
   }
 
@@ -180,8 +180,8 @@ export class FaultInjector {
   }
 
   /**
-   * Makes a node receive everything late, and sometimes also send everything late. The node keeps serving readers,
-   * although the other nodes already have newer events.
+   * Delays all messages to a node, and sometimes also those from it. The node keeps serving readers, although the other
+   * nodes already have newer events.
    */
   #lag(): void {
     const { dice, network, nodes } = this.#options

@@ -1,7 +1,8 @@
 /**
  * The network between nodes, with a Transport for each process (`Life`) of a node. Frames are lost, duplicated, or
  * delayed. Some are delayed for so long that they seem to come from an old connection. Only some seeds deliver frames
- * in order. Links are cut in one direction or both, or clogged. The frames on a clogged link arrive when it is mended.
+ * in order. A link can be cut, in one direction or both. It can also be clogged, which holds its frames back until the
+ * link is mended.
  *
  * A frame is delivered to the receiver's current process if that process has the sender as a peer. Two nodes are
  * connected if one of them knows the address of the other, because a real connection carries frames in both directions.
@@ -90,10 +91,7 @@ export class Network {
     this.#addresses.set(node, `${this.#addresses.get(node)}'`)
   }
 
-  /**
-   * Returns the transport of a process. Its peers are the other nodes in its config, until the node connects or
-   * disconnects peers.
-   */
+  /** Returns the transport of a process. Its initial peers are the other nodes in its config. */
   open(self: NodeId, life: Life): Transport {
     const place: Place = { life, peers: new Map([...this.#addresses].map(([peer, address]) => [peer, [address]])), listener: undefined }
     place.peers.delete(self)

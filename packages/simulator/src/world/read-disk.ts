@@ -13,7 +13,10 @@ import type { Tally } from './tally.ts'
 export interface ReadDiskRates {
   readonly flushMsMean: number
   readonly readMsMean: number
-  /** The share of crashes that lose flushes. `setBackWholeRate` is the share of these that lose all flushes. */
+  /**
+   * `setBackRate` is the share of crashes that lose flushes. `setBackWholeRate` is the share of those crashes that lose
+   * all unsynced flushes.
+   */
   readonly setBackRate: number
   readonly setBackWholeRate: number
 }

@@ -92,8 +92,8 @@ interface RetentionRates {
   /** True if the `wildMs` error is drawn again each time the clock is read. */
   readonly isWildAnew: boolean
   /**
-   * The size of the first clock jump, or 0 if clocks never jump. Most wall clocks jump together. Later jumps are
-   * multiples of this size.
+   * The size of the first jump of the wall clocks, or 0 if they never jump. Later jumps are multiples of this size
+   * (`wall-clock.ts`).
    */
   readonly jumpMs: number
   readonly jumpEveryMs: number
@@ -160,8 +160,8 @@ export function drawPlan(dice: Dice, mode: Mode): SeedPlan {
       failSync: sometimes(0.25, 0.005, 0.1),
       failFlush: sometimes(0.2, 0.005, 0.1),
       wipe: sometimes(0.2, 0.01, 0.05),
-      // After this fault, a node needs a membership change to get its vote back. So the fault is used only in seeds
-      // that have such changes.
+      // Set disks back only in seeds with membership changes, because the node needs a membership change to get its
+      // vote back.
       setBack: changeRate > 0 ? drawSetBackRate(dice.named('set back')) : 0,
       damage: dice.named('damage').chance(0.15) ? dice.named('damage').scaled(0.05, 0.5) : 0,
       cutLink: sometimes(0.4, 0.02, 1),

@@ -307,7 +307,8 @@ export class SimNode {
     // it fails with `unknown_version` the next time it learns entries from the others.
     const isOutdated = !this.#runsNextVersion && !this.#hasVote && (error as LogError).code === 'unknown_version'
     if (isOutdated) this.#isUpgraded = true
-    // The disk was set back while a snapshot was being restored. The next start must continue the restoration.
+    // This error is expected if the disk was set back while the node was installing a snapshot. The next start resumes
+    // the installation.
     const isContinued = (error as ReadSideError).code === 'incomplete' && this.disk.isInstalling
     const isPlanted = this.#isRestarting || isForDamage || isOutdated || isContinued || isOfSimulator(error)
     this.#tell('failed', message)

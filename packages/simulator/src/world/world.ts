@@ -82,8 +82,8 @@ export class World {
 
   /**
    * Returns an AbortController for a request to a node. Pass it to `forget` when the node has answered. A node that
-   * dies never answers, so `end` aborts the remaining requests. Without that, Node.js would keep each signal, and
-   * everything that waits for it, in memory.
+   * dies never answers, so `end` aborts the remaining requests. Otherwise, their signals and listeners would stay in
+   * memory after the run.
    */
   request(): AbortController {
     const aborting = new AbortController()

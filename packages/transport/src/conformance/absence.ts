@@ -74,7 +74,7 @@ export function absenceCases(subject: TransportConformance): void {
       const second = await cluster.open('n1', { n1: cluster.spareAddress })
       new Inbox(second)
       for (let round = 0; round < 3; round++) {
-        // Whether n2 receives these frames is up to the transport.
+        // The test does not check whether n2 receives these frames, because a transport may deliver or drop them.
         for (let number = 0; number < 10; number++) second.send('n2', numberedFrame(number, 10))
         await cluster.connect(first, 'n2', inbox2)
         await cluster.connect(n2, 'n1', inboxFirst)

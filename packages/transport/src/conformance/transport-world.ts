@@ -15,8 +15,8 @@ export interface TransportWorld {
 }
 
 /**
- * A transport's declaration of its features. The suite tests the declared features, and checks that the transport lacks
- * the undeclared ones.
+ * Describes a transport to the conformance suite. The suite tests each feature that is declared here, and checks that
+ * the other features are really absent.
  */
 export interface TransportConformance {
   readonly name: string

@@ -22,7 +22,7 @@ export async function runInside(environment: Readonly<Record<string, string>>): 
     env: { ...process.env, ...environment, [variable]: '1' },
     stdio: ['inherit', 'inherit', 'inherit', 'ipc'],
   })
-  // A terminal delivers Ctrl-C to the child process too. Other signals have to be forwarded to it.
+  // Forward signals to the child process. It gets Ctrl-C directly from the terminal, but not the other signals.
   for (const name of endingSignals) process.on(name, () => child.connected && child.send(name))
   return new Promise((resolve) => child.once('exit', (code) => resolve(code ?? 1)))
 }

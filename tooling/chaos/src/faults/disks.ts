@@ -76,7 +76,8 @@ export const diskFaults: readonly Fault[] = [
     async run({ cluster, struck }) {
       const leader = await cluster.leader()
       struck()
-      // If Postgres cannot write its log, it crashes and recovers while its main process keeps running.
+      // A full disk may lose flushes: if Postgres cannot write its log, it crashes and recovers, although its main
+      // process keeps running.
       leader.mayHaveLostFlushes = true
       await leader.disk.fill()
       await sleep(15_000)
@@ -101,8 +102,8 @@ export const diskFaults: readonly Fault[] = [
 async function cutPower(machine: Machine): Promise<void> {
   await machine.holdDown()
   await machine.disk.cutPower()
-  // The power cut may have brought back the Postgres lock file, which contains the id of this process. Remove the file,
-  // because after a real restart no process would have that id.
+  // Remove the lock file of Postgres' data folder, which the power cut may have brought back. The file names this
+  // process as its owner, so the lock would look live. After a real power cut, the owner would be dead.
   rmSync(join(machine.data, 'postgres.lock'), { force: true })
   machine.keep()
 }

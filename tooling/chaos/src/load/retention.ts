@@ -52,7 +52,8 @@ export async function retain(name: string, client: ChaosClient, history: History
       await (isDeletion ? client.deleteStream(stream) : client.setStreamMetadata(stream, { maxCount: cart.maxCount }))
     } catch (error) {
       if (!(error instanceof UnavailableError)) throw error
-      // The change may take effect at any later time, or never. So this stream gets no more events.
+      // The unanswered change may take effect at any later time, or never. Stop appending to this stream, because we
+      // could not tell which of the new events would be hidden.
       isCertain = false
       carts.delete(number)
     }

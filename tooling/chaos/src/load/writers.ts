@@ -50,9 +50,9 @@ async function append(
     if (!(error instanceof WrongExpectedRevisionError)) throw error
     const actual = error.actual === 'noStream' ? -1 : Number(error.actual)
     known.set(stream, Math.max(0, actual))
-    // A refusal shows that no earlier attempt has taken effect yet, because a retry with the same ids would have got
-    // that attempt's answer. However, an earlier attempt may still be in progress, and may take effect after this
-    // refusal.
+    // Set `mayFollowRefusal`, because an earlier attempt may still be in progress and take effect after this refusal.
+    // The refusal only shows that no attempt has taken effect so far. Otherwise, this retry would have got that
+    // attempt's answer, because it has the same ids.
     history.appends.push({ ...operation, returned: performance.now(), outcome: { kind: 'rejected', actual }, mayFollowRefusal: true })
   }
 }

@@ -1,4 +1,4 @@
-/** Damages the files of a machine. Neither its node nor its Postgres may be running. */
+/** Damages the files of a machine. Its node and its Postgres must both be stopped. */
 import { closeSync, existsSync, openSync, readdirSync, readFileSync, rmSync, statSync, writeSync } from 'node:fs'
 import { join } from 'node:path'
 import { run } from './run-program.ts'

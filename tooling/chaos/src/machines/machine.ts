@@ -32,8 +32,8 @@ export interface MachineOptions {
 
 const restartMilliseconds = 1_000
 /**
- * Postgres settings. The values are low, because three servers share the host and Postgres checkpoints should occur
- * during the test.
+ * Postgres settings. The values are low for two reasons: three servers share the host, and we want Postgres checkpoints
+ * to happen during the test.
  */
 const settings = { shared_buffers: '32MB', max_wal_size: '256MB', checkpoint_timeout: '1min' }
 const clockModule = join(import.meta.dirname, 'shifted-clock.ts')
@@ -48,7 +48,7 @@ export class Machine {
   program = ownProgram
   /** How each of the node's processes has ended: its exit code, or the signal that killed it. */
   readonly exits: { readonly code: number | string; readonly at: number }[] = []
-  /** Whether Postgres has ended or may have crashed. It may then have lost what it had not synced. */
+  /** True if Postgres has exited or may have crashed, and so may have lost data that it had not synced. */
   mayHaveLostFlushes = false
   readonly #options: MachineOptions
   #connectionString = ''
