@@ -1,8 +1,8 @@
 /**
  * Reclaims pieces, one at a time, on a dedicated connection. First, it copies the parts to be kept into another table,
  * in small transactions that block no write. Then one short transaction replaces the piece in the table `pieces`, so
- * that the next boot finds either the old piece or the new one. This transaction locks nothing that a write or a read
- * needs. Finally, the old table is dropped.
+ * that the next boot finds either the old piece or the new one. This transaction delays only writes that are retried
+ * or that add a piece. Finally, the old table is dropped.
  *
  * If the previous piece was reclaimed too, and its table is still small, the parts are added to that table. So a log
  * with few visible events has few tables. If such a copy is interrupted, it leaves extra rows in that table, with

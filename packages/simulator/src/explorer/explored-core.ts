@@ -6,8 +6,8 @@ import type { Bounds } from './bounds.ts'
 
 /**
  * Describes a core to the explorer. M is the type of its messages. A node's clock stands still until the explorer lets
- * the node wait, which advances the clock by `waitMs`. So each timeout in the options must either be well below
- * `waitMs`, or never expire (`neverMs`).
+ * the node wait, which advances the clock by `waitMs`. So each timeout in the options must either stay within
+ * `waitMs`, even after it has grown, or never expire (`neverMs`).
  */
 export interface ExploredCore<M> {
   /** The default bounds of `pnpm explore`. A run within them takes a few minutes at most. */
