@@ -64,7 +64,7 @@ export class LogCluster {
   readonly faults = new Faults({ kindOf: (frame) => `${epochOf(frame)}` })
   /** How long a write takes at each node. Defaults to one millisecond. */
   readonly writeMs = new Map<string, number>()
-  /** How long a read of slots takes at each node after its next start. Defaults to 0. */
+  /** How long a read of slots takes at each node. Defaults to 0. The first value takes effect at the next start. */
   readonly readMs = new Map<string, number>()
   /** How long each node takes to load a consensus package. Defaults to 0. */
   readonly loadMs = new Map<string, number>()
@@ -136,11 +136,11 @@ export class LogCluster {
     const founders = ['n1', 'n2', 'n3']
     const scheduler = this.#clockOf(id)
     const store = memoryLogStore(disk, { defer: (run) => void this.scheduler.at(this.scheduler.now() + (this.writeMs.get(id) ?? 1), run) })
-    const readMs = this.readMs.get(id)
-    if (readMs !== undefined) {
+    const { readMs } = this
+    if (readMs.has(id)) {
       const read = store.read.bind(store)
       store.read = async function* (...range) {
-        await pause(scheduler, readMs)
+        await pause(scheduler, readMs.get(id)!)
         yield* read(...range)
       }
     }

@@ -1,11 +1,12 @@
+import { pause } from '@synod/scheduler'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
 import { Faults, memoryNetwork } from '@synod/transport/memory'
 import { expect, it } from 'vitest'
 import { answerMs } from '../src/peers/log-exchange.ts'
 import { openLogPeers } from '../src/peers/log-peers.ts'
 
-/** Lets n1 ask n2 for an answer of this size. `outcome` resolves with the length of the answer, or with the error. */
-function askOverSlowLink(answerBytes: number, bytesPerSecond: number, forMs = answerMs) {
+/** Connects n1, which asks, with n2, which answers. */
+function openPair() {
   const scheduler = new VirtualScheduler()
   const faults = new Faults()
   const network = memoryNetwork({ scheduler, faults })
@@ -14,18 +15,32 @@ function askOverSlowLink(answerBytes: number, bytesPerSecond: number, forMs = an
     const options = { self, transport: network.transport(self, peers), scheduler, nonce: 1, peers }
     return openLogPeers(options as unknown as Parameters<typeof openLogPeers>[0], new Uint8Array(16), 'ab'.repeat(16), 1).exchange
   })
-  faults.set({}, { bytesPerSecond, delayMsMin: 200, delayMsMax: 200 })
-  answerer!.answer('entries', () => new Uint8Array(answerBytes))
-  let ended: number | string | undefined
-  asker!.ask('n2', 'entries', new Uint8Array(0), forMs).then(
-    ({ length }) => (ended = length),
-    ({ message }: Error) => (ended = message),
-  )
-  const outcome = async (withinMs: number): Promise<typeof ended> => {
-    await scheduler.runUntil(() => ended !== undefined, withinMs)
-    return ended
+  /** Asks once. The returned function resolves with the length of the answer, or with the error. */
+  const ask = (forMs = answerMs) => {
+    let ended: number | string | undefined
+    asker!.ask('n2', 'entries', new Uint8Array(0), forMs).then(
+      ({ length }) => (ended = length),
+      ({ message }: Error) => (ended = message),
+    )
+    return async (withinMs: number): Promise<typeof ended> => {
+      await scheduler.runUntil(() => ended !== undefined, withinMs)
+      return ended
+    }
   }
-  return { faults, outcome }
+  return { scheduler, faults, answerer: answerer!, ask }
+}
+
+function askOverSlowLink(answerBytes: number, bytesPerSecond: number, forMs = answerMs) {
+  const { faults, answerer, ask } = openPair()
+  faults.set({}, { bytesPerSecond, delayMsMin: 200, delayMsMax: 200 })
+  answerer.answer('entries', () => new Uint8Array(answerBytes))
+  return { faults, outcome: ask(forMs) }
+}
+
+function slowPeer(readMs: number) {
+  const pair = openPair()
+  pair.answerer.answer('entries', () => pause(pair.scheduler, readMs).then(() => new Uint8Array(7)))
+  return pair
 }
 
 it('a node waits for an answer that takes longer than the timeout to arrive', async () => {
@@ -44,4 +59,23 @@ it('a node gives up after a minute, even if parts still arrive', async () => {
   const { outcome } = askOverSlowLink(3_000_000, 30_000, 5000)
   expect(await outcome(59_000)).toBeUndefined()
   expect(await outcome(7000)).toMatch(/^n2 did not answer/)
+})
+
+it('a node waits for a peer that works on the answer for longer than the timeout', async () => {
+  expect(await slowPeer(3000).ask()(3100)).toBe(7)
+})
+
+it('a node gives up on a peer that falls silent while it works on the answer', async () => {
+  const { faults, ask } = slowPeer(3000)
+  const outcome = ask()
+  expect(await outcome(1500)).toBeUndefined()
+  faults.set({}, { cut: true })
+  expect(await outcome(answerMs + 10)).toMatch(/^n2 did not answer/)
+})
+
+it('a node soon gives up on a peer whose disk may be stuck, but waits longer each time', async () => {
+  const { ask } = slowPeer(15_000)
+  expect(await ask()(5100)).toMatch(/^n2 is still working/)
+  expect(await ask()(9100)).toMatch(/^n2 is still working/)
+  for (let round = 0; round < 2; round++) expect(await ask()(15_100)).toBe(7)
 })

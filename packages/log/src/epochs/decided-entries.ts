@@ -4,17 +4,13 @@
  * it has merely accepted.
  */
 import { bytes, bytesEqual, list, messages, optional, record, u53, type Bytes, decode, encode } from '@synod/codec'
-import type { Scheduler } from '@synod/scheduler'
 import { branchBytes, rootBranch, type EpochChain } from './epoch-chain.ts'
 import { isReclaimed, type LogStore } from '../log-store.ts'
 import type { DecidedEntry } from '../loglet.ts'
-import { answerMs } from '../peers/log-exchange.ts'
 import { fixed } from '../shapes.ts'
 import type { Epoch, Index, Slot } from '../slot.ts'
 
 const chunkBytesMax = 2 * 1024 * 1024
-/** After this time, a node sends what it has read so far. Otherwise, a slow disk could make every answer too late. */
-const chunkMsMax = answerMs / 4
 
 /**
  * The requested entries, or the reason why the peer cannot send them.
@@ -61,14 +57,7 @@ export function encodeEntriesQuestion(asked: AskedEpoch, from: Index): Bytes {
   return encode(questionShape, { ...asked, from })
 }
 
-export async function answerEntries(
-  store: Pick<LogStore, 'read'>,
-  chain: EpochChain,
-  applied: Slot,
-  question: Bytes,
-  scheduler: Scheduler,
-): Promise<Bytes> {
-  const until = scheduler.now() + chunkMsMax
+export async function answerEntries(store: Pick<LogStore, 'read'>, chain: EpochChain, applied: Slot, question: Bytes): Promise<Bytes> {
   const { epoch, branch, nextBranch, from } = decode(questionShape, question)
   const isOfBranch = bytesEqual(chain.of(epoch)?.branch ?? branch, branch)
   const isWithNext = nextBranch === undefined || bytesEqual(chain.of(epoch + 1)?.branch ?? rootBranch, nextBranch)
@@ -86,7 +75,6 @@ export async function answerEntries(
         size += header.length + entry.length + 8
         if (size >= chunkBytesMax) break reading
       }
-      if (scheduler.now() >= until) break
     }
   } catch (error) {
     if (!isReclaimed(error)) throw error

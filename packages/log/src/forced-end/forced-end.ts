@@ -10,7 +10,7 @@ import type { Scheduler } from '@synod/scheduler'
 import { withProtocol, type Change, type WantedProtocol } from '../members/change.ts'
 import type { Configuration, Voter } from '../members/configuration.ts'
 import type { Epochs } from '../epochs/epochs.ts'
-import { answerMs, type LogExchange } from '../peers/log-exchange.ts'
+import { answerMs, SlowPeerError, type LogExchange } from '../peers/log-exchange.ts'
 import type { LogStore } from '../log-store.ts'
 import { LogError } from '../ordered-log.ts'
 import type { Slot } from '../slot.ts'
@@ -132,7 +132,8 @@ export class ForcedEnd {
     const { self, exchange } = this.#options
     const question = encode(slotsFromShape, { epoch, from })
     const answer = await exchange.ask(node, 'voterState', question, answerMs).catch((error: unknown) => {
-      if (error instanceof LogError && error.code === 'refused') throw error
+      // The operator must not be advised to abandon a voter that is merely slow.
+      if (error instanceof SlowPeerError || (error instanceof LogError && error.code === 'refused')) throw error
       return undefined
     })
     const state = answer && unlessMalformed(() => decode(voterStateShape, answer))

@@ -8,12 +8,17 @@
  * answers are sent in parts. Each part restarts the timeouts of all questions to that peer, because their answers may
  * be queued behind it.
  *
+ * In the same way, a slow disk may always need longer to read an answer than the timeout allows. So a node that is
+ * still working on an answer says so at short intervals, and each of these notices restarts the question's timeout.
+ *
  *   question = id u53 · topic u8 · body
  *   answer   = id u53 · 1 u8 · body, or id u53 · 0 u8 · reason of the refusal string
+ *   notice   = id u53
  */
-import { ByteReader, type Bytes, ByteWriter, type NodeId } from '@synod/codec'
+import { ByteReader, type Bytes, ByteWriter, decode, encode, type NodeId, u53 } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
 import { LogError } from '../ordered-log.ts'
+import { repeat } from '../waiting.ts'
 import type { PeerNetwork } from './peer-network.ts'
 
 /** The topics that a question can have, each with the number that identifies it on the wire. */
@@ -40,9 +45,13 @@ type Answerer = (from: NodeId, body: Bytes) => Promise<Bytes | undefined> | Byte
 interface Question {
   readonly resolve: (body: Bytes) => void
   readonly reject: (error: Error) => void
+  readonly onNotice: () => void
 }
 
-/** How long to wait for the answer to a question that takes the peer little work, in milliseconds. */
+/** The error of a question to a peer that is running, but has not finished its answer in time. */
+export class SlowPeerError extends LogError {}
+
+/** How long to wait for a peer that neither answers nor sends a notice, in milliseconds. */
 export const answerMs = 1000
 /** The size of the parts of a large answer. A link has to carry one part within the timeout of a question. */
 export const partBytesMax = 128 * 1024
@@ -50,10 +59,17 @@ export const partBytesMax = 128 * 1024
  * A question times out after this long even if parts keep arriving, because those parts may belong to other answers.
  */
 const answerMsMax = 60_000
+const noticeMs = answerMs / 4
+/**
+ * How long notices can keep a question open at first. The time is short, because the peer's disk may be stuck, and
+ * another peer may have the answer. It doubles whenever it was too short, up to `answerMsMax`.
+ */
+const firstWorkMs = 4000
 
 const questionChannel = 1
 const answerChannel = 2
 const hintChannel = 3
+const noticeChannel = 4
 /**
  * The maximum number of questions that are answered at the same time. Further questions are dropped, and the askers
  * have to ask again.
@@ -68,6 +84,8 @@ export class LogExchange {
   readonly #questions = new Map<number, Question>()
   /** When the latest part of a large message arrived from each peer. */
   readonly #partAt = new Map<NodeId, number>()
+  /** How long notices can keep a question open, by peer and topic, if `firstWorkMs` was too short. */
+  readonly #workMs = new Map<string, number>()
   /** The id of the last question. */
   #asked: number
   #answering = 0
@@ -87,6 +105,7 @@ export class LogExchange {
     network.on(questionChannel, (from, body) => this.#onQuestion(from, body))
     network.on(answerChannel, (_, body) => this.#onAnswer(body))
     network.on(hintChannel, (from, body) => this.onHint(from, body))
+    network.on(noticeChannel, (_, body) => this.#questions.get(decode(u53, body))?.onNotice())
   }
 
   answer(topic: Topic, answerer: Answerer): void {
@@ -94,19 +113,28 @@ export class LogExchange {
   }
 
   /**
-   * Sends a question to a peer, and resolves with the answer. Rejects with a LogError: `unavailable` if neither the
-   * answer nor a part of any answer arrives within `forMs`, or `refused` with the reason that the other node gives.
+   * Sends a question to a peer, and resolves with the answer. Rejects with a LogError: `unavailable` if the peer is
+   * silent for `forMs` or works for too long (SlowPeerError), or `refused` with the reason that the other node gives.
    */
   ask(peer: NodeId, topic: Topic, body: Bytes, forMs: number): Promise<Bytes> {
     if (this.#closed) return Promise.reject(LogError.closed())
     const id = ++this.#asked
     return new Promise<Bytes>((resolve, reject) => {
       const askedAt = this.#scheduler.now()
+      const work = `${peer} ${topic}`
+      const workMs = this.#workMs.get(work) ?? firstWorkMs
+      let noticeAt = askedAt
+      const giveUp = (): LogError => {
+        if (noticeAt <= askedAt + workMs) return new LogError('unavailable', `${peer} did not answer within ${forMs} ms`)
+        this.#workMs.set(work, Math.min(workMs * 2, answerMsMax))
+        return new SlowPeerError('unavailable', `${peer} is still working on its answer after ${workMs} ms: try again`)
+      }
       const waitFrom = (since: number): (() => void) =>
         this.#scheduler.at(since + forMs, () => {
           const partAt = this.#partAt.get(peer) ?? since
-          if (partAt > since && partAt - askedAt < answerMsMax) cancel = waitFrom(partAt)
-          else this.#questions.get(id)?.reject(new LogError('unavailable', `${peer} did not answer within ${forMs} ms`))
+          const heardAt = Math.max(partAt - askedAt < answerMsMax ? partAt : since, Math.min(noticeAt, askedAt + workMs))
+          if (heardAt > since) cancel = waitFrom(heardAt)
+          else this.#questions.get(id)?.reject(giveUp())
         })
       let cancel = waitFrom(askedAt)
       const ended = <T>(settle: (value: T) => void) => {
@@ -116,7 +144,7 @@ export class LogExchange {
           settle(value)
         }
       }
-      this.#questions.set(id, { resolve: ended(resolve), reject: ended(reject) })
+      this.#questions.set(id, { resolve: ended(resolve), reject: ended(reject), onNotice: () => (noticeAt = this.#scheduler.now()) })
       this.#network.send(peer, questionChannel, new ByteWriter(body.length + 16).u53(id).u8(topics[topic]).raw(body).finish())
     })
   }
@@ -143,6 +171,11 @@ export class LogExchange {
 
   async #answer(to: NodeId, id: number, make: () => Promise<Bytes | undefined>): Promise<void> {
     const answer = new ByteWriter().u53(id)
+    const stopNotices = repeat(this.#scheduler, noticeMs, () => {
+      if (this.#closed) return Promise.resolve(undefined)
+      this.#network.send(to, noticeChannel, encode(u53, id))
+      return Promise.resolve(noticeMs)
+    })
     try {
       const body = await make()
       if (body === undefined) return
@@ -150,6 +183,8 @@ export class LogExchange {
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error)
       answer.u8(0).string(why.slice(0, whyBytesMax / 4).toWellFormed())
+    } finally {
+      stopNotices()
     }
     if (!this.#closed) this.#network.send(to, answerChannel, answer.finish())
   }
