@@ -6,7 +6,7 @@
 import { type NodeId, unlessMalformed } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
 import { decodeEntriesAnswer, encodeEntriesQuestion, type AskedEpoch } from './decided-entries.ts'
-import type { LogExchange } from '../peers/log-exchange.ts'
+import { answerMs, type LogExchange } from '../peers/log-exchange.ts'
 import type { LogStore, StoreOperation } from '../log-store.ts'
 import type { DecidedEntry, Loglet, LogletStatus } from '../loglet.ts'
 import { LogError } from '../ordered-log.ts'
@@ -28,7 +28,6 @@ interface FollowedLogletOptions extends AskedEpoch {
   readonly source?: { readonly peer: NodeId; readonly onSilent: () => void }
 }
 
-const answerMs = 1000
 /** How long to pause after a peer has sent no new entries or has not answered. */
 const pauseMs = 25
 const sourceSilentMs = 1500

@@ -21,6 +21,7 @@ import { markDiverged } from './divergence.ts'
 import { branchBytes } from '../epochs/epoch-chain.ts'
 import type { Epochs } from '../epochs/epochs.ts'
 import { storedEpoch } from '../epochs/recover-epoch.ts'
+import { answerMs } from '../peers/log-exchange.ts'
 import type { LogPeers } from '../peers/log-peers.ts'
 import type { LogState } from '../entries/log-state.ts'
 import type { LogStore, Recovered } from '../log-store.ts'
@@ -108,7 +109,6 @@ const meetingsMax = 20
  * slot.
  */
 const tailSlots = 8
-const answerMs = 1000
 /**
  * The maximum number of unflushed slots that a starting node applies before it compares histories. There is a limit
  * because rebuilding a whole read side may take hours, and the node should vote in the meantime.

@@ -2,7 +2,7 @@ import { type NodeId, unlessMalformed } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
 import { decodeEntriesAnswer, encodeEntriesQuestion } from '../epochs/decided-entries.ts'
 import type { EpochChain } from '../epochs/epoch-chain.ts'
-import type { LogExchange } from '../peers/log-exchange.ts'
+import { answerMs, type LogExchange } from '../peers/log-exchange.ts'
 import type { Slot } from '../slot.ts'
 import { repeat } from '../waiting.ts'
 
@@ -17,7 +17,6 @@ interface MissingSlotsOptions {
 }
 
 const checkMs = 3_000
-const answerMs = 1_000
 /**
  * After a check, the pause is at least this many times as long as the check took. A check can be costly: if a peer has
  * the entry, it sends the whole entry, which delays catching up on a slow link.
