@@ -6,6 +6,11 @@
  *
  * Two terms may have the same mark. This does no harm, because a match only means that the condition has to be looked
  * up again.
+ *
+ * A slot may hold a thousand conditions, so a check must not visit each event. Positions are therefore grouped in
+ * blocks of 32, and a hash table says in which events of each block a mark occurs, as 32 bits. A check takes about one
+ * step per block for each mark of the condition. Each process chooses its hash function at random, so that a client
+ * cannot aim at one bucket. The choice does not affect the result of a check.
  */
 import type { Term } from '../read-side/terms.ts'
 
@@ -19,18 +24,30 @@ export function markOf(term: Term): number {
 }
 
 /**
- * The maximum number of mark comparisons for one condition. That many comparisons take a few milliseconds, during which
- * nothing else is applied. The limit affects verdicts, so it must be the same on every node.
+ * The limit for the number of marks in a condition times the number of marks in the events that it is checked against.
+ * A check takes about a 32nd as many steps at most, during which nothing else is applied. The limit affects verdicts,
+ * so it must be the same on every node.
  */
 const comparisonsMax = 2 ** 22
+/** The hash table need not grow: `comparisonsMax` leaves a check about 1,000 foreign marks to skip in its buckets. */
+const bucketBits = 12
 
 export class ConditionWindow {
   readonly #positionsMax: number
   /**
-   * The marks of all positions, one after another. This array and `#ends` are ring buffers, whose lengths are powers of
-   * two.
+   * The marks of all positions, one after another. This array, the next three and `#ends` are ring buffers, whose
+   * lengths are powers of two.
    */
   #marks = new Uint32Array(1024)
+  /** For each mark, the low 32 bits of its event's position. */
+  #positions = new Uint32Array(1024)
+  /** For each mark, the events of its block that have the same mark, up to its own event. Each event is one bit. */
+  #bits = new Uint32Array(1024)
+  /** For each mark, where the next older mark of its bucket is. A bucket lists a mark only once per block. */
+  #older = new Float64Array(1024)
+  /** For each bucket, where its newest mark is. A bucket's list ends at the first place that has left the window. */
+  readonly #newest = new Float64Array(2 ** bucketBits).fill(-1)
+  readonly #factor = crypto.getRandomValues(new Int32Array(1))[0]! | 1
   /**
    * Where the marks of each position end. The marks of a position begin where those of the previous position end. So
    * this array also has an entry for the position just before the window.
@@ -40,9 +57,14 @@ export class ConditionWindow {
   /** The window holds the positions from `first` to `head`. */
   #first = 1
   #head = 0
+  /** During a check, the events that may still match the current item: one element per block, and one bit per event. */
+  #candidates: Int32Array
+  #spare: Int32Array
 
   constructor(positionsMax: number) {
     this.#positionsMax = positionsMax
+    this.#candidates = new Int32Array((positionsMax >>> 5) + 2)
+    this.#spare = this.#candidates.slice()
   }
 
   /** Starts over: the next event to be added is the one at `position`. */
@@ -54,13 +76,33 @@ export class ConditionWindow {
 
   /** Adds a mark for the next event, the one at position head + 1. */
   add(mark: number): void {
-    if (this.#end - this.#startOf(this.#first) === this.#marks.length) this.#growMarks()
-    this.#marks[this.#end++ & (this.#marks.length - 1)] = mark
+    if (this.#end - this.#startOf(this.#first) === this.#marks.length) this.#makeRoom()
+    const mask = this.#marks.length - 1
+    const position = this.#head + 1
+    const bucket = this.#bucketOf(mark)
+    const added = this.#end++
+    const place = added & mask
+    this.#marks[place] = mark
+    this.#positions[place] = position
+    this.#bits[place] = 1 << (position & 31)
+    this.#older[place] = this.#newest[bucket]!
+    this.#newest[bucket] = added
+    // If the block already has this mark, the new one takes over its bits and removes it from the bucket.
+    const blockStart = this.#startOf(Math.max(this.#first, position - (position & 31)))
+    for (let newer = place; this.#older[newer]! >= blockStart;) {
+      const older = this.#older[newer]! & mask
+      if (this.#marks[older] === mark) {
+        this.#bits[place] |= this.#bits[older]!
+        this.#older[newer] = this.#older[older]!
+        return
+      }
+      newer = older
+    }
   }
 
   /** Must be called after the last mark of each event. */
   endEvent(): void {
-    if (this.#head - this.#first + 2 === this.#ends.length) this.#growEnds()
+    if (this.#head - this.#first + 2 === this.#ends.length) this.#ends = doubled(this.#ends)
     this.#head++
     this.#ends[this.#head & (this.#ends.length - 1)] = this.#end
     if (this.#head - this.#first === this.#positionsMax) this.#first++
@@ -77,51 +119,74 @@ export class ConditionWindow {
 
   /**
    * Returns true if an event after the position `after` may match one of the items. Also returns true if the window
-   * does not reach back to `after`, or if the check would take too many comparisons.
+   * does not reach back to `after`, or if the check exceeds `comparisonsMax`.
    */
   mayMatch(items: readonly MarkedItem[], after: number): boolean {
     if (after < this.#first - 1) return true
     const wanted = items.reduce((sum, { types, tags }) => sum + types.length + tags.length, 0)
     if ((this.#end - this.#startOf(after + 1)) * wanted > comparisonsMax) return true
-    for (let position = after + 1; position <= this.#head; position++) {
-      const start = this.#startOf(position)
-      const end = this.#startOf(position + 1)
-      for (const { types, tags } of items)
-        if (this.#hasAll(tags, start, end) && (types.length === 0 || this.#hasAny(types, start, end))) return true
+    if (after >= this.#head) return false
+    const start = this.#startOf(after + 1)
+    const base = (after + 1) & ~31
+    return items.some(({ types, tags }) => {
+      this.#candidates.fill(-1, 0, blockOf(this.#head, base) + 1)
+      this.#candidates[0] = -1 << ((after + 1) & 31)
+      return tags.every((tag) => this.#narrow([tag], start, base)) && (types.length === 0 || this.#narrow(types, start, base))
+    })
+  }
+
+  /**
+   * Keeps only the candidates that have at least one of the marks. Returns false if no candidate is left. The marks of
+   * the candidates begin at `start`, and their first block begins at the position `base`.
+   */
+  #narrow(marks: readonly number[], start: number, base: number): boolean {
+    const candidates = this.#candidates
+    const kept = this.#spare.fill(0, 0, blockOf(this.#head, base) + 1)
+    const mask = this.#marks.length - 1
+    let left = 0
+    for (const mark of marks) {
+      for (let at = this.#newest[this.#bucketOf(mark)]!; at >= start; at = this.#older[at & mask]!) {
+        const place = at & mask
+        if (this.#marks[place] !== mark) continue
+        const block = blockOf(this.#positions[place]!, base)
+        left |= kept[block]! |= candidates[block]! & this.#bits[place]!
+      }
     }
-    return false
+    this.#candidates = kept
+    this.#spare = candidates
+    return left !== 0
+  }
+
+  #bucketOf(mark: number): number {
+    return Math.imul(mark, this.#factor) >>> (32 - bucketBits)
   }
 
   #startOf(position: number): number {
     return this.#ends[(position - 1) & (this.#ends.length - 1)]!
   }
 
-  #hasAll(marks: readonly number[], start: number, end: number): boolean {
-    for (const mark of marks) if (!this.#has(mark, start, end)) return false
-    return true
+  #makeRoom(): void {
+    if (this.#marks.length >= comparisonsMax && this.#first <= this.#head) {
+      // A check that includes the oldest event would exceed `comparisonsMax`, so dropping that event changes no result.
+      this.#first++
+      return
+    }
+    this.#marks = doubled(this.#marks)
+    this.#positions = doubled(this.#positions)
+    this.#bits = doubled(this.#bits)
+    this.#older = doubled(this.#older)
   }
+}
 
-  #hasAny(marks: readonly number[], start: number, end: number): boolean {
-    for (const mark of marks) if (this.#has(mark, start, end)) return true
-    return false
-  }
+/** Returns the block of a position, counted from the block that begins at `base`. Only their low 32 bits matter. */
+function blockOf(position: number, base: number): number {
+  return ((position | 0) - base) >>> 5
+}
 
-  #has(mark: number, start: number, end: number): boolean {
-    for (let at = start; at < end; at++) if (this.#marks[at & (this.#marks.length - 1)] === mark) return true
-    return false
-  }
-
-  #growMarks(): void {
-    const marks = new Uint32Array(this.#marks.length * 2)
-    for (let at = this.#startOf(this.#first); at < this.#end; at++)
-      marks[at & (marks.length - 1)] = this.#marks[at & (this.#marks.length - 1)]!
-    this.#marks = marks
-  }
-
-  #growEnds(): void {
-    const ends = new Float64Array(this.#ends.length * 2)
-    for (let position = this.#first - 1; position <= this.#head; position++)
-      ends[position & (ends.length - 1)] = this.#startOf(position + 1)
-    this.#ends = ends
-  }
+/** Returns a ring buffer of twice the length. Both halves are copies, so each element is found at its new place. */
+function doubled<Ring extends Uint32Array | Float64Array>(ring: Ring): Ring {
+  const larger = new (ring.constructor as new (length: number) => Ring)(ring.length * 2)
+  larger.set(ring)
+  larger.set(ring, ring.length)
+  return larger
 }

@@ -14,7 +14,7 @@ export interface EventMachineLimits {
   /**
    * How many of the newest events are kept in memory for checking an append's condition when the append is applied. If
    * more events than this have been appended since the condition was looked up, the lookup is repeated. Each position
-   * takes about 20 bytes of memory.
+   * takes 8 bytes of memory, and each of its types and tags takes 20 bytes.
    */
   readonly conditionWindow: number
   /**
