@@ -62,6 +62,15 @@ test('a request gets 503 if the store has failed, and does not count as a bug', 
   })
 })
 
+test('a request that finds the store closed is sent to another node, and is not told that the store has failed', async () => {
+  served.onReconfigure = () => Promise.reject(new StoreError('closed', 'the store is closed: open another one on the same folder'))
+  const answer = await post(`${served.operatingUrl}/cluster/members`, '{"force":{}}')
+  expect(answer).toMatchObject({
+    status: 503,
+    body: { code: 'unavailable', message: 'this node is stopping or restarting: ask another node' },
+  })
+})
+
 test('a change that takes long is answered within eight seconds, with its progress', async () => {
   served.onReconfigure = (signal) =>
     new Promise((_, reject) => {

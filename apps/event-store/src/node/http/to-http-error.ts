@@ -36,7 +36,12 @@ export function toHttpError(error: unknown): HttpError | undefined {
     const code = error.code === 'aborted' ? 'unavailable' : error.code
     return new HttpError(statusOf[error.code], code, error.message)
   }
-  if (error instanceof StoreError) return unavailable(`the store of this node has failed: ${error.message}`)
+  if (error instanceof StoreError)
+    return unavailable(
+      error.code === 'closed'
+        ? 'this node is stopping or restarting: ask another node'
+        : `the store of this node has failed: ${error.message}`,
+    )
   return fromFramework(error)
 }
 
