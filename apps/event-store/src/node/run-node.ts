@@ -5,10 +5,8 @@
  */
 import { dirname, resolve } from 'node:path'
 import type { CertificateFiles } from '@synod/certificates'
-import { lockFolder, ServerError } from '@synod/local-servers'
-import { ReadSideError } from '@synod/events'
-import { LogError, StoreError, type InstallProgress } from '@synod/log'
-import { TransportError } from '@synod/transport'
+import { lockFolder } from '@synod/local-servers'
+import type { InstallProgress } from '@synod/log'
 import { openAccess, type Access } from './access/access.ts'
 import { Audit } from './access/audit.ts'
 import { AccessFile } from './access/access-file.ts'
@@ -28,6 +26,7 @@ import type { HttpListener } from './http/http-listener.ts'
 import { measuredStore } from './metrics/measured-store.ts'
 import { NodeMetrics } from './metrics/node-metrics.ts'
 import { Composition } from './composition.ts'
+import { nodeExitCode } from './node-exit-code.ts'
 import { NodeLife } from './node-life.ts'
 import { NodeLog, openLogger, SlowCommits } from './node-log.ts'
 import { ScheduledBackups } from './scheduled-backups.ts'
@@ -258,41 +257,13 @@ class Ending {
     this.fail(error)
     process.stderr.write(`${error.message}\n`)
     await notifySupervisor(error.message)
-    return exitCodeOf(error)
+    return nodeExitCode(error)
   }
 
   async code(): Promise<number> {
     await this.requested
-    return this.failure === undefined ? exitCodes.ok : exitCodeOf(this.failure)
+    return this.failure === undefined ? exitCodes.ok : nodeExitCode(this.failure)
   }
-}
-
-const refusals = new Set([
-  'unsafe_settings',
-  'invalid_configuration',
-  'invalid_options',
-  'already_founded',
-  'other_settings',
-  'unknown_version',
-  'newer_schema',
-])
-
-/** These system errors may be transient. They do not mean that anything is wrong with the file being read. */
-const passing = new Set<unknown>(['EIO', 'ESTALE', 'EMFILE', 'ENFILE', 'ENOMEM'])
-
-export function exitCodeOf(error: Error): number {
-  if (error instanceof ConfigError)
-    return passing.has((error.cause as NodeJS.ErrnoException | undefined)?.code) ? exitCodes.failure : exitCodes.nodeRefused
-  if (
-    (error instanceof StoreError || error instanceof LogError || error instanceof TransportError || error instanceof ReadSideError) &&
-    refusals.has(error.code)
-  ) {
-    return exitCodes.nodeRefused
-  }
-  const { code } = error as NodeJS.ErrnoException
-  // Check the cause too, because a transport wraps the system error in an error of its own.
-  const cannotListen = [error, error.cause].some((one) => (one as NodeJS.ErrnoException | undefined)?.syscall === 'listen')
-  return error instanceof ServerError || cannotListen || code === 'EACCES' ? exitCodes.failure : exitCodes.nodeFailed
 }
 
 function explain(error: Error, config: NodeConfig): Error {

@@ -1,7 +1,7 @@
 import { ReadSideError } from '@synod/events'
 import { StoreError } from '@synod/log'
 import { expect, test } from 'vitest'
-import { exitCodeOf } from '../../src/node/run-node.ts'
+import { nodeExitCode } from '../../src/node/node-exit-code.ts'
 
 test.each([
   { what: 'a log of a newer build', error: new StoreError('newer_schema', ''), code: 78 },
@@ -9,5 +9,5 @@ test.each([
   { what: 'a full disk', error: new StoreError('disk_full', ''), code: 70 },
   { what: 'a read side that was set back', error: new ReadSideError('set_back', ''), code: 70 },
 ])('$what ends a node with $code', ({ error, code }) => {
-  expect(exitCodeOf(error)).toBe(code)
+  expect(nodeExitCode(error)).toBe(code)
 })
