@@ -20,8 +20,7 @@ const passing = new Set<unknown>(['EIO', 'ESTALE', 'EMFILE', 'ENFILE', 'ENOMEM']
 
 /** Returns the exit code of a node that has failed. The code says whether it makes sense to start the node again. */
 export function nodeExitCode(error: Error): number {
-  if (error instanceof ConfigError)
-    return passing.has((error.cause as NodeJS.ErrnoException | undefined)?.code) ? exitCodes.failure : exitCodes.nodeRefused
+  if (error instanceof ConfigError) return mayPass(error) ? exitCodes.failure : exitCodes.nodeRefused
   if (
     (error instanceof StoreError || error instanceof LogError || error instanceof TransportError || error instanceof ReadSideError) &&
     refusals.has(error.code)
@@ -32,4 +31,9 @@ export function nodeExitCode(error: Error): number {
   // Check the cause too, because a transport wraps the system error in an error of its own.
   const cannotListen = [error, error.cause].some((one) => (one as NodeJS.ErrnoException | undefined)?.syscall === 'listen')
   return error instanceof ServerError || cannotListen || code === 'EACCES' ? exitCodes.failure : exitCodes.nodeFailed
+}
+
+/** Looks at all causes, because the system error may have been wrapped more than once. */
+function mayPass(error: unknown): boolean {
+  return error instanceof Error && (passing.has((error as NodeJS.ErrnoException).code) || mayPass(error.cause))
 }

@@ -1,6 +1,7 @@
 import { ReadSideError } from '@synod/events'
 import { StoreError } from '@synod/log'
 import { expect, test } from 'vitest'
+import { openCertificates } from '../../src/config/open-certificates.ts'
 import { nodeExitCode } from '../../src/node/node-exit-code.ts'
 
 test.each([
@@ -10,4 +11,13 @@ test.each([
   { what: 'a read side that was set back', error: new ReadSideError('set_back', ''), code: 70 },
 ])('$what ends a node with $code', ({ error, code }) => {
   expect(nodeExitCode(error)).toBe(code)
+})
+
+// On Linux, reading the beginning of /proc/self/mem always fails with EIO.
+test.skipIf(process.platform !== 'linux').each([
+  { authority: '/proc/self/mem', code: 1 },
+  { authority: '/nowhere/authority.pem', code: 78 },
+])('a node that cannot read the certificate $authority ends with $code', ({ authority, code }) => {
+  const open = (): unknown => openCertificates({ id: 'n1', cluster: 'c1', tls: { mode: 'require', authority } }, 'node.json', () => {})
+  expect(open).toThrow(expect.toSatisfy((error: Error) => nodeExitCode(error) === code))
 })
