@@ -31,6 +31,8 @@ interface Usable extends Certificates {
 /** The files are read at most this often. */
 const readMilliseconds = 1_000
 const makeNew = 'make a new one with "synod certificates node"'
+/** Other system errors, such as too many open files, say nothing about the file, so they get no advice. */
+const advice: Readonly<Record<string, string>> = { ENOENT: 'create it with "synod certificates"', EACCES: 'correct its permissions' }
 
 export class CertificateFiles implements Credentials {
   readonly isRequired: boolean
@@ -70,7 +72,7 @@ export class CertificateFiles implements Credentials {
       if (found.ca !== ca || found.cert !== cert || found.key !== key) this.#current = this.#check(found)
     } catch (error) {
       if (!(error instanceof CertificateError)) throw error
-      this.#seldom.say(`${error.message}. Until then, the previous certificate stays in use`)
+      this.#seldom.say(`${error.message}. Until this is fixed, the previous certificate stays in use`)
     }
   }
 
@@ -129,8 +131,8 @@ function orExplain<T>(path: string, read: () => T): T {
   try {
     return read()
   } catch (cause) {
-    const { code, message } = cause as NodeJS.ErrnoException
-    const help = code === 'ENOENT' ? 'create it with "synod certificates"' : 'correct the file or its permissions'
+    const { code, message, syscall } = cause as NodeJS.ErrnoException
+    const help = syscall === undefined ? 'correct the file' : (advice[code ?? ''] ?? message)
     throw new CertificateError(`${path} cannot be used (${code ?? message}): ${help}`, { cause })
   }
 }

@@ -106,6 +106,11 @@ test('a file that ends in the middle of its last certificate is not used', () =>
   expect(() => open()).toThrow(/node-n1.pem cannot be used .*: correct the file/)
 })
 
+// On Linux, reading the beginning of this file always fails with EIO.
+test.skipIf(process.platform !== 'linux')('an error of the system is not blamed on the file or its permissions', () => {
+  expect(() => open({ authority: '/proc/self/mem' })).toThrow(/cannot be used \(EIO\): EIO: i\/o error, read$/)
+})
+
 test('a certificate is valid for the hosts of its node', async () => {
   await certificates.issue('n1', 1, ['db.example', '10.0.0.1', 'fe80::7:0:1'])
   const certificate = new X509Certificate(readFileSync(certificates.pathOf('n1')))

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { unauthenticatedCode } from '@synod/client-protocol'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
-import { AccessFile } from '../../src/node/access/access-file.ts'
+import { AccessFile, checkAccessFile } from '../../src/node/access/access-file.ts'
 import { Caller } from '../../src/node/access/caller.ts'
 import { permittedStore } from '../../src/node/access/permitted-store.ts'
 import { everything } from '../../src/node/access/rights.ts'
@@ -50,6 +50,12 @@ test('the examples of docs/security.md are valid', () => {
     )
     new AccessFile({ path, cluster: '', passes: { holderOf: () => Promise.resolve(undefined) }, warn: () => undefined }).close()
   }
+})
+
+// On Linux, reading the beginning of /proc/self/mem always fails with EIO.
+test.skipIf(process.platform !== 'linux')('the advice for an access file that cannot be read fits the error', () => {
+  expect(() => checkAccessFile('/proc/self/mem')).toThrow(/cannot be read \(EIO\): EIO: i\/o error, read$/)
+  expect(() => checkAccessFile(join(folder, 'absent.json'))).toThrow(/\(ENOENT\): create it with "synod access"$/)
 })
 
 test('a request without a credential is refused, except for what a load balancer asks', async () => {

@@ -22,6 +22,8 @@ import { rightsShape } from './rights.ts'
 import { hashOfToken } from './token.ts'
 
 const readMilliseconds = 1_000
+/** Other system errors, such as too many open files, say nothing about the file, so they get no advice. */
+const advice: Readonly<Record<string, string>> = { ENOENT: 'create it with "synod access"', EACCES: 'correct its permissions' }
 
 /** Checks a file as a node does when it reads the file. @throws ConfigError */
 export function checkAccessFile(path: string): void {
@@ -200,11 +202,7 @@ function read(path: string): string {
     return readFileSync(path, 'utf8')
   } catch (cause) {
     const { code, message } = cause as NodeJS.ErrnoException
-    throw new ConfigError(
-      'config_unreadable',
-      `${path} cannot be read (${code ?? message}): create it with "synod access", or correct its permissions`,
-      { cause },
-    )
+    throw new ConfigError('config_unreadable', `${path} cannot be read (${code}): ${advice[code ?? ''] ?? message}`, { cause })
   }
 }
 
