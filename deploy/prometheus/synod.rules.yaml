@@ -15,6 +15,11 @@ groups:
         expr: max by (instance) (synod_state{state="diverged"}) == 1
         labels: { severity: page }
         annotations: { summary: '{{ $labels.instance }} has applied different events than the other nodes' }
+      - alert: SynodMissingKeys
+        expr: synod_missing_keys == 1
+        for: 1m
+        labels: { severity: page }
+        annotations: { summary: '{{ $labels.instance }} lacks the keys for personal data' }
       - alert: SynodRecovering
         expr: max by (instance) (synod_state{state="recovering"}) == 1
         for: 1m

@@ -9,6 +9,7 @@ export const findingSeverities = {
   foreignStore: 'error',
   diverged: 'error',
   split: 'error',
+  missingKeys: 'error',
   diskNearlyFull: 'error',
   backupFailed: 'error',
   backupOld: 'error',

@@ -1,12 +1,12 @@
 /**
- * Looks for signs of trouble on nodes that still work. Checks their disks, clocks, versions, backups, certificates and
- * progress.
+ * Looks for signs of trouble on nodes that still work. Checks their disks, clocks, versions, backups, certificates,
+ * keys and progress.
  */
 import { counted } from '../counted.ts'
 import { quoteForShell } from '../quote-for-shell.ts'
 import type { Finding, Step } from './finding.ts'
 import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'
-import { asServiceUser, type Site } from './site.ts'
+import { asServiceUser, journalOf, listed, type Site } from './site.ts'
 
 /** A node that is more than this many slots behind is really lagging, and not just waiting for its next batch. */
 const slotsBehindMax = 1_000
@@ -20,6 +20,7 @@ const backupsDueMax = 2
 export function nodeFindings(cluster: ObservedCluster, site: Site): readonly Finding[] {
   return [
     ...behind(cluster, site),
+    ...keys(cluster, site),
     ...cluster.nodes.flatMap((node) => [...damage(node, site), ...disks(node, site), ...backups(node, site), ...certificate(node, site)]),
     ...cluster.nodes.flatMap(unchecked),
     ...clocks(cluster, site),
@@ -49,6 +50,40 @@ function behind({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
         ],
       } as const,
     ]
+  })
+}
+
+function keys({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
+  const lacking = nodes.filter(({ checkup }) => checkup?.isMissingKeys)
+  const holders = nodes.filter((node) => node.state === 'serving' && node.checkup !== undefined && !lacking.includes(node))
+  if (lacking.length > 0 && holders.length === 0)
+    return [
+      {
+        name: 'missingKeys',
+        what: 'No serving node has the keys for personal data.',
+        meaning: 'Personal data can be neither read nor appended. If all members lack the keys, new backups contain no keys either.',
+        steps: [
+          'Copy the existing backups to a safe place, before newer ones replace them.',
+          'If a member is down or cut off, bring it back with its journal folder. The others then fetch the keys from it.',
+          'Otherwise, stop a node, put a copy of the folder "keys" back into its journal folder, and start it. An old copy is fine.',
+          'If there is no copy, restore a backup from before the loss (docs/personal-data.md).',
+        ].map((what) => ({ what, commands: [] })),
+      },
+    ]
+  return lacking.map((node) => {
+    const journal = journalOf(node)
+    const folder = journal && quoteForShell(`${journal}/keys`)
+    const commands = folder === undefined ? [] : [`df -h ${folder}`, `ls -ld ${folder}`]
+    return {
+      name: 'missingKeys',
+      about: node.id,
+      what: `${node.id} lacks the keys for personal data.`,
+      meaning: `It neither reads nor appends personal data, and provides no backups or snapshots. It keeps asking ${listed(holders.map(({ id }) => id))} for the keys.`,
+      steps: [
+        { what: `If ${node.id} is not connected to the others, fix that first.`, commands: [] },
+        site.on(node.id, 'make sure that the node can write to the folder "keys". It then continues on its own:', ...commands),
+      ],
+    }
   })
 }
 

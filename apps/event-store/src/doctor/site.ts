@@ -166,6 +166,6 @@ function machineOf(ids: readonly string[]): string {
   return `the machine${ids.length === 1 ? '' : 's'} of ${listed(ids)}`
 }
 
-function journalOf({ checkup }: ObservedNode): string | undefined {
+export function journalOf({ checkup }: ObservedNode): string | undefined {
   return checkup?.disks.find(({ of }) => of === 'journal')?.folder
 }

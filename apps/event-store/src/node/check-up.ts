@@ -11,7 +11,7 @@ export interface CheckedNode {
 
 /** Collects what `synod doctor` wants to know about a node, in addition to its state and its progress. */
 export function checkUp({ config, node, backup }: CheckedNode): Checkup {
-  const { store = {}, peers = new Map<string, Readonly<Record<string, number>>>() } = node?.counters() ?? {}
+  const { store = {}, machine = {}, peers = new Map<string, Readonly<Record<string, number>>>() } = node?.counters() ?? {}
   const voters = node?.log.configuration()?.voters ?? []
   const refusals = node?.refusals() ?? new Map<string, string>()
   const addressesOf = (id: string): string[] => {
@@ -32,6 +32,7 @@ export function checkUp({ config, node, backup }: CheckedNode): Checkup {
     ...(node !== undefined && { formats: node.formats }),
     ...(damage !== undefined && { damage }),
     ...(split !== undefined && { split }),
+    ...(machine['missingKeys'] === 1 && { isMissingKeys: true }),
     address: config.peers[config.id]?.address ?? '',
     links: links.filter(({ peer }) => voters.some((voter) => voter.node === peer)),
     disks: [

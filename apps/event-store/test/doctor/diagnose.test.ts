@@ -210,6 +210,18 @@ describe('the doctor finds', () => {
     expect(commands(diagnose(observed)[0]!)).toContain(command)
   })
 
+  test('a node without the keys for personal data, and says whether another node has them', () => {
+    const lacking = (id: string): ObservedNode => node(id, { checkup: checkup(id, { isMissingKeys: true }) })
+    const one = cluster({ n2: lacking('n2') })
+    expect(found(one)).toEqual(['missingKeys n2'])
+    expect(diagnose(one)[0]!.meaning).toContain('It keeps asking n1 and n3')
+    expect(commands(diagnose(one)[0]!)).toEqual(['df -h /var/lib/synod/journal/keys', 'ls -ld /var/lib/synod/journal/keys'])
+    for (const n3 of [lacking('n3'), down('n3'), node('n3', { state: 'wiped' })]) {
+      const findings = diagnose(cluster({ n1: lacking('n1'), n2: lacking('n2'), n3 })).filter(({ name }) => name === 'missingKeys')
+      expect(findings).toMatchObject([{ what: expect.stringContaining('No serving node has the keys') as string }])
+    }
+  })
+
   test.for(['foreign', 'wiped', 'recovering'])('no reason to give up anything while one store is foreign, and another is %s', (state) => {
     const observed = cluster({ n1: node('n1', unavailable), n2: node('n2', { state: 'foreign' }), n3: node('n3', { state }) })
     expect(found(observed)).toEqual(expect.arrayContaining(['noQuorum all', 'foreignStore n2']))

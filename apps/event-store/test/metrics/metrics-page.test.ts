@@ -59,6 +59,11 @@ describe('the page of metrics', async () => {
     }
   })
 
+  test.for(['synod_missing_keys'])('%s is 0 on a healthy node, and has an alert', (name) => {
+    expect(families.get(name)?.samples.get(name)).toBe(0)
+    expect(queriedMetrics().map((queried) => queried.name)).toContain(name)
+  })
+
   test('the rules and the dashboard query exported metrics, by labels that the page names', () => {
     const queried = queriedMetrics()
     expect(queried.length).toBeGreaterThan(40)

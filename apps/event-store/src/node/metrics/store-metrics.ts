@@ -61,6 +61,7 @@ export const storeMetrics: readonly SampledMetric[] = [
   ),
   counter('synod_scrubbed_bytes_total', 'Bytes of the log that were reread in the background to find damage.', 'log', 'scrubbedBytes'),
   gaugeOf('synod_scrubbed_slot', 'The slot that the current background check of the log has reached.', 'log', 'scrubbedThrough'),
+  gaugeOf('synod_missing_keys', '1 while this node lacks the keys for personal data, otherwise 0.', 'machine', 'missingKeys'),
   gaugeOf(
     'synod_read_side_lag_events',
     'Events that are applied but not yet in the read side. Reads find them in memory.',
