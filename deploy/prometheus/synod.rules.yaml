@@ -15,6 +15,10 @@ groups:
         expr: max by (instance) (synod_state{state="diverged"}) == 1
         labels: { severity: page }
         annotations: { summary: '{{ $labels.instance }} has applied different events than the other nodes' }
+      - alert: SynodSplit
+        expr: synod_split == 1
+        labels: { severity: page }
+        annotations: { summary: '{{ $labels.instance }} reports that the log has two branches' }
       - alert: SynodMissingKeys
         expr: synod_missing_keys == 1
         for: 1m

@@ -59,7 +59,7 @@ describe('the page of metrics', async () => {
     }
   })
 
-  test.for(['synod_missing_keys'])('%s is 0 on a healthy node, and has an alert', (name) => {
+  test.for(['synod_missing_keys', 'synod_split'])('%s is 0 on a healthy node, and has an alert', (name) => {
     expect(families.get(name)?.samples.get(name)).toBe(0)
     expect(queriedMetrics().map((queried) => queried.name)).toContain(name)
   })

@@ -26,6 +26,9 @@ export const clusterMetrics: readonly SampledMetric[] = [
   gauge('synod_leader_known', '1 if this node knows who the leader is, or if the protocol has no leader.', [], ({ status }) =>
     unlabelled(Number(status.leader !== null || status.role === 'replica')),
   ),
+  gauge('synod_split', '1 if this node knows that the log has two branches, otherwise 0.', [], ({ status }) =>
+    unlabelled(Number(status.split !== undefined)),
+  ),
   counter('synod_elections_total', 'How often this node stood for election.', 'log', 'elections'),
   gauge('synod_epoch', 'The number of the current configuration. 0 if the node takes no part.', [], ({ status }) =>
     unlabelled(status.epoch),
