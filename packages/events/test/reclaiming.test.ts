@@ -5,6 +5,7 @@
 import fc from 'fast-check'
 import { afterEach, expect, test, vi } from 'vitest'
 import type { RecordedEvent, StreamMetadata } from '@synod/events'
+import { visibleParts } from '../src/reclaim/visible-parts.ts'
 import { appendEvents, event, openNode, take } from './node.ts'
 import { freshRemains, ReclaimingNode, type NodeRemains } from './reclaiming-node.ts'
 
@@ -214,3 +215,12 @@ test('a node that reclaims space answers like one that does not, under random re
     { numRuns: 40 },
   )
 }, 120_000)
+
+test('a step of reclaiming looks at few slots if they are large, so that it does not block the node', async () => {
+  const { store, machine } = await openNode()
+  const events = Array.from({ length: 3000 }, () => event('E'))
+  for (let slot = 0; slot < 3; slot++) await appendEvents(store, { stream: 's', events, expected: 'any' })
+  await machine.flush()
+  expect(await Array.fromAsync(visibleParts(machine.index, 1, machine.flushed()), (step) => step.events)).toEqual([6000, 3000])
+  await machine.close()
+})

@@ -8,8 +8,13 @@ import type { SlotRow } from '../read-side/read-side.ts'
 import { decodeSlotIndex, type SlotIndex } from '../read-side/slot-index.ts'
 import { isShown, type Hidden } from '../machine/visibility.ts'
 
-/** How many slot rows one step looks at. */
+/** The maximum number of slot rows that one step looks at. */
 const stepRows = 32
+/**
+ * A step ends with the slot in which it reaches this many events. Each event may belong to another stream that has to
+ * be looked up, and the node does nothing else while it handles the result.
+ */
+const stepEvents = 4096
 /**
  * Records that are at most this many bytes apart are kept as one part, including the bytes between them. Neighbouring
  * records of one command are always that close.
@@ -35,7 +40,13 @@ type Index = Pick<EventIndex, 'readSide' | 'streams' | 'visibility'>
 export async function* visibleParts(index: Index, from: Slot, to: Slot): AsyncIterable<VisibleSlots> {
   for (let next = from; next <= to;) {
     const rows = await index.readSide.slots(next, to, stepRows)
-    if (rows.length > 0) yield await partsOf(index, rows)
+    let [begin, events] = [0, 0]
+    for (const [at, { count }] of rows.entries()) {
+      events += count
+      if (events < stepEvents && at < rows.length - 1) continue
+      yield await partsOf(index, rows.slice(begin, at + 1))
+      ;[begin, events] = [at + 1, 0]
+    }
     if (rows.length < stepRows) return
     next = (rows.at(-1)?.slot ?? to) + 1
   }
