@@ -1,12 +1,13 @@
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
-import { LogError, type MachinePeers } from '@synod/log'
+import { LogError, type MachinePeers, type MachineSnapshots } from '@synod/log'
 import { systemScheduler, type Scheduler } from '@synod/scheduler'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
 import type { Bytes } from '@synod/codec'
 import { memoryKeyStore, type KeyStore } from '@synod/events'
 import { expect, test, vi } from 'vitest'
 import { NodeKeys } from '../src/subjects/node-keys.ts'
+import { snapshotsWithKeys } from '../src/subjects/snapshots-with-keys.ts'
 
 interface Member {
   readonly keys: NodeKeys
@@ -112,7 +113,7 @@ test('the keys in a snapshot replace the saved keys, even if the node has forgot
   const a = await new Members().open('a', keyStoreOf(disk))
   const tree = await a.keys.offer(['a'])
   a.keys.use(tree)
-  const [pages, key] = [a.keys.pages(), a.keys.key('customer-7', 0)]
+  const [pages, key] = [[...a.keys.pages()], a.keys.key('customer-7', 0)]
   a.keys.forget('customer-7', 0)
   await a.keys.close()
   // A snapshot is installed before the keys are opened.
@@ -120,6 +121,25 @@ test('the keys in a snapshot replace the saved keys, even if the node has forgot
   for (const page of pages) await keys.addPage(page)
   await keys.open(tree)
   expect(keys.key('customer-7', 0)).toEqual(key)
+})
+
+test('a snapshot reads its keys page by page, and keys may be forgotten in between', async () => {
+  const a = await new Members().open('a')
+  const tree = await a.keys.offer(['a'])
+  a.keys.use(tree)
+  // Forget so many subjects that the tree does not fit into one page.
+  for (let customer = 0; customer < 600; customer++) a.keys.forget(`customer-${customer}`, 0)
+  const late = Array.from({ length: 100 }, (_, customer) => `late-${customer}`)
+  const keys = new NodeKeys({ store: memoryKeyStore(), forgotten: new Map(), scheduler: systemScheduler, onFailure: () => {} })
+  const empty = { take: async () => ({}) } as unknown as MachineSnapshots
+  await snapshotsWithKeys(empty, a.keys).take(async (page) => {
+    for (const subject of late) a.keys.forget(subject, 0)
+    await keys.addPage(page)
+  })
+  await keys.open(tree)
+  // Some of the keys are missing, so their page was read after the first page had been handed on.
+  expect(late.filter((subject) => keys.key(subject, 0) === undefined)).not.toEqual([])
+  for (const subject of late) expect(keys.key(subject, 1)).toEqual(a.keys.key(subject, 1))
 })
 
 test('a node keeps its keys if it is started with the read side of another cluster', async () => {
@@ -239,11 +259,11 @@ test('a node that lacks the keys provides no pages for a snapshot, so that no ba
   const [members, time] = [new Members(), new VirtualScheduler()]
   members.scheduler = time
   const [{ keys }, peer] = [await members.open('a'), await members.open('b')]
-  expect(keys.pages()).toEqual([])
+  expect([...keys.pages()]).toEqual([])
   peer.isDown = true
   keys.use('ab'.repeat(16))
   await time.run(5000)
-  expect(() => keys.pages()).toThrow('still fetching the keys')
+  expect(() => [...keys.pages()]).toThrow('still fetching the keys')
   await keys.close()
 })
 
@@ -251,7 +271,7 @@ test('if every node has lost the keys, the other data can still be backed up, an
   const members = new Members()
   const [{ keys }] = [await members.open('a'), await members.open('b')]
   keys.use('ab'.repeat(16))
-  await expect.poll(() => keys.pages()).toEqual([])
+  await expect.poll(() => [...keys.pages()]).toEqual([])
   expect(() => keys.key('customer-7', 0)).toThrow('no node has the keys')
   await keys.close()
 })
@@ -264,7 +284,7 @@ test('if every node has lost the keys, a peer that is silent while it waits for 
   await time.run(5000)
   peer.isDown = true
   await time.run(5000)
-  expect(keys.pages()).toEqual([])
+  expect([...keys.pages()]).toEqual([])
   await keys.close()
 })
 
@@ -280,7 +300,7 @@ test('an old copy of the keys helps all nodes once its node has restarted, and d
   await members.open('b', keyStoreOf(copy), tree)
   await time.run(5000)
   expect([a.keys.key('customer-7', 0), a.keys.key('customer-8', 0)?.length]).toEqual([undefined, 32])
-  expect(a.keys.pages()).toHaveLength(1)
+  expect([...a.keys.pages()]).toHaveLength(1)
 })
 
 test('forgotten subjects take no memory for their keys', async () => {

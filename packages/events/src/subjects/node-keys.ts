@@ -234,19 +234,18 @@ export class NodeKeys {
   }
 
   /**
-   * Returns the pages for a snapshot. Throws an EventStoreError if this node lacks the keys, because a backup without
-   * them could not restore any personal data. But if the keys are lost on all nodes, returns no pages, so that all
-   * other data can still be backed up.
+   * Yields the pages for a snapshot. Each page is read only when the caller asks for it, because reading blocks the
+   * node. Throws an EventStoreError if this node lacks the keys, because a backup without them could not restore any
+   * personal data. But if the keys are lost on all nodes, yields no pages, so that all other data can still be backed
+   * up.
    */
-  pages(): readonly Bytes[] {
-    if (this.#isLost && !this.isComplete) return []
-    const pages: Bytes[] = []
+  *pages(): Iterable<Bytes> {
+    if (this.#isLost && !this.isComplete) return
     for (let from: number | undefined = 0; this.#used !== undefined && from !== undefined;) {
       const page = pageOf(this.#used, this.#usedTree(), from)
-      pages.push(Buffer.concat([Buffer.of(pageMark), encode(treePage, page)]))
+      yield Buffer.concat([Buffer.of(pageMark), encode(treePage, page)])
       from = page.next
     }
-    return pages
   }
 
   /** Restores a page of a snapshot. The keys are durable once the last page has been added. */

@@ -14,10 +14,12 @@ export function snapshotsWithKeys(snapshots: MachineSnapshots, keys: Pick<NodeKe
         count++
         return onPage(page)
       })
-      let keyPages: readonly Bytes[]
+      const keyPages: Bytes[] = []
       try {
-        keyPages = keys.pages()
-        for (const page of keyPages) await onPage(page)
+        for (const page of keys.pages()) {
+          keyPages.push(page)
+          await onPage(page)
+        }
       } catch (error) {
         await taken.release()
         throw error
