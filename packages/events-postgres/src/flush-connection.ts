@@ -21,6 +21,11 @@ export class FlushConnection {
   readonly #settings: CheckedOptions
   #client: pg.Client | undefined
   #closed = false
+  /**
+   * This process has deleted the idempotency keys up to this sequence number. Later flushes skip them, because Postgres
+   * would otherwise visit each of these rows again for as long as an older transaction, such as a snapshot, can see it.
+   */
+  #keysDeleted = 0
   retries = 0
 
   constructor(settings: CheckedOptions) {
@@ -44,6 +49,7 @@ export class FlushConnection {
     }).catch((error: unknown) => {
       throw readSideErrorOf(error)
     })
+    this.#keysDeleted = Math.max(this.#keysDeleted, flush.keysForgotten)
   }
 
   async close(): Promise<void> {
@@ -75,7 +81,7 @@ export class FlushConnection {
     await writeCells(client, schema, cells)
     // Postgres only accepts several statements in one message if they have no parameters. So the values are written
     // into the SQL text, which is safe because they are numbers.
-    await client.query(`delete from "${schema}".keys where sequence <= ${keysForgotten};
+    await client.query(`delete from "${schema}".keys where sequence > ${this.#keysDeleted} and sequence <= ${keysForgotten};
       update "${schema}".mark set slot = ${to.slot}, position = ${to.position}, streams = ${to.streams};
       commit`)
   }

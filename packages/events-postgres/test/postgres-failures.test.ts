@@ -489,3 +489,27 @@ test('Postgres probes an idle connection within a minute, so that a failed machi
   await side.flush(flush(1))
   await expectFlushes(side, 1)
 })
+
+test('a flush does not revisit forgotten keys that a long transaction, such as a snapshot, can still see', async () => {
+  await using database = await testDatabase()
+  const { connectionString } = database
+  const side = postgresReadSide({ connectionString })
+  await side.open('')
+  const other = new pg.Client({ connectionString })
+  await other.connect()
+  await other.query('begin isolation level repeatable read; select')
+  const flushes = 10
+  for (let n = 1; n <= flushes; n++) {
+    const key = { sequence: n, principal: '', key: `key ${n}`, digest: new Uint8Array(16), answer: Uint8Array.of(1) }
+    await side.flush({ ...flush(n), keys: [key], keysForgotten: n })
+  }
+  // A backend reports its statistics at the latest when it ends.
+  await side.close()
+  await other.query('commit')
+  const statistics = `select idx_scan::int as scans, idx_tup_read::int as read from pg_stat_user_indexes where indexrelname = 'keys_pkey'`
+  const found = async () => (await other.query<{ scans: number; read: number }>(statistics)).rows[0]!
+  await expect.poll(async () => (await found()).scans).toBeGreaterThanOrEqual(flushes)
+  const { read } = await found()
+  await other.end()
+  expect(read).toBeLessThan(2 * flushes)
+})
