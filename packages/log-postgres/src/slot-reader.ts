@@ -15,6 +15,11 @@ import { isDamage, isPassing, isTableGone, storeErrorOf } from './postgres-failu
 import type { StoreSettings } from './postgres-log-store-options.ts'
 
 const rowsMax = 1024
+/**
+ * A query for kept parts ends with the slot in which it reaches this many rows. The limit counts rows and not slots,
+ * because Postgres works through all these rows even if only the first few fit into the batch.
+ */
+const keptRowsMax = 4096
 const slicesMax = 4096
 /** The maximum number of bytes in one batch of `read`, or in one query of `slices`, unless a single item is larger. */
 const readBatchBytesMax = 4 * 1024 * 1024
@@ -141,7 +146,7 @@ export class SlotReader {
       text: `select index, start, bytes from (
           select index, start, bytes, sum(octet_length(bytes)) over (order by index) as through, first_value(index) over (order by index) as first
           from ${kept} where index between $1::bigint and
-            (select max(index) from (select index from ${kept} where index between $1::bigint and $2::bigint group by index order by index limit ${rowsMax}) wanted)
+            (select max(index) from (select index from ${kept} where index between $1::bigint and $2::bigint order by index limit ${keptRowsMax}) wanted)
         ) counted
         where through <= $3::bigint or index = first order by index, start`,
       values: [from, Math.min(to, Number.MAX_SAFE_INTEGER), readBatchBytesMax],

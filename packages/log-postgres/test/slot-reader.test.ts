@@ -63,3 +63,15 @@ it('readers wait if all connections are in use', async () => {
   expect(store.counters().read_connections).toBeLessThanOrEqual(2)
   await store.close()
 })
+
+it('a read of reclaimed slots takes only a few thousand parts at a time, however many parts each slot has', async () => {
+  await using database = await testDatabase()
+  const store = postgresLogStore({ connectionString: database.connectionString })
+  await store.open('n1')
+  const parts = Array.from({ length: 2500 }, (_, at) => ({ offset: at * 2, bytes: Uint8Array.of(at) }))
+  const kept = [1, 2, 3].map((index) => ({ index, parts }))
+  await store.writeKept(1, { from: 1, to: 3 }, kept)
+  const batches = await Array.fromAsync(store.readKept(1, 1, 3), (batch) => batch.map((entry) => entry.parts.length))
+  expect(batches).toEqual([[2500, 2500], [2500]])
+  await store.close()
+})
