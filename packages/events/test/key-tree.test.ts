@@ -61,3 +61,17 @@ test('a crash between saving a new part and the trunk brings no key back', () =>
   expect(crashed.key(gone)).toBeUndefined()
   expect(crashed.parts).toEqual(tree.parts)
 })
+
+test('forgetting a key that is already gone reads little of its part, so rebuilding a read side is not quadratic', () => {
+  const tree = KeyTree.grow(randomBytes(32))
+  const [part] = tree.forget(7n)
+  const nodes = tree.parts.get(part!)!
+  let bytesRead = 0
+  const subarray = (from = 0, to = nodes.length): Uint8Array => {
+    bytesRead += to - from
+    return nodes.subarray(from, to)
+  }
+  tree.onSaved(part!, nodes, { length: nodes.length, subarray })
+  expect(tree.forget(7n)).toEqual([])
+  expect(bytesRead).toBeLessThan(nodes.length / 4)
+})

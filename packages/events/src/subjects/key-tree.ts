@@ -81,7 +81,7 @@ export class KeyTree {
    */
   forget(leaf: bigint): readonly number[] {
     const part = partOf(leaf)
-    const own = this.#parts.get(part)?.subarray()
+    const own = this.#parts.get(part)
     const secret = own === undefined ? secretOf(this.#parts.get(trunk)!, leaf, trunkLevels) : undefined
     const before = own ?? (secret && nodeOf(leaf, trunkLevels, secret))
     const after = before && without(before, leaf, levels)
