@@ -3,7 +3,8 @@ groups:
   - name: synod
     rules:
       - alert: SynodNoQuorum
-        expr: sum by (job) (synod_state{state="serving"}) == 0
+        # Nodes that are down have no `synod_state`, so the second condition covers the case that all of them are down.
+        expr: sum by (job) (synod_state{state="serving"}) == 0 or sum by (job) (up{job="synod"}) == 0
         for: 15s
         labels: { severity: page }
         annotations: { summary: 'No node accepts appends' }
