@@ -76,7 +76,7 @@ export class ConditionWindow {
 
   /** Adds a mark for the next event, the one at position head + 1. */
   add(mark: number): void {
-    if (this.#end - this.#startOf(this.#first) === this.#marks.length) this.#makeRoom()
+    while (this.#end - this.#startOf(this.#first) === this.#marks.length) this.#makeRoom()
     const mask = this.#marks.length - 1
     const position = this.#head + 1
     const bucket = this.#bucketOf(mark)
