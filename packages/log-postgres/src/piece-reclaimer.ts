@@ -7,7 +7,7 @@
  * If the previous piece was reclaimed too, and its table is still small, the parts are added to that table. So a log
  * with few visible events has few tables. If such a copy is interrupted, it leaves extra rows in that table, with
  * indexes past the end of the previous piece. These rows are never read, and are deleted before the next copy. Tables
- * that do not belong to any piece are dropped the next time the store is opened.
+ * that do not belong to any piece are dropped by the next reclaim, or the next time the store is opened.
  */
 import { checkKept, fencedError, reclaimedError, StoreError, type Epoch, type KeptSlot, type Piece } from '@synod/log'
 import type { Bytes } from '@synod/codec'
@@ -90,6 +90,7 @@ export class PieceReclaimer {
         // Limit how long a transaction may be idle. If the connection is lost and Postgres does not notice, the open
         // transaction can block writes until Postgres ends it.
         await client.query(`set synchronous_commit = off; set lock_timeout = '2s'; set idle_in_transaction_session_timeout = '2s'`)
+        await this.#dropUnused(client) // an interrupted attempt may have left its copy
         const { former, now } = await this.#prepare(client, piece, pieces[at - 1], keep)
         isCommitSent = true
         await client.query('commit')
@@ -157,23 +158,28 @@ export class PieceReclaimer {
       await client.query(`delete from "${schema}".kept_${shared.kept} where index > $1::bigint`, [shared.to])
       await client.query('commit')
     }
-    for await (const batch of keep) {
-      this.#refuseClosed()
-      last = checkKept(piece, batch, last)
-      for (const parts of chunks(batch)) {
-        if (table === undefined) {
-          table = await nextNumber(client, schema)
-          await client.query(createKeptTable(schema, table))
+    try {
+      for await (const batch of keep) {
+        this.#refuseClosed()
+        last = checkKept(piece, batch, last)
+        for (const parts of chunks(batch)) {
+          if (table === undefined) {
+            table = await nextNumber(client, schema)
+            await client.query(createKeptTable(schema, table))
+          }
+          if (shared !== undefined) await this.#beginCopy(client, shared)
+          const given = parts.flatMap(({ index, offset, bytes: own }) => (own === undefined ? [] : [{ index, offset, bytes: own }]))
+          if (given.length > 0) await insertParts(client, `"${schema}".kept_${table}`, given)
+          const own = given.length === 0 ? parts : parts.filter((part) => part.bytes === undefined)
+          if (own.length > 0) await this.#copyParts(client, piece, table, own)
+          if (shared !== undefined) await client.query('commit')
+          this.#counters.parts_kept += parts.length
+          bytes += parts.reduce((sum, { length }) => sum + length, 0)
         }
-        if (shared !== undefined) await this.#beginCopy(client, shared)
-        const given = parts.flatMap(({ index, offset, bytes: own }) => (own === undefined ? [] : [{ index, offset, bytes: own }]))
-        if (given.length > 0) await insertParts(client, `"${schema}".kept_${table}`, given)
-        const own = given.length === 0 ? parts : parts.filter((part) => part.bytes === undefined)
-        if (own.length > 0) await this.#copyParts(client, piece, table, own)
-        if (shared !== undefined) await client.query('commit')
-        this.#counters.parts_kept += parts.length
-        bytes += parts.reduce((sum, { length }) => sum + length, 0)
       }
+    } catch (error) {
+      if (shared === undefined && table !== undefined) this.#unused.unshift(`kept_${table}`)
+      throw error
     }
     this.#counters.bytes_kept += bytes
     return { table, bytes }
@@ -228,7 +234,7 @@ export class PieceReclaimer {
         this.#unused.shift()
       }
     } catch {
-      // The remaining tables are dropped after the next reclaim, or the next time the store is opened.
+      // The remaining tables are dropped by the next reclaim, or the next time the store is opened.
     }
   }
 

@@ -1,5 +1,5 @@
 /** Tests reclaiming on a real Postgres: how much space it frees, and what happens if the connection is lost. */
-import type { KeptSlot, LogStore, Piece, StoreOperation } from '@synod/log'
+import { StoreError, type KeptSlot, type LogStore, type Piece, type StoreOperation } from '@synod/log'
 import { postgresLogStore } from '@synod/log-postgres'
 import { testDatabase } from '@synod/local-servers'
 import pg from 'pg'
@@ -221,6 +221,22 @@ describe('an interrupted reclaim', () => {
     await store.close()
     await admin.end()
   }, 120_000)
+
+  it('leaves its copy only until the next attempt', async () => {
+    await using database = await testDatabase()
+    const { connectionString } = database
+    const store = postgresLogStore({ connectionString, pieceBytes: 1 })
+    await store.open('n1')
+    await fill(store, 2)
+    const [piece] = store.pieces(epoch, 1)
+    async function* givingUp(): AsyncIterable<readonly KeptSlot[]> {
+      yield* keep(piece!, () => true)
+      throw new StoreError('unavailable', 'given up')
+    }
+    for (let attempt = 0; attempt < 2; attempt++) await expect(store.reclaim(epoch, piece!, givingUp())).rejects.toThrow('given up')
+    await store.close()
+    expect(await run(connectionString, `select from pg_tables where tablename like 'kept_%'`)).toHaveLength(1)
+  })
 
   it('does not keep the store from opening while a dump holds the table that it has left', async () => {
     await using database = await testDatabase()
