@@ -80,7 +80,10 @@ export interface LogSpace {
   reclaimableThrough(): Slot
   /** Like `LogStore.pieces`, but in slots instead of indexes. */
   pieces(through: Slot): readonly Piece[]
-  /** Like `LogStore.reclaim`. Also rejects with a RangeError if the piece ends after `reclaimableThrough`. */
+  /**
+   * Like `LogStore.reclaim`. Also rejects with a RangeError if the piece ends after `reclaimableThrough`, and with a
+   * StoreError `unavailable` if the node holds a snapshot when `keep` ends.
+   */
   reclaim(piece: Piece, keep: AsyncIterable<readonly KeptSlot[]>): Promise<void>
 }
 

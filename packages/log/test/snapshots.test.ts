@@ -554,6 +554,20 @@ it('reclaiming continues as soon as a backup has ended, unless a node has recent
   expect(source.isHeld).toBe(true)
 })
 
+// The parts to keep are chosen by the machine's current state, but the snapshot's older state may need more of them.
+it('a reclaim that is under way is given up if a snapshot has been begun in the meantime', async () => {
+  const node = await start(new Sequencer(), disks())
+  for (let round = 0; round < 3; round++) await propose(node, 30)
+  const { space } = node.log
+  const [piece] = space.pieces(space.reclaimableThrough())
+  async function* keep(): AsyncIterable<readonly KeptSlot[]> {
+    yield* everyThird(piece!)
+    await node.log.answerSnapshot(Uint8Array.of(1, 1)) // asks for the latest snapshot
+  }
+  await expect(space.reclaim(piece!, keep())).rejects.toMatchObject({ name: 'StoreError', code: 'unavailable' })
+  expect(node.store.pieces(1, piece!.to)).toEqual([piece])
+})
+
 it('the hashes of a piece are not kept after it has been merged with the next one', async () => {
   const node = await start(new Sequencer(), disks())
   for (let round = 0; round < 3; round++) await propose(node, 30)

@@ -1,5 +1,5 @@
 import type { EpochChain } from '../epochs/epoch-chain.ts'
-import type { KeptSlot, LogStore, Piece } from '../log-store.ts'
+import { StoreError, type KeptSlot, type LogStore, type Piece } from '../log-store.ts'
 import type { LogSpace } from '../ordered-log.ts'
 import type { Slot } from '../slot.ts'
 
@@ -10,6 +10,12 @@ import type { Slot } from '../slot.ts'
  */
 export function logSpace(store: LogStore, chain: () => EpochChain, saved: () => Slot, isHeld: () => boolean): LogSpace {
   const reclaimableThrough = (): Slot => Math.max(0, saved() - 1)
+  async function* toIndexes(keep: AsyncIterable<readonly KeptSlot[]>, base: Slot): AsyncIterable<readonly KeptSlot[]> {
+    for await (const batch of keep) yield base === 0 ? batch : batch.map(({ index, parts }) => ({ index: index - base, parts }))
+    // A snapshot may have been begun since the piece was listed. Its copy of the machine's state may be older than the
+    // state that has chosen the parts to keep, and may need other parts too. A snapshot that begins later is safe.
+    if (isHeld()) throw new StoreError('unavailable', 'nothing is reclaimed while this node holds a snapshot')
+  }
   return {
     reclaimableThrough,
     pieces: (through) => {
@@ -33,8 +39,4 @@ export function logSpace(store: LogStore, chain: () => EpochChain, saved: () => 
       return store.reclaim(epoch, { ...piece, from: index, to: piece.to - base }, toIndexes(keep, base))
     },
   }
-}
-
-async function* toIndexes(keep: AsyncIterable<readonly KeptSlot[]>, base: Slot): AsyncIterable<readonly KeptSlot[]> {
-  for await (const batch of keep) yield base === 0 ? batch : batch.map(({ index, parts }) => ({ index: index - base, parts }))
 }
