@@ -74,9 +74,14 @@ export class ReadPool {
       mayRetry: isPassing,
       onRetry: () => this.#counters.read_side_retries++,
     }).catch((error: unknown) => {
-      if (error instanceof ReadSideError && (error.code === 'fenced' || error.code === 'set_back')) this.failed(error)
-      throw readSideErrorOf(error)
+      throw this.readFailed(error)
     })
+  }
+
+  /** Returns the error for a failed read. Also stops all reads if this read has found a wrong mark. */
+  readFailed(error: unknown): ReadSideError {
+    if (error instanceof ReadSideError && (error.code === 'fenced' || error.code === 'set_back')) this.failed(error)
+    return readSideErrorOf(error)
   }
 
   /**

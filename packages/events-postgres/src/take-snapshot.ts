@@ -13,7 +13,6 @@ import pg from 'pg'
 import { to as copyTo } from 'pg-copy-streams'
 import { copiedTables, copyPages, form } from './copy-pages.ts'
 import { checkMark, markColumns, markOf, type OwnedMark } from './mark.ts'
-import { readSideErrorOf } from './postgres-failure.ts'
 import type { CheckedOptions } from './postgres-read-side-options.ts'
 import type { ReadPool } from './read-pool.ts'
 
@@ -82,7 +81,7 @@ export async function takeSnapshot(
     }
   } catch (error) {
     await dropPages(reads.pool, schema, releaseWaitMs).catch(() => {}) // the pages are dropped when the read side is next opened
-    throw isInCallback ? error : readSideErrorOf(error)
+    throw isInCallback ? error : reads.readFailed(error)
   } finally {
     await client.end().catch(() => {}) // nothing is lost: every change has been answered
     clearTimeout(timer)

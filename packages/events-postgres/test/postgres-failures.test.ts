@@ -246,18 +246,25 @@ describe('a Postgres read side', () => {
     await expect(taking).rejects.toMatchObject({ code: 'unavailable', message: expect.stringContaining('statementTimeoutMs') })
   })
 
-  test.each(['read', 'flush'])('refuses to read and to flush if a %s finds that Postgres has lost unsynced flushes', async (first) => {
-    const { side, failures, sql } = await opening()
-    await side.flush(flush(1))
-    await side.flush(flush(2))
-    await sql(`update synod_events.mark set slot = 1, position = 3`)
-    await sql(cut)
-    const calls = [() => side.streamsNamed(['one']), () => side.flush(flush(3))]
-    for (const call of first === 'read' ? calls : calls.toReversed()) {
-      await expect(call()).rejects.toMatchObject({ code: 'set_back', message: expect.stringContaining('had not synced') })
-      expect(failures).toMatchObject([{ code: 'set_back' }])
-    }
-  })
+  test.each(['read', 'flush', 'snapshot'] as const)(
+    'refuses all use if a %s finds that Postgres has lost unsynced flushes',
+    async (first) => {
+      const { side, failures, sql } = await opening()
+      await side.flush(flush(1))
+      await side.flush(flush(2))
+      await sql(`update synod_events.mark set slot = 1, position = 3`)
+      await sql(cut)
+      const calls = {
+        read: () => side.streamsNamed(['one']),
+        flush: () => side.flush(flush(3)),
+        snapshot: () => side.takeSnapshot(async () => {}),
+      }
+      for (const call of [calls[first], ...Object.values(calls)]) {
+        await expect(call()).rejects.toMatchObject({ code: 'set_back', message: expect.stringContaining('had not synced') })
+        expect(failures).toMatchObject([{ code: 'set_back' }])
+      }
+    },
+  )
 
   test('names the row that is damaged', async () => {
     const { side, sql } = await opening()
