@@ -1,14 +1,8 @@
 // The voters, the log and the machine each limit how far a node may reclaim. Tests that the lowest limit applies.
-import { startReclaiming, type EventMachine } from '@synod/events'
+import { startReclaiming } from '@synod/events'
 import type { LogSpace } from '@synod/log'
 import { expect, test, vi } from 'vitest'
 import { appendEvents, event, openNode } from './node.ts'
-
-/** Returns a view of the machine in which the voters and the machine itself have flushed up to the given slots. */
-function flushedTo(machine: EventMachine, voters: number, own: number) {
-  const ticks = { time: 0, reclaimable: () => voters }
-  return { index: machine.index, ticks, flushed: () => own, flush: () => machine.flush(), sync: () => machine.sync() }
-}
 
 test.each([
   { what: 'some voter has not flushed', voters: 5, log: 90, machine: 100 },
@@ -26,12 +20,9 @@ test.each([
     },
     reclaim: () => Promise.reject(new Error('there is no piece')),
   }
-  const reclaiming = startReclaiming({
-    log: { space },
-    machine: flushedTo(node.machine, voters, machine),
-    passMs: 0,
-    workShareMax: 1,
-  })
+  node.machine.ticks.reclaimable = () => voters
+  node.machine.flushed = () => machine
+  const reclaiming = startReclaiming({ log: { space }, machine: node.machine, passMs: 0, workShareMax: 1 })
   await vi.waitFor(() => expect(asked.length).toBeGreaterThan(2), 30_000)
   await reclaiming.stop()
   expect(new Set(asked)).toEqual(new Set([5]))
@@ -52,8 +43,7 @@ test('a pass does not list the pieces again for each piece that it skips', async
     },
     reclaim: () => Promise.reject(new Error('there is nothing to reclaim')),
   }
-  const machine = flushedTo(node.machine, 100, 100)
-  const reclaiming = startReclaiming({ log: { space }, machine, passMs: 0, workShareMax: 1 })
+  const reclaiming = startReclaiming({ log: { space }, machine: node.machine, passMs: 0, workShareMax: 1 })
   await expect.poll(() => lists).toBeGreaterThan(0)
   await reclaiming.stop()
   expect(lists).toBe(reclaiming.counters()['reclaimPasses'])
@@ -78,7 +68,7 @@ test('the change that hides an event is durable before the event is reclaimed', 
       syncedAtCommit.resolve(synced)
     },
   }
-  const reclaiming = startReclaiming({ log: { space }, machine: flushedTo(node.machine, 100, 100), passMs: 0, workShareMax: 1 })
+  const reclaiming = startReclaiming({ log: { space }, machine: node.machine, passMs: 0, workShareMax: 1 })
   expect(await syncedAtCommit.promise).toBeGreaterThan(piece.to)
   await reclaiming.stop()
   await node.store.close()

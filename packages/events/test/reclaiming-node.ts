@@ -58,15 +58,10 @@ export class ReclaimingNode {
       },
     }
     this.store = openEventStore({ log: storedLog as OrderedLog<Verdict>, machine, now: () => 1_700_000_000_000 })
+    machine.ticks.reclaimable = () => Infinity // this node sends no ticks
     this.#reclaiming = startReclaiming({
       log: storedLog as OrderedLog<Verdict>,
-      machine: {
-        index: machine.index,
-        ticks: { time: 0, reclaimable: () => machine.flushed() },
-        flushed: () => machine.flushed(),
-        flush: () => machine.flush(),
-        sync: () => machine.sync(),
-      },
+      machine,
       passMs: 0,
       workShareMax: 1,
       warn: (message) => this.warnings.push(message),
