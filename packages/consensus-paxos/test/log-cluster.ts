@@ -66,6 +66,8 @@ export class LogCluster {
   readonly writeMs = new Map<string, number>()
   /** How long a read of slots takes at each node. Defaults to 0. The first value takes effect at the next start. */
   readonly readMs = new Map<string, number>()
+  /** The nodes in `readMs` that read each slot in a batch of its own, and need that time for each batch. */
+  readonly readsSlotBySlot = new Set<string>()
   /** How long each node takes to load a consensus package. Defaults to 0. */
   readonly loadMs = new Map<string, number>()
   /** The nodes that cannot load any consensus package. */
@@ -136,12 +138,17 @@ export class LogCluster {
     const founders = ['n1', 'n2', 'n3']
     const scheduler = this.#clockOf(id)
     const store = memoryLogStore(disk, { defer: (run) => void this.scheduler.at(this.scheduler.now() + (this.writeMs.get(id) ?? 1), run) })
-    const { readMs } = this
+    const { readMs, readsSlotBySlot } = this
     if (readMs.has(id)) {
       const read = store.read.bind(store)
       store.read = async function* (...range) {
         await pause(scheduler, readMs.get(id)!)
-        yield* read(...range)
+        if (!readsSlotBySlot.has(id)) return yield* read(...range)
+        for await (const batch of read(...range))
+          for (const slot of batch) {
+            yield [slot]
+            await pause(scheduler, readMs.get(id)!)
+          }
       }
     }
     const { mode = 'multi', scrubBytesPerSecond = 0, keptSlotsMin, foundsTogether = false } = this.#options

@@ -48,6 +48,16 @@ test('a damaged slot is repaired from slow peers', async () => {
   expect(cluster.node('n1').log.counters()).toMatchObject({ repairedSlots: 1 })
 })
 
+test('a repair does not wait until slow peers have read all later slots too', async () => {
+  cluster = await LogCluster.open()
+  for (const body of 'abcdefghijkl') await cluster.propose('n1', body)
+  await slowDown(['n2', 'n3'], 2000)
+  cluster.readsSlotBySlot.add('n2').add('n3')
+  cluster.disks('n1').log.damage(1, 1)
+  await cluster.wait(cluster.node('n1').log.slices([{ slot: 1, offset: 0, length: 1 }]), 120_000)
+  expect(cluster.node('n1').log.counters()).toMatchObject({ repairedSlots: 1 })
+})
+
 test('a new member gets a snapshot and the later entries from slow peers', async () => {
   cluster = await LogCluster.open()
   for (const body of 'abcdefg') await cluster.propose('n1', body)

@@ -106,7 +106,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
     this.identity = bytesToHex(clusterIdentity(configuration))
     // A node that has diverged may have applied wrong entries, so it does not serve entries to its peers.
     if (diverged === undefined) {
-      exchange.answer('entries', (_, question) => answerEntries(store.undamaged, this.#epochs.chain, state.slot, question))
+      exchange.answer('entries', (_, question) => answerEntries(store.undamaged, this.#epochs.chain, state.slot, question, scheduler))
       exchange.answer('kept', (_, question) => answerKept(store.undamaged, this.#epochs.chain, state.slot, question))
     }
     this.#snapshots = machine.snapshots && this.#offerSnapshots(this.identity, machine.snapshots)

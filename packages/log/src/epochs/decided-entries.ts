@@ -4,13 +4,20 @@
  * it has merely accepted.
  */
 import { bytes, bytesEqual, list, messages, optional, record, u53, type Bytes, decode, encode } from '@synod/codec'
+import type { Scheduler } from '@synod/scheduler'
 import { branchBytes, rootBranch, type EpochChain } from './epoch-chain.ts'
 import { isReclaimed, type LogStore } from '../log-store.ts'
 import type { DecidedEntry } from '../loglet.ts'
+import { answerMs } from '../peers/log-exchange.ts'
 import { fixed } from '../shapes.ts'
 import type { Epoch, Index, Slot } from '../slot.ts'
 
 const chunkBytesMax = 2 * 1024 * 1024
+/**
+ * After this time, a node sends what it has read so far. A full chunk of small entries takes many reads, and a repair
+ * may give up before a slow disk has finished them all.
+ */
+const chunkMsMax = answerMs / 4
 
 /**
  * The requested entries, or the reason why the peer cannot send them.
@@ -57,7 +64,14 @@ export function encodeEntriesQuestion(asked: AskedEpoch, from: Index): Bytes {
   return encode(questionShape, { ...asked, from })
 }
 
-export async function answerEntries(store: Pick<LogStore, 'read'>, chain: EpochChain, applied: Slot, question: Bytes): Promise<Bytes> {
+export async function answerEntries(
+  store: Pick<LogStore, 'read'>,
+  chain: EpochChain,
+  applied: Slot,
+  question: Bytes,
+  scheduler: Scheduler,
+): Promise<Bytes> {
+  const until = scheduler.now() + chunkMsMax
   const { epoch, branch, nextBranch, from } = decode(questionShape, question)
   const isOfBranch = bytesEqual(chain.of(epoch)?.branch ?? branch, branch)
   const isWithNext = nextBranch === undefined || bytesEqual(chain.of(epoch + 1)?.branch ?? rootBranch, nextBranch)
@@ -75,6 +89,7 @@ export async function answerEntries(store: Pick<LogStore, 'read'>, chain: EpochC
         size += header.length + entry.length + 8
         if (size >= chunkBytesMax) break reading
       }
+      if (scheduler.now() >= until) break
     }
   } catch (error) {
     if (!isReclaimed(error)) throw error
