@@ -30,11 +30,14 @@ test('a forced end keeps an entry that only a slow survivor has, and does not ad
   cluster.faults.heal()
   cluster.faults.set({ kind: '1' }, { cut: true })
   await cluster.until(() => ['n1', 'n2'].every((id) => cluster.node(id).log.status().state === 'unavailable'))
+  const force = () => cluster.wait(cluster.node('n1').log.reconfigure({ kind: 'force', without: ['n3'] }))
+  await expect(force()).rejects.toMatchObject({
+    code: 'unavailable',
+    message: 'n2 is still reading its log: try again. If its disk is stuck for good, stop n2 first',
+  })
   // The operator repeats the request after `unavailable`. A refusal would fail the test.
-  for (let round = 0; round < 5 && cluster.node('n1').log.status().epoch === 1; round++)
-    await cluster
-      .wait(cluster.node('n1').log.reconfigure({ kind: 'force', without: ['n3'] }))
-      .catch((error: LogError) => (error.code === 'unavailable' ? undefined : Promise.reject(error)))
+  for (let round = 0; round < 4 && cluster.node('n1').log.status().epoch === 1; round++)
+    await force().catch((error: LogError) => (error.code === 'unavailable' ? undefined : Promise.reject(error)))
   await cluster.until(() => ['n1', 'n2'].every((id) => cluster.node(id).log.status().state === 'serving'))
   expect(cluster.node('n1').list).toEqual(['acknowledged'])
 })

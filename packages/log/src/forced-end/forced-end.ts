@@ -133,7 +133,9 @@ export class ForcedEnd {
     const question = encode(slotsFromShape, { epoch, from })
     const answer = await exchange.ask(node, 'voterState', question, answerMs).catch((error: unknown) => {
       // The operator must not be advised to abandon a voter that is merely slow.
-      if (error instanceof SlowPeerError || (error instanceof LogError && error.code === 'refused')) throw error
+      if (error instanceof SlowPeerError)
+        throw new LogError('unavailable', `${node} is still reading its log: try again. If its disk is stuck for good, stop ${node} first`)
+      if (error instanceof LogError && error.code === 'refused') throw error
       return undefined
     })
     const state = answer && unlessMalformed(() => decode(voterStateShape, answer))
