@@ -1,6 +1,6 @@
 /**
  * The definition of a group. Its filter, start and partitioning are fixed for the group's life, and are kept as JSON
- * text. The rest may change. Two definitions belong to the same group if their fixed parts are identical.
+ * text. The rest may change. An existing group accepts a new definition only if the fixed part is unchanged.
  */
 import { checked, MalformedError, record, u53, text } from '@synod/codec'
 import type { EventFilter, QueryItem } from '../event-store.ts'

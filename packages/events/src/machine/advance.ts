@@ -10,9 +10,10 @@
  * its prefixes. Looking up an event's keys gives the candidate filters, and the event is then checked against each
  * candidate in full.
  *
- * These checks block the whole node. So when an event does not pass a candidate filter, the filter is *moved*: it is
- * registered under other keys, which this event does not have. The filter is then no longer a candidate for similar
- * events. If a filter is moved too often, its ticket fires early, and the reader does the filtering itself.
+ * These checks run synchronously, so a filter that is often a candidate but rarely matches would slow down the whole
+ * node. To prevent that, a filter that rejects an event is *moved*: it is registered under other keys, which this event
+ * does not have. The filter is then no longer a candidate for similar events. If a filter is moved too often, its
+ * ticket fires early, and the reader does the filtering itself.
  */
 import { categoryOf, contentMatches, streamMatches } from '@synod/event-record'
 import type { Scheduler } from '@synod/scheduler'
