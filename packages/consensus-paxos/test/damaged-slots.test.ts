@@ -160,6 +160,22 @@ test('if only this node still has a whole slot and the slot is damaged, its piec
   expect(cluster.disks('n2').log.pieces(1, 100)[0]?.keptBytes).toBeGreaterThan(0)
 })
 
+// A peer may have dropped parts that the snapshot's older state still needs.
+test('a snapshot is given up if kept parts were fetched from a peer while it was taken, and the next one succeeds', async () => {
+  await filled({ pieceBytes: 1024 })
+  await reclaim('n2')
+  damage('n2', [4])
+  const { log } = cluster.node('n2')
+  const askForLatest = () => cluster.wait(log.answerSnapshot(Uint8Array.of(1, 1)))
+  await askForLatest()
+  await cluster.scheduler.run(1_000)
+  expect(log.counters()).toMatchObject({ repairedSlots: 1, snapshots_failed: 1, snapshots_taken: 0 })
+  await askForLatest() // is answered with the failure
+  await askForLatest()
+  await cluster.scheduler.run(1_000)
+  expect(log.counters()).toMatchObject({ snapshots_failed: 1, snapshots_taken: 1 })
+})
+
 test('the scrub finds damage in slots that nobody reads', async () => {
   const applied = await filled({ scrubBytesPerSecond: 1024 })
   damage('n2', [5], [30])

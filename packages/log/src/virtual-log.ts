@@ -373,6 +373,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
   #offerSnapshots(cluster: string, machine: MachineSnapshots): SnapshotSource {
     const { store, scheduler, warn } = this.#options
     const source = new SnapshotSource({ cluster, store, machine, chain: () => this.#epochs.chain, scheduler, ...(warn && { warn }) })
+    store.onReplacing = () => source.onReplacingPiece()
     // A node that takes no part in the epoch and only learns from its peers may be far behind, so it does not serve
     // snapshots.
     this.#peers.exchange.answer('snapshot', (_, request) => (this.#epochs.running.isFollowed ? undefined : source.answer(request)))

@@ -71,6 +71,8 @@ export class RepairingLogStore implements LogStore {
   chain: () => EpochChain
   /** Returns the last slot that may be reclaimed (`LogSpace`), or 0 until the log is running. */
   reclaimableThrough: () => Slot = () => 0
+  /** Is called when the peers' kept parts of a piece have been fetched, just before they replace this node's own. */
+  onReplacing = (): void => {}
 
   constructor(options: RepairingLogStoreOptions) {
     this.#options = options
@@ -285,11 +287,11 @@ export class RepairingLogStore implements LogStore {
 
   /** Restores all kept parts of the piece from the peers, because this node does not know which of them were lost. */
   async #replacePiece(epoch: Epoch, piece: Piece, why: StoreError): Promise<void> {
-    const { source, warn } = this.#options
+    const { warn } = this.#options
     const slots = `slots ${piece.from} to ${piece.to} of epoch ${epoch}`
     this.#counters.damagedSlots++
     try {
-      await this.#store.reclaim(epoch, piece, source.kept(this.chain(), epoch, piece))
+      await this.#store.reclaim(epoch, piece, this.#keptByPeers(epoch, piece))
     } catch (error) {
       this.#counters.damagedSlots--
       this.#reportLost(`a kept part of ${slots}`, error as Error)
@@ -297,6 +299,11 @@ export class RepairingLogStore implements LogStore {
     }
     this.#counters.repairedSlots++
     warn?.(`the kept parts of ${slots} were damaged, and were restored from the peers: check the disk (${why.message})`)
+  }
+
+  async *#keptByPeers(epoch: Epoch, piece: Piece): AsyncIterable<readonly KeptSlot[]> {
+    yield* this.#options.source.kept(this.chain(), epoch, piece)
+    this.onReplacing()
   }
 
   #reportLost(what: string, why: Error): void {

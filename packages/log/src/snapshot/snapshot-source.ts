@@ -73,6 +73,8 @@ export class SnapshotSource {
   #installedAt = -Infinity
   /** True if the last snapshot was begun before the latest backup began. No backup may use such a snapshot. */
   #isOlderThanBackup = false
+  /** True if a piece was replaced after the last snapshot was begun. */
+  #isPieceReplaced = false
   #serving = 0
   #isClosed = false
   readonly #counters = { snapshots_taken: 0, snapshots_failed: 0, snapshot_pages_sent: 0, snapshot_bytes_sent: 0 }
@@ -91,6 +93,14 @@ export class SnapshotSource {
   /** True while there is a snapshot, or while one is being taken. During that time, no slot may be reclaimed. */
   get isHeld(): boolean {
     return this.#taken !== undefined || this.#taking !== undefined
+  }
+
+  /**
+   * Makes the snapshot that is being taken fail, because the peers may have dropped parts that its older state still
+   * needs. A finished snapshot is safe, because its pages are checked against their hashes.
+   */
+  onReplacingPiece(): void {
+    this.#isPieceReplaced = true
   }
 
   counters(): Readonly<Record<string, number>> {
@@ -193,6 +203,7 @@ export class SnapshotSource {
   async #take(shareMax: number): Promise<void> {
     let machine: MachineSnapshot | undefined
     this.#isOlderThanBackup = false
+    this.#isPieceReplaced = false
     await this.#releasing
     try {
       const { store, cluster, scheduler } = this.#options
@@ -215,6 +226,7 @@ export class SnapshotSource {
       const epochs = epochsOf(chain, machine.slot, saved?.slot ?? 0)
       const pages: (readonly LogPageDigest[])[] = []
       for (const { epoch, through } of epochs) pages.push(await this.#hashes.of(epoch, through, pace))
+      if (this.#isPieceReplaced) throw new StoreError('unavailable', 'a piece of the log was repaired in the meantime')
       const manifest: Manifest = {
         cluster,
         slot: machine.slot,
