@@ -53,20 +53,21 @@ export function readingConformance(test: ClientTest): void {
 
   describe('a filter', { concurrent: true }, () => {
     test('selects by type, tag, prefix and category, in both directions', async ({ client, own }) => {
-      const first = await client.append(`${own}-first`, { type: 'First', data: 0 })
+      await client.append(`${own}-first`, { type: 'First', data: 0 })
       const writes = upTo(100, 1).map((data) => ({
         stream: `${own}${data % 10 === 0 ? `-${data}` : 'other'}`,
         events: { type: data % 2 === 0 ? 'Even' : 'Odd', data, tags: data % 10 === 0 ? [own, `${own}${data}`] : [] },
       }))
-      await client.append({ writes })
+      // Count positions from this append, because other tests may append between the two.
+      const start = (await client.append({ writes })).position - 100n
       const read = async (filter: EventFilter, options: Omit<ReadAllOptions, 'filter'> = {}): Promise<unknown[]> =>
         (await all(client.readAll({ filter, ...options }))).map(({ data }) => data)
       const tenths = upTo(10, 1).map((n) => n * 10)
       const tagged = { items: [{ tags: [own] }] }
       expect(await read(tagged)).toEqual(tenths)
       expect(await read(tagged, { direction: 'backward' })).toEqual(tenths.toReversed())
-      expect(await read(tagged, { from: first.position + 30n, limit: 3 })).toEqual([30, 40, 50])
-      expect(await read(tagged, { from: first.position + 35n, limit: 2, direction: 'backward' })).toEqual([30, 20])
+      expect(await read(tagged, { from: start + 30n, limit: 3 })).toEqual([30, 40, 50])
+      expect(await read(tagged, { from: start + 35n, limit: 2, direction: 'backward' })).toEqual([30, 20])
       expect(await read({ prefixes: [`${own}-1`] })).toEqual([10, 100])
       expect(await read({ categories: [own], items: [{ types: ['Odd'] }] })).toEqual([])
       expect(await read({ categories: [own], items: [{ types: ['Even'], tags: [`${own}20`] }, { types: ['First'] }] })).toEqual([0, 20])
