@@ -53,22 +53,13 @@ test('an address that the transport refuses is an invalid argument', async () =>
   expect(answer).toMatchObject({ status: 400, body: { code: 'invalid_argument', message: 'add.address: no host:port' } })
 })
 
-test('a request gets 503 if the store has failed, and does not count as a bug', async () => {
-  served.onReconfigure = () => Promise.reject(new StoreError('disk_full', 'the disk is full'))
+test.each([
+  { code: 'disk_full', why: 'the disk is full', message: 'the store of this node has failed: the disk is full' },
+  { code: 'closed', why: 'the store is closed', message: 'this node is stopping or restarting: ask another node' },
+] as const)('a request gets 503 if the store reports $code, and does not count as a bug', async ({ code, why, message }) => {
+  served.onReconfigure = () => Promise.reject(new StoreError(code, why))
   const answer = await post(`${served.operatingUrl}/cluster/members`, '{"force":{}}')
-  expect(answer).toMatchObject({
-    status: 503,
-    body: { code: 'unavailable', message: 'the store of this node has failed: the disk is full' },
-  })
-})
-
-test('a request that finds the store closed is sent to another node, and is not told that the store has failed', async () => {
-  served.onReconfigure = () => Promise.reject(new StoreError('closed', 'the store is closed: open another one on the same folder'))
-  const answer = await post(`${served.operatingUrl}/cluster/members`, '{"force":{}}')
-  expect(answer).toMatchObject({
-    status: 503,
-    body: { code: 'unavailable', message: 'this node is stopping or restarting: ask another node' },
-  })
+  expect(answer).toMatchObject({ status: 503, body: { code: 'unavailable', message } })
 })
 
 test('a change that takes long is answered within eight seconds, with its progress', async () => {

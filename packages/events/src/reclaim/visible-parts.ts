@@ -40,16 +40,24 @@ type Index = Pick<EventIndex, 'readSide' | 'streams' | 'visibility'>
 export async function* visibleParts(index: Index, from: Slot, to: Slot): AsyncIterable<VisibleSlots> {
   for (let next = from; next <= to;) {
     const rows = await index.readSide.slots(next, to, stepRows)
-    let [begin, events] = [0, 0]
-    for (const [at, { count }] of rows.entries()) {
-      events += count
-      if (events < stepEvents && at < rows.length - 1) continue
-      yield await partsOf(index, rows.slice(begin, at + 1))
-      ;[begin, events] = [at + 1, 0]
-    }
+    for (const step of stepsOf(rows)) yield await partsOf(index, step)
     if (rows.length < stepRows) return
     next = (rows.at(-1)?.slot ?? to) + 1
   }
+}
+
+function* stepsOf(rows: readonly SlotRow[]): Iterable<readonly SlotRow[]> {
+  let step: SlotRow[] = []
+  let events = 0
+  for (const row of rows) {
+    step.push(row)
+    events += row.count
+    if (events < stepEvents) continue
+    yield step
+    step = []
+    events = 0
+  }
+  if (step.length > 0) yield step
 }
 
 async function partsOf({ streams, visibility }: Index, rows: readonly SlotRow[]): Promise<VisibleSlots> {
