@@ -435,7 +435,7 @@ describe('an event that is reclaimed while it is read', () => {
     const options = { limit: 10, consistency: local } as const
     await expect(store.readAll(options)).rejects.toMatchObject({
       code: 'unavailable',
-      message: expect.stringContaining('although it is not hidden'),
+      message: expect.stringMatching(/event 2 \(revision 0 of "b"\) is missing .* although it is not hidden/),
     })
     const hide = log.slices.bind(log)
     log.slices = async (requests) => {

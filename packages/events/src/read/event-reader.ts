@@ -235,9 +235,10 @@ export class EventReader {
     const here = new Set(events.map(({ position }) => position))
     const [gone] = await this.#visible(found.filter(({ position }) => !here.has(position)))
     if (gone === undefined) return { events, next }
+    const { position, revision, stream, slot } = gone
     throw new ReadSideError(
       'damaged',
-      `event ${gone.position} is missing from this node's log (slot ${gone.slot}), although it is not hidden: replace this node`,
+      `event ${position} (revision ${revision} of ${JSON.stringify(stream)}) is missing from this node's log (slot ${slot}), although it is not hidden: if another node can read the event, replace this node; otherwise, see "Missing events" in docs/backups.md`,
     )
   }
 
