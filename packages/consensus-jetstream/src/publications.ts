@@ -53,7 +53,7 @@ export class Publications {
   }
 
   counters(): Readonly<Record<string, number>> {
-    return { offers: this.#offers.size, offeredBytes: this.#bytes, markers: this.#markers.size, published: this.#number }
+    return { offersPending: this.#offers.size, offeredBytes: this.#bytes, markers: this.#markers.size, published: this.#number }
   }
 
   offer(entry: Bytes): Promise<Fate> {

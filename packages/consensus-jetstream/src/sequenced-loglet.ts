@@ -150,7 +150,7 @@ export class SequencedLoglet implements Loglet {
       ...this.#writer.counters(),
       ...this.#publications.counters(),
       ...this.#sequencer.counters(),
-      barriers: this.#rounds.size,
+      barriersPending: this.#rounds.size,
       streamSequence: this.#order.sequence,
     }
   }

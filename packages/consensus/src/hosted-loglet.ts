@@ -153,8 +153,8 @@ export class HostedLoglet<M> implements Loglet {
       ...this.#catchUp.counters(),
       ...this.#entries.counters(),
       ...Object.fromEntries([...this.#traced].map(([event, count]) => [`core_${event}`, count])),
-      offers: this.#offers.size,
-      barriers: this.#barriers.size,
+      offersPending: this.#offers.size,
+      barriersPending: this.#barriers.size,
     }
   }
 

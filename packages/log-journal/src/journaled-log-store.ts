@@ -226,6 +226,7 @@ class JournaledLogStore implements LogStore {
     const { space } = this.#disk
     return {
       ...this.#inner.counters(),
+      // These replace the inner store's counters of the same names, because the journal makes a write durable.
       ...this.#commits.counters(),
       copies: this.#copies,
       journal_bytes: this.#opened?.releaser.bytes ?? 0,

@@ -321,9 +321,10 @@ export class VirtualLog<O> implements OrderedLog<O> {
 
   counters(): Readonly<Record<string, number>> {
     return {
+      // The loglet comes first. It may be from another package, and must not replace a counter that a metric shows.
+      ...this.#epochs.running.counters(),
       ...this.#proposals.counters(),
       ...this.#reads.counters(),
-      ...this.#epochs.running.counters(),
       ...this.#snapshots?.counters(),
       ...this.#options.store.repairCounters(),
       ...this.#scrub.counters(),

@@ -127,6 +127,14 @@ describe('the log', () => {
     expect(await Promise.all([early, late])).toEqual([0, 1])
   })
 
+  it('keeps its own counters if the loglet has counters with the same names', async () => {
+    const sequencer = new Sequencer()
+    const { log } = await start(sequencer, emptyDisks())
+    const own = log.counters()
+    sequencer.counters = Object.fromEntries([...Object.keys(own), 'other'].map((name) => [name, -1]))
+    expect(log.counters()).toEqual({ ...own, other: -1 })
+  })
+
   it('says at once that it is not serving if there is no quorum', async () => {
     const sequencer = new Sequencer()
     sequencer.available = false

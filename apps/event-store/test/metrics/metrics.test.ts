@@ -5,6 +5,7 @@
 import { testDatabase } from '@synod/local-servers'
 import { version } from 'synod'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import { sampledMetrics } from '../../src/node/metrics/sampled-metrics.ts'
 import { inMemory, openNode, type OneNode } from './one-node.ts'
 import { valueOf, type Family } from './prometheus-text.ts'
 
@@ -75,6 +76,7 @@ describe('GET /metrics', () => {
         'synod_read_seconds_count{what="all",consistency="local",outcome="ok"}',
         'synod_read_seconds_count{what="stream",consistency="linearizable",outcome="stream_not_found"}',
         'synod_reads_total',
+        'synod_read_rounds_total',
         'synod_position',
         'synod_streams',
         'synod_batch_commands_sum',
@@ -88,7 +90,7 @@ describe('GET /metrics', () => {
         await fetch(`${node.url}/events?consistency=local`)
       },
     )
-    expect(Object.values(counted)).toEqual([1, 1, 1, 2, 64, 64, 64, 1, 64])
+    expect(Object.values(counted)).toEqual([1, 1, 1, 2, 2, 64, 64, 64, 1, 64])
     let families = await node.scrape()
     const count = (name: string): number => valueOf(families, `${name}_count`) ?? 0
     const sum = (name: string): number => valueOf(families, `${name}_sum`) ?? 0
@@ -177,6 +179,13 @@ describe('GET /metrics', () => {
     await vi.waitFor(async () => expect(valueOf(await node.scrape(), 'synod_read_side_lag_events')).toBe(0), 5000)
     const families = await node.scrape()
     expect(valueOf(families, 'synod_read_side_flushed_events_total')).toBe(valueOf(families, 'synod_position'))
+  })
+
+  test('every metric that looks up a counter by its name finds it', async () => {
+    const families = await node.scrape()
+    // A node cannot measure every disk.
+    const named = sampledMetrics.filter(({ name, shows }) => shows.length > 0 && !name.startsWith('synod_disk_'))
+    expect(named.map(({ name }) => name).filter((name) => !families.get(name)?.samples.size)).toEqual([])
   })
 
   test('shows other counters under the names of their packages, and none twice', async () => {

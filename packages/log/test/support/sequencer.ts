@@ -14,6 +14,8 @@ export class Sequencer {
   /** Abandoned entries that are decided before the next offered entry. */
   readonly late: Bytes[] = []
   available = true
+  /** The counters that every loglet reports. */
+  counters: Readonly<Record<string, number>> = {}
   /** A barrier waits for this promise. It then returns the last index as of the time when the barrier was called. */
   barriersAnswered: Promise<void> = Promise.resolve()
 
@@ -109,7 +111,7 @@ class SequencerLoglet implements Loglet {
   }
 
   counters(): Record<string, number> {
-    return {}
+    return this.#sequencer.counters
   }
 
   async close(): Promise<void> {
