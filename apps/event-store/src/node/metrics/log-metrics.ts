@@ -18,15 +18,15 @@ export const logMetrics: readonly SampledMetric[] = [
   counter('synod_reads_total', 'Linearizable reads that asked a quorum how far the log has got.', 'log', 'reads'),
   counter(
     'synod_read_rounds_total',
-    'Rounds in which a quorum answered linearizable reads. Many reads share one round.',
+    'Rounds in which this node asked a quorum on behalf of linearizable reads, including failed rounds. Many reads share one round.',
     'log',
     'barriers',
   ),
   gaugeOf('synod_idempotency_keys', 'Idempotency keys that are remembered.', 'machine', 'idempotencyKeys'),
-  gaugeOf('synod_streams', 'Streams that have events.', 'machine', 'streams'),
+  gaugeOf('synod_streams', 'Streams that were ever created, including deleted ones.', 'machine', 'streams'),
   {
     name: 'synod_catch_up_requests_total',
-    help: 'Requests for missed slots: sent by this node, served to others, or failed.',
+    help: 'Requests for missed slots: sent by this node, served to others, or failed because this node could not read its store.',
     type: 'counter',
     labels: ['what'],
     read: ({ counters: { log } }) =>

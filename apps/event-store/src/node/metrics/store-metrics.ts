@@ -4,13 +4,18 @@ import { counter, gaugeOf, milli, type SampledMetric } from './sampled-metric.ts
 export const storeMetrics: readonly SampledMetric[] = [
   gaugeOf(
     'synod_store_commit_under_way_seconds',
-    'Seconds that the current transaction has taken so far, or 0 if there is none. If a disk hangs, this number grows while the histogram does not.',
+    'Seconds that the current transaction has taken so far, or 0 if there is none. If a disk hangs, this number grows while synod_store_commit_seconds shows nothing new.',
     'store',
     'commit_under_way_ms',
     milli,
   ),
   counter('synod_store_writes_total', 'Durable writes of the log. Several writes share a transaction.', 'store', 'writes'),
-  counter('synod_store_written_rows_total', 'Rows in durable writes of the log.', 'store', 'rows_written'),
+  counter(
+    'synod_store_written_rows_total',
+    'Rows written to the log in the database. With a journal, they are counted when they are copied there.',
+    'store',
+    'rows_written',
+  ),
   counter('synod_store_written_bytes_total', 'Bytes of entries, headers and values written to the log.', 'store', 'bytes_written'),
   gaugeOf(
     'synod_store_bytes',
@@ -64,7 +69,7 @@ export const storeMetrics: readonly SampledMetric[] = [
   gaugeOf('synod_missing_keys', '1 while this node lacks the keys for personal data, otherwise 0.', 'machine', 'missingKeys'),
   gaugeOf(
     'synod_read_side_lag_events',
-    'Events that are applied but not yet in the read side. Reads find them in memory.',
+    'Events that are applied but not yet in the read side. As for unflushedEventsMax, idempotency keys, cells and new tags also count as events.',
     'machine',
     'unflushedEvents',
   ),
