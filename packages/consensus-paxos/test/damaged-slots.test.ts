@@ -83,9 +83,12 @@ test('a slot that no peer can provide is refused, and can be read once a peer is
   damage('n1', [11])
   await expect(cluster.wait(read('n1'))).rejects.toMatchObject({ name: 'StoreError', code: 'damaged' })
   expect(cluster.warnings.join('\n')).toMatch(/slot 11 of epoch 1 is damaged, and no peer has it/)
+  await expect(cluster.wait(read('n1'))).rejects.toMatchObject({ code: 'damaged' })
+  expect(cluster.node('n1').log.counters()).toMatchObject({ damagedSlots: 1, repairedSlots: 0 })
   await cluster.start('n3')
   await cluster.scheduler.run(1_000)
   expect(await cluster.wait(read('n1'))).toEqual(right)
+  expect(cluster.node('n1').log.counters()).toMatchObject({ damagedSlots: 1, repairedSlots: 1 })
 })
 
 test('a node waits at its start for a slot that its epoch needs, if only a peer that is down has it', async () => {

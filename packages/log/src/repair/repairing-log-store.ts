@@ -65,8 +65,8 @@ export class RepairingLogStore implements LogStore {
    * that the next repair is meant to fix.
    */
   #repairing: Promise<void> = Promise.resolve()
-  /** The last damaged part that no peer could provide. It is remembered so that it is reported only once. */
-  #lost = ''
+  /** The damaged parts that no peer could provide. They are remembered so that each is reported and counted once. */
+  readonly #lost = new Set<string>()
   /** Returns the chain of epochs. Until the log is running, this is the chain that was found in the store. */
   chain: () => EpochChain
   /** Returns the last slot that may be reclaimed (`LogSpace`), or 0 until the log is running. */
@@ -289,15 +289,14 @@ export class RepairingLogStore implements LogStore {
   async #replacePiece(epoch: Epoch, piece: Piece, why: StoreError): Promise<void> {
     const { warn } = this.#options
     const slots = `slots ${piece.from} to ${piece.to} of epoch ${epoch}`
-    this.#counters.damagedSlots++
+    const what = `a kept part of ${slots}`
     try {
       await this.#store.reclaim(epoch, piece, this.#keptByPeers(epoch, piece))
     } catch (error) {
-      this.#counters.damagedSlots--
-      this.#reportLost(`a kept part of ${slots}`, error as Error)
+      this.#reportLost(what, error as Error)
       throw why
     }
-    this.#counters.repairedSlots++
+    this.#countRepair(what)
     warn?.(`the kept parts of ${slots} were damaged, and were restored from the peers: check the disk (${why.message})`)
   }
 
@@ -307,8 +306,15 @@ export class RepairingLogStore implements LogStore {
   }
 
   #reportLost(what: string, why: Error): void {
-    if (what !== this.#lost) this.#options.warn?.(`${what} is damaged, and no peer has it at the moment (${why.message})`)
-    this.#lost = what
+    if (this.#lost.has(what)) return
+    this.#lost.add(what)
+    this.#counters.damagedSlots++
+    this.#options.warn?.(`${what} is damaged, and no peer has it at the moment (${why.message})`)
+  }
+
+  #countRepair(what: string): void {
+    if (!this.#lost.delete(what)) this.#counters.damagedSlots++
+    this.#counters.repairedSlots++
   }
 
   async #inTurn(run: () => Promise<void>): Promise<void> {
@@ -320,11 +326,9 @@ export class RepairingLogStore implements LogStore {
   async #repairNow(epoch: Epoch, index: Index, why: StoreError): Promise<void> {
     if (index > this.#decidedThrough(epoch)) throw why
     if (await this.#isSound(epoch, index)) return
-    this.#counters.damagedSlots++
     const { source, warn } = this.#options
     const fetched = await source.fetch(this.chain(), epoch, index, () => this.#isSound(epoch, index))
     if (fetched === undefined || fetched === 'reclaimed') {
-      this.#counters.damagedSlots--
       if (await this.#isSound(epoch, index)) return
       const piece = this.#pieceOf(epoch, index)
       // The peers have reclaimed the piece, and this node is allowed to reclaim it too.
@@ -337,9 +341,8 @@ export class RepairingLogStore implements LogStore {
       if (slot.index > this.#decidedThrough(epoch) || (await this.#isSound(epoch, slot.index))) break
       slots.push(slot)
     }
-    this.#counters.damagedSlots += slots.length - 1
     await this.#store.repair(epoch, slots)
-    this.#counters.repairedSlots += slots.length
+    for (const slot of slots) this.#countRepair(`slot ${slot.index} of epoch ${epoch}`)
     warn?.(
       `slots ${index} to ${slots.at(-1)!.index} of epoch ${epoch} were damaged, and were restored from ${fetched.peer}: check the disk (${why.message})`,
     )
