@@ -70,7 +70,7 @@ function textOf(seen: ClusterStatusJson, isJson: boolean): string {
 }
 
 interface NodeStatusJson extends Pick<ClusterNode, 'id' | 'url' | 'state' | 'pid' | 'decidedSlot' | 'appliedSlot' | 'position'> {
-  /** `replica` if the protocol has no leader. Null if the node cannot be reached. */
+  /** `replica` if the protocol has no leader. Null if the node cannot be reached, or if no leader is known. */
   readonly role: 'leader' | 'follower' | 'replica' | null
   /** Why the node is not serving, or what needs attention. */
   readonly why: string | null
@@ -110,7 +110,7 @@ class ClusterStatus {
 
   /** @throws NoNodeError */
   async fetch(): Promise<ClusterStatusJson> {
-    const { id: _id, role: _role, caller: _caller, nodes, ...cluster } = await describeCluster(this.#urls, this.#run.signal, this.#run.ask)
+    const { id: _id, role, caller: _caller, nodes, ...cluster } = await describeCluster(this.#urls, this.#run.signal, this.#run.ask)
     const at = performance.now()
     const before = this.#before
     this.#before = new Map(nodes.map(({ url, pid, appended }) => [`${url} ${pid}`, { at, appended }]))
@@ -120,7 +120,7 @@ class ClusterStatus {
       ...cluster,
       nodes: nodes.map(({ operating: _operating, appended, why = null, version = null, ...node }) => ({
         ...node,
-        role: roleOf(node, cluster.leader),
+        role: roleOf(node, { role, leader: cluster.leader }),
         why,
         version,
         lag: node.appliedSlot === null ? null : decided - node.appliedSlot,
@@ -130,9 +130,12 @@ class ClusterStatus {
   }
 }
 
-function roleOf({ id, pid }: Pick<ClusterNode, 'id' | 'pid'>, leader: string | null): NodeStatusJson['role'] {
+export function roleOf(
+  { id, pid }: Pick<ClusterNode, 'id' | 'pid'>,
+  { role, leader }: Pick<ClusterAnswer, 'role' | 'leader'>,
+): NodeStatusJson['role'] {
   if (pid === null) return null
-  if (leader === null) return 'replica'
+  if (leader === null) return role === 'replica' ? role : null
   return id === leader ? 'leader' : 'follower'
 }
 

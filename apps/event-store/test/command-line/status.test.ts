@@ -1,0 +1,11 @@
+import { expect, test } from 'vitest'
+import { roleOf } from '../../src/command-line/cluster/status.ts'
+
+test.each([
+  { role: 'follower', leader: 'n2', shown: 'leader' },
+  { role: 'leader', leader: 'n1', shown: 'follower' },
+  { role: 'replica', leader: null, shown: 'replica' },
+  { role: 'follower', leader: null, shown: null },
+])('if a $role answers that the leader is $leader, status shows n2 as $shown', ({ shown, ...answer }) => {
+  expect(roleOf({ id: 'n2', pid: 1 }, answer)).toBe(shown)
+})
