@@ -20,13 +20,14 @@ class Members {
   readonly #members = new Map<string, Member>()
   readonly #answerers = new Map<string, Parameters<MachinePeers['answer']>[0]>()
   scheduler: Scheduler = systemScheduler
+  onFailure = (error: Error): void => {
+    throw error
+  }
 
   async open(name: string, store: KeyStore | undefined = memoryKeyStore(), used?: string): Promise<Member> {
     const forgotten = new Map<string, { count: number }>()
-    const onFailure = (error: Error): never => {
-      throw error
-    }
-    const member = { keys: new NodeKeys({ store, forgotten, scheduler: this.scheduler, onFailure }), forgotten, isDown: false }
+    const { scheduler, onFailure } = this
+    const member = { keys: new NodeKeys({ store, forgotten, scheduler, onFailure }), forgotten, isDown: false }
     this.#members.set(name, member)
     member.keys.connect({
       nodes: () => [...this.#members.keys()].filter((other) => other !== name),
@@ -185,6 +186,18 @@ test('a node whose files are damaged gets the keys of the others, instead of tak
   const b = await members.open('b', keyStoreOf(disk), tree)
   const others = Array.from({ length: 500 }, (_, at) => `customer-${1000 + at}`)
   expect(others.filter((customer) => b.keys.key(customer, 0) === undefined)).toEqual([])
+})
+
+test('a node that cannot save the keys that it has fetched reports the error of its disk', async () => {
+  const [members, time, onFailure] = [new Members(), new VirtualScheduler(), vi.fn<(error: Error) => void>()]
+  Object.assign(members, { scheduler: time, onFailure })
+  const full = new Error('the disk is full')
+  const tree = await (await members.open('a')).keys.offer(['a'])
+  const { keys } = await members.open('b', { ...memoryKeyStore(), save: () => Promise.reject(full) })
+  keys.use(tree)
+  await time.run(2000)
+  expect(onFailure.mock.calls).toEqual([[full]])
+  await keys.close()
 })
 
 /** Node a offers a tree to node b, whose first save does not end until `slow` is resolved. */

@@ -55,8 +55,8 @@ export interface EventMachineOptions {
    */
   readonly drawBytes?: ((length: number) => Bytes) | undefined
   /**
-   * Called at most once, when the read side has failed. Nothing more will be flushed, so the node must stop.
-   * `prefetch` rejects with the same error.
+   * Called when the read side has failed, or when keys cannot be saved. The node must stop. After a failure of the read
+   * side, nothing more is flushed, and `prefetch` rejects with the same error.
    */
   readonly onFailure?: (error: Error) => void
 }

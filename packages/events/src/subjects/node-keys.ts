@@ -332,14 +332,16 @@ export class NodeKeys {
     this.#trees.delete(id)
   }
 
-  /** Asks the peers for the tree, and retries until the tree arrives or is no longer needed. Never rejects. */
+  /**
+   * Asks the peers for the tree, and retries until the tree arrives or is no longer needed. Never rejects: if the tree
+   * cannot be saved, the error goes to `onFailure`.
+   */
   async #fetch(id: string): Promise<void> {
     while (!this.#isClosed && (this.#used ?? id) === id) {
       let isLost = true
       for (const node of this.#peers?.nodes() ?? []) {
         try {
-          await this.#keep(id, await this.#ask(node, id))
-          return
+          return await this.#keep(id, await this.#ask(node, id)).catch(this.#options.onFailure)
         } catch (error) {
           // Another peer may have the tree, or a later attempt may succeed.
           const { code } = error as LogError
