@@ -14,7 +14,9 @@ export function hiddenGroupsNote({ caller }: ObservedCluster): string | undefine
 }
 
 /** Finds consumer groups that are making no progress. */
-export function groupFindings({ groups }: ObservedCluster, site: Site): readonly Finding[] {
+export function groupFindings({ groups, nodes }: ObservedCluster, site: Site): readonly Finding[] {
+  // If no serving node answers the doctor, other findings already say so.
+  if (groups === undefined) return nodes.some(({ state, checkup }) => state === 'serving' && checkup !== undefined) ? [unchecked(site)] : []
   return groups.flatMap(({ group, consumers, lag, parked, why }) => {
     const findings: Finding[] = []
     const name = quoteForShell(group)
@@ -42,4 +44,13 @@ export function groupFindings({ groups }: ObservedCluster, site: Site): readonly
       })
     return findings
   })
+}
+
+function unchecked(site: Site): Finding {
+  return {
+    name: 'notChecked',
+    what: 'The cluster is serving, but the doctor did not get the list of its consumer groups.',
+    meaning: 'The consumer groups were not checked.',
+    steps: [{ what: 'List the groups, to see why that fails:', commands: [site.synod('groups list')] }],
+  }
 }

@@ -16,12 +16,12 @@ export interface ObservedNode extends ClusterNode {
   readonly stranger?: { readonly id: string; readonly cluster: string }
 }
 
-type ObservedGroup = z.infer<typeof groupsShape>['groups'][number]
+export type ObservedGroup = z.infer<typeof groupsShape>['groups'][number]
 
 export interface ObservedCluster extends Omit<ClusterAnswer, 'nodes'> {
   readonly nodes: readonly ObservedNode[]
-  /** Empty if no node serves. */
-  readonly groups: readonly ObservedGroup[]
+  /** Undefined if no node has listed them. */
+  readonly groups: readonly ObservedGroup[] | undefined
 }
 
 const answerMilliseconds = 4_000
@@ -45,7 +45,7 @@ export async function observeCluster(first: ClusterAnswer, signal: AbortSignal, 
     Promise.all(best.nodes.map(async (node) => (silent.has(node.url) ? node : observeNode(node, best.cluster, ask)))),
     serving && ask(`${serving.url}/groups`, groupsShape),
   ])
-  return { ...best, nodes, groups: groups?.groups ?? [] }
+  return { ...best, nodes, groups: groups?.groups }
 }
 
 function isServing({ id, nodes }: ClusterAnswer): boolean {

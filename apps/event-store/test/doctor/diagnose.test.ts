@@ -7,7 +7,7 @@ import type { NodeConfig } from '../../src/config/node-config.ts'
 import { diagnose } from '../../src/doctor/diagnose.ts'
 import { findingSeverities, type Finding } from '../../src/doctor/finding.ts'
 import { hiddenGroupsNote } from '../../src/doctor/group-findings.ts'
-import type { ObservedCluster, ObservedNode } from '../../src/doctor/observe-cluster.ts'
+import { observeCluster, type ObservedCluster, type ObservedGroup, type ObservedNode } from '../../src/doctor/observe-cluster.ts'
 import { everything } from '../../src/node/access/rights.ts'
 import { checkUp } from '../../src/node/check-up.ts'
 import { nodeStates } from '../../src/node/node-view.ts'
@@ -60,7 +60,7 @@ function cluster(changed: Partial<Record<(typeof ids)[number], ObservedNode>>, g
   return { ...common, nodes: ids.map((id) => changed[id] ?? node(id)), groups }
 }
 
-function group(name: string, changed: Partial<ObservedCluster['groups'][number]>): ObservedCluster['groups'][number] {
+function group(name: string, changed: Partial<ObservedGroup>): ObservedGroup {
   const consumers = [{ consumer: 'c', node: 'n1', partitions: 64 }]
   const definition = { filter: {}, from: 0, partitionBy: 'stream', partitions: 64, ackDeadlineMs: 1, attemptsMax: 1, parkedMax: 1 } as const
   return { group: name, definition, generation: 1, consumers, settled: 4, lag: 5, parked: 0, ...changed }
@@ -79,6 +79,14 @@ test('the doctor says so if the token does not let it see all consumer groups', 
   for (const rights of [{ groups: [], read: [] }, { groups: ['mail'] }, { read: ['order-'] }])
     expect(noteWith(rights)).toMatch(/^consumer groups that ada may not use were not checked/)
   expect([noteWith({}), hiddenGroupsNote(cluster({}))]).toEqual([undefined, undefined])
+})
+
+test('the doctor says so if it does not get the consumer groups', async () => {
+  const healthy = cluster({})
+  const { groups } = await observeCluster({ ...healthy, nodes: [...healthy.nodes] }, new AbortController().signal, async (url) =>
+    url.endsWith('/cluster') ? Response.json(healthy) : new Response('', { status: 503 }),
+  )
+  expect(found({ ...healthy, groups })).toEqual(['notChecked all'])
 })
 
 describe('the doctor finds', () => {
