@@ -5,7 +5,7 @@ import { copyEvents, type OldStore } from './copy-events.ts'
 import { emmett, handMade, tableStore } from './event-table.ts'
 import { kurrentStore, type KurrentClient } from './kurrentdb.ts'
 
-const { SYNOD_NODES = 'http://127.0.0.1:2113,http://127.0.0.1:2114,http://127.0.0.1:2115' } = process.env
+const { SYNOD_NODES = 'http://127.0.0.1:2113,http://127.0.0.1:2114,http://127.0.0.1:2115', SYNOD_TOKEN } = process.env
 const [kind, connectionString] = process.argv.slice(2)
 if (connectionString === undefined || !['table', 'emmett', 'kurrentdb'].includes(kind ?? '')) {
   console.error('usage: node src/main.ts <table|emmett|kurrentdb> <connection string>')
@@ -13,7 +13,7 @@ if (connectionString === undefined || !['table', 'emmett', 'kurrentdb'].includes
 }
 
 const store = kind === 'kurrentdb' ? await kurrentAt(connectionString) : await tableAt(connectionString)
-const client = connect({ nodes: SYNOD_NODES.split(',') })
+const client = connect({ nodes: SYNOD_NODES.split(','), token: SYNOD_TOKEN?.trim() || undefined })
 console.log(`copied ${await copyEvents(client, store)} events`)
 await client.close()
 process.exit() // the old store's connections may still be open
