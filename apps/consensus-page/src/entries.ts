@@ -19,8 +19,8 @@ export function wordOf(entry: Bytes): string {
   return entry.length === noop.length && entry[0] === noop[0] ? 'no-op' : decoder.decode(entry).split('\n', 1)[0]!
 }
 
-/** Returns the word for the next proposal: one that has not been used recently. */
+/** Returns the word for the next proposal: the one that has not been used for the longest time. */
 export function nextWord(proposals: readonly { readonly entry: Bytes }[]): string {
   const used = proposals.map(({ entry }) => wordOf(entry))
-  return words.find((word) => !used.includes(word)) ?? words[used.length % words.length]!
+  return words.toSorted((one, other) => used.lastIndexOf(one) - used.lastIndexOf(other))[0]!
 }

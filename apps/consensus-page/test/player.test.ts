@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { nextWord, words } from '../src/entries.ts'
 import { Player } from '../src/player.ts'
 import { sceneOf } from '../src/scenes/index.ts'
 import { propose } from '../src/scenes/scene.ts'
@@ -94,4 +95,12 @@ test('without motion, time jumps from change to change and stops where the part 
   expect(jumps).toBeGreaterThan(4)
   expect(jumps).toBeLessThan(30)
   expect(player.world.node('n3').knows(3)).toBe(true)
+})
+
+test('the suggested words take turns, also after all of them have been proposed', () => {
+  const player = playerOf('free-multi-3')
+  for (const word of [...words, ...words, ...words]) {
+    expect(nextWord(player.world.proposals)).toBe(word)
+    player.change((world) => propose(world, 'n1', word))
+  }
 })
