@@ -43,7 +43,7 @@ spec:
     - { name: http, port: 2113 }
     - { name: nodes, port: 7001 }
 ---
-# Nodes do not authenticate each other, so only nodes may reach port 7001.
+# Without `tls` in their config, nodes do not authenticate each other. So only nodes may reach port 7001.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -46,7 +46,7 @@ const quickest = [
 ]
 
 describe('the list', () => {
-  test('has more than twenty faults that can be planted, and thirty including those that cannot be planted yet', () => {
+  test('has not shrunk, has no name twice, and has patches and killers for each fault that can be planted', () => {
     expect(faults.length).toBeGreaterThanOrEqual(22)
     expect(faults.length + faultsNotYet.length).toBeGreaterThanOrEqual(30)
     const names = [...faults, ...canaries, ...faultsNotYet].map(({ name }) => name)

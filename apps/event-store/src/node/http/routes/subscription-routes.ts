@@ -39,7 +39,7 @@ const common = {
   answers: {
     200: {
       description:
-        'Server-sent events. `id:` is a position, `event:` is event, caughtUp, fellBehind or checkpoint, and `data:` is one line of JSON, which is a RecordedEvent for `event: event`. The last message of a subscription that fails is `event: refused`. It has an Error and no id.',
+        'Server-sent events. `id:` is a position followed by `@` and the identity of its log, `event:` is event, caughtUp, fellBehind or checkpoint, and `data:` is one line of JSON, which is a RecordedEvent for `event: event`. The last message of a subscription that fails is `event: refused`. It has an Error and no id.',
       type: 'text/event-stream',
     },
   },
