@@ -43,9 +43,19 @@ export type Topic = keyof typeof topics
 type Answerer = (from: NodeId, body: Bytes) => Promise<Bytes | undefined> | Bytes | undefined
 
 interface Question {
-  readonly resolve: (body: Bytes) => void
-  readonly reject: (error: Error) => void
-  readonly onNotice: () => void
+  readonly id: number
+  readonly peer: NodeId
+  /** The peer and the topic, as a key of `#workMs`. */
+  readonly work: string
+  readonly askedAt: number
+  /** How long the peer may be silent. */
+  readonly forMs: number
+  /** How long notices can keep this question open. */
+  readonly workMs: number
+  readonly answer: PromiseWithResolvers<Bytes>
+  /** When the latest notice arrived. Until the first one does, this is `askedAt`. */
+  noticeAt: number
+  cancelTimeout?: () => void
 }
 
 /** The error of a question to a peer that is running, but has not finished its answer in time. */
@@ -105,7 +115,7 @@ export class LogExchange {
     network.on(questionChannel, (from, body) => this.#onQuestion(from, body))
     network.on(answerChannel, (_, body) => this.#onAnswer(body))
     network.on(hintChannel, (from, body) => this.onHint(from, body))
-    network.on(noticeChannel, (_, body) => this.#questions.get(decode(u53, body))?.onNotice())
+    network.on(noticeChannel, (_, body) => this.#onNotice(body))
   }
 
   answer(topic: Topic, answerer: Answerer): void {
@@ -119,34 +129,18 @@ export class LogExchange {
   ask(peer: NodeId, topic: Topic, body: Bytes, forMs: number): Promise<Bytes> {
     if (this.#closed) return Promise.reject(LogError.closed())
     const id = ++this.#asked
-    return new Promise<Bytes>((resolve, reject) => {
-      const askedAt = this.#scheduler.now()
-      const work = `${peer} ${topic}`
-      const workMs = this.#workMs.get(work) ?? firstWorkMs
-      let noticeAt = askedAt
-      const giveUp = (): LogError => {
-        if (noticeAt <= askedAt + workMs) return new LogError('unavailable', `${peer} did not answer within ${forMs} ms`)
-        this.#workMs.set(work, Math.min(workMs * 2, answerMsMax))
-        return new SlowPeerError('unavailable', `${peer} is still working on its answer after ${workMs} ms: try again`)
-      }
-      const waitFrom = (since: number): (() => void) =>
-        this.#scheduler.at(since + forMs, () => {
-          const partAt = this.#partAt.get(peer) ?? since
-          const heardAt = Math.max(partAt - askedAt < answerMsMax ? partAt : since, Math.min(noticeAt, askedAt + workMs))
-          if (heardAt > since) cancel = waitFrom(heardAt)
-          else this.#questions.get(id)?.reject(giveUp())
-        })
-      let cancel = waitFrom(askedAt)
-      const ended = <T>(settle: (value: T) => void) => {
-        return (value: T): void => {
-          cancel()
-          this.#questions.delete(id)
-          settle(value)
-        }
-      }
-      this.#questions.set(id, { resolve: ended(resolve), reject: ended(reject), onNotice: () => (noticeAt = this.#scheduler.now()) })
+    const askedAt = this.#scheduler.now()
+    const work = `${peer} ${topic}`
+    const workMs = this.#workMs.get(work) ?? firstWorkMs
+    const question: Question = { id, peer, work, askedAt, forMs, workMs, answer: Promise.withResolvers(), noticeAt: askedAt }
+    this.#questions.set(id, question)
+    this.#startTimeout(question, askedAt)
+    try {
       this.#network.send(peer, questionChannel, new ByteWriter(body.length + 16).u53(id).u8(topics[topic]).raw(body).finish())
-    })
+    } catch (error) {
+      this.#end(question, error as Error)
+    }
+    return question.answer.promise
   }
 
   /** Sends a message that expects no answer. */
@@ -156,7 +150,38 @@ export class LogExchange {
 
   close(): void {
     this.#closed = true
-    for (const { reject } of this.#questions.values()) reject(LogError.closed())
+    for (const question of this.#questions.values()) this.#end(question, LogError.closed())
+  }
+
+  /** Gives up on the question unless the peer shows a sign of life within `forMs` after `since`. */
+  #startTimeout(question: Question, since: number): void {
+    question.cancelTimeout = this.#scheduler.at(since + question.forMs, () => {
+      const heardAt = this.#heardAt(question)
+      if (heardAt > since) this.#startTimeout(question, heardAt)
+      else this.#giveUp(question)
+    })
+  }
+
+  /** The time of the latest sign of life that counts. Notices count for `workMs`, and parts for `answerMsMax`. */
+  #heardAt({ peer, askedAt, workMs, noticeAt }: Question): number {
+    const workingAt = Math.min(noticeAt, askedAt + workMs)
+    const partAt = this.#partAt.get(peer) ?? askedAt
+    return partAt - askedAt < answerMsMax ? Math.max(workingAt, partAt) : workingAt
+  }
+
+  #giveUp(question: Question): void {
+    const { peer, work, askedAt, forMs, workMs, noticeAt } = question
+    const isStillWorking = noticeAt > askedAt + workMs
+    if (!isStillWorking) return this.#end(question, new LogError('unavailable', `${peer} did not answer within ${forMs} ms`))
+    this.#workMs.set(work, Math.min(workMs * 2, answerMsMax))
+    this.#end(question, new SlowPeerError('unavailable', `${peer} is still working on its answer after ${workMs} ms: try again`))
+  }
+
+  #end({ id, answer, cancelTimeout }: Question, outcome: Bytes | Error): void {
+    cancelTimeout?.()
+    this.#questions.delete(id)
+    if (outcome instanceof Uint8Array) answer.resolve(outcome)
+    else answer.reject(outcome)
   }
 
   #onQuestion(from: NodeId, bytes: Bytes): void {
@@ -193,7 +218,11 @@ export class LogExchange {
     const reader = new ByteReader(bytes)
     const question = this.#questions.get(reader.u53())
     if (question === undefined) return
-    if (reader.u8() === 1) question.resolve(reader.raw(reader.remaining))
-    else question.reject(new LogError('refused', reader.string(whyBytesMax)))
+    this.#end(question, reader.u8() === 1 ? reader.raw(reader.remaining) : new LogError('refused', reader.string(whyBytesMax)))
+  }
+
+  #onNotice(bytes: Bytes): void {
+    const question = this.#questions.get(decode(u53, bytes))
+    if (question !== undefined) question.noticeAt = this.#scheduler.now()
   }
 }
