@@ -79,3 +79,19 @@ it('a node soon gives up on a peer whose disk may be stuck, but waits longer eac
   expect(await ask()(9100)).toMatch(/^n2 is still working/)
   for (let round = 0; round < 2; round++) expect(await ask()(15_100)).toBe(7)
 })
+
+it('a node soon gives up again on a peer that has not been slow for five minutes', async () => {
+  const { scheduler, answerer, ask } = openPair()
+  const askAfter = async (idleMs: number, readMs: number) => {
+    const until = scheduler.now() + idleMs
+    scheduler.at(until, () => {})
+    await scheduler.runUntil(() => scheduler.now() >= until, idleMs)
+    answerer.answer('entries', () => pause(scheduler, readMs).then(() => new Uint8Array(7)))
+    return ask()(readMs + 100)
+  }
+  expect(await askAfter(0, 7000)).toMatch(/^n2 is still working/)
+  // Quick answers between slow ones do not shorten the wait.
+  for (let round = 0; round < 2; round++) expect([await askAfter(200_000, 0), await askAfter(0, 7000)]).toEqual([7, 7])
+  expect(await askAfter(301_000, 0)).toBe(7)
+  expect(await askAfter(0, 7000)).toMatch(/^n2 is still working/)
+})

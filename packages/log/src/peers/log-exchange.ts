@@ -45,7 +45,7 @@ type Answerer = (from: NodeId, body: Bytes) => Promise<Bytes | undefined> | Byte
 interface Question {
   readonly id: number
   readonly peer: NodeId
-  /** The peer and the topic, as a key of `#workMs`. */
+  /** The peer and the topic, as a key of `#slowWork`. */
   readonly work: string
   readonly askedAt: number
   /** How long the peer may be silent. */
@@ -75,6 +75,11 @@ const noticeMs = answerMs / 4
  * another peer may have the answer. It doubles whenever it was too short, up to `answerMsMax`.
  */
 const firstWorkMs = 4000
+/**
+ * A quick answer restores `firstWorkMs`, but only if no answer has been slow for this long. A slow disk gives quick
+ * answers too, for example the manifest of a snapshot before its pages.
+ */
+const recoveryMs = 5 * 60_000
 
 const questionChannel = 1
 const answerChannel = 2
@@ -95,7 +100,7 @@ export class LogExchange {
   /** When the latest part of a large message arrived from each peer. */
   readonly #partAt = new Map<NodeId, number>()
   /** How long notices can keep a question open, by peer and topic, if `firstWorkMs` was too short. */
-  readonly #workMs = new Map<string, number>()
+  readonly #slowWork = new Map<string, { readonly workMs: number; slowAt: number }>()
   /** The id of the last question. */
   #asked: number
   #answering = 0
@@ -131,7 +136,7 @@ export class LogExchange {
     const id = ++this.#asked
     const askedAt = this.#scheduler.now()
     const work = `${peer} ${topic}`
-    const workMs = this.#workMs.get(work) ?? firstWorkMs
+    const workMs = this.#slowWork.get(work)?.workMs ?? firstWorkMs
     const question: Question = { id, peer, work, askedAt, forMs, workMs, answer: Promise.withResolvers(), noticeAt: askedAt }
     this.#questions.set(id, question)
     this.#startTimeout(question, askedAt)
@@ -173,7 +178,7 @@ export class LogExchange {
     const { peer, work, askedAt, forMs, workMs, noticeAt } = question
     const isStillWorking = noticeAt > askedAt + workMs
     if (!isStillWorking) return this.#end(question, new LogError('unavailable', `${peer} did not answer within ${forMs} ms`))
-    this.#workMs.set(work, Math.min(workMs * 2, answerMsMax))
+    this.#slowWork.set(work, { workMs: Math.min(workMs * 2, answerMsMax), slowAt: noticeAt })
     this.#end(question, new SlowPeerError('unavailable', `${peer} is still working on its answer after ${workMs} ms: try again`))
   }
 
@@ -218,7 +223,15 @@ export class LogExchange {
     const reader = new ByteReader(bytes)
     const question = this.#questions.get(reader.u53())
     if (question === undefined) return
+    this.#noteSpeed(question)
     this.#end(question, reader.u8() === 1 ? reader.raw(reader.remaining) : new LogError('refused', reader.string(whyBytesMax)))
+  }
+
+  #noteSpeed({ work, askedAt, noticeAt }: Question): void {
+    const slow = this.#slowWork.get(work)
+    if (slow === undefined) return
+    if (noticeAt > askedAt + firstWorkMs) slow.slowAt = noticeAt
+    else if (askedAt > slow.slowAt + recoveryMs) this.#slowWork.delete(work)
   }
 
   #onNotice(bytes: Bytes): void {
