@@ -107,8 +107,7 @@ export class Chair implements Protocol<ChairMessage> {
     else if (input.kind === 'barrier') this.#ask(input.kind, input.id, this.#options.noop)
     else if (input.kind === 'durable') this.#onDurable(input.token)
     else if (input.kind === 'learn') this.#onLearn(input.index, input.entry)
-    // Two inputs are ignored: `want`, because missing entries are fetched every `beatMs` anyway, and `stepDown`,
-    // because no other node can lead.
+    // The input `stepDown` is ignored, because no other node can lead.
     this.#decide()
     return this.#effects
   }

@@ -151,9 +151,6 @@ export class FastPaxos implements Protocol<FastPaxosMessage> {
       }
       case 'durable':
         return outbox.onDurable(input.token)
-      case 'want':
-        this.#state.wantTo = Math.max(this.#state.wantTo, input.to)
-        return learner.fetch(learner.knownThrough, undefined)
       case 'learn':
         return learner.learn(input.index, input.entry)
       case 'stepDown':

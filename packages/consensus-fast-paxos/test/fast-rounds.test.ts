@@ -73,7 +73,7 @@ test('bug 25: an offer that lost a fast round moves on only when its slot is kno
   lab.flow(({ to, message }) => to !== 'n3' && (message.kind === 'accept' || message.kind === 'nack'))
   lab.pool = []
   // n3 finishes the slot, and hears only of n1's value. It is free to propose any value, and proposes n1's.
-  lab.node('n3').step({ kind: 'want', from: 1, to: 1 })
+  lab.node('n3').barrier()
   for (let turn = 0; turn < 40; turn++) {
     lab.tick(25, ['n3'])
     lab.flow(({ from, to }) => from !== 'n2' && to !== 'n2')
@@ -138,9 +138,13 @@ test('an untouched slot is closed with a no-op, and the slot of a dead node with
   lab.node('n3').offer(value('a'))
   lab.flow(({ message }) => message.kind === 'accept' || message.kind === 'accepted')
   expect(lab.decided(1)).toBe('a')
+  // Only n3 votes in slot 2. A read tells n1 that it needs this slot.
+  lab.node('n3').offer(value('b'))
+  lab.pool = []
+  lab.node('n1').barrier()
+  lab.flow(({ from, to }) => from !== 'n2' && to !== 'n2')
   lab.node('n3').crash()
   lab.pool = []
-  lab.node('n1').step({ kind: 'want', from: 1, to: 2 })
   for (let turn = 0; turn < 60; turn++) {
     lab.tick(25)
     lab.flow()

@@ -48,7 +48,7 @@ export interface BasicState {
   /** When each peer last answered this node. Answers to messages from an earlier boot of this node are ignored. */
   heardAt: Map<NodeId, number>
   statusAt: number
-  /** Every slot up to this index has to be decided, because a read or the runtime needs it. */
+  /** Every slot up to this index has to be decided, for example because a read needs it. */
   wantTo: Index
   /** The time at which this node starts rounds for the undecided slots up to `wantTo`. */
   repairAt: number
@@ -145,12 +145,6 @@ export class BasicPaxos implements Mode {
     const { options, outbox, clock, reads, settings } = this.#core
     const origin = { node: options.self, boot: options.boot, id }
     if (!reads.arrive(origin, clock.now + settings.readTimeoutMs)) outbox.settleRead(id)
-  }
-
-  onWant(to: Index): void {
-    this.#want(to)
-    if (this.#core.learner.knownThrough > this.#core.window.decidedThrough)
-      this.#core.learner.fetch(this.#core.learner.knownThrough, undefined)
   }
 
   onStepDown(): void {}

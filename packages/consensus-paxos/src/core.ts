@@ -21,7 +21,6 @@ export interface Mode {
   onMessage(from: NodeId, message: PaxosMessage): void
   onOffer(id: number, entry: Bytes): void
   onBarrier(id: number): void
-  onWant(to: Index): void
   onStepDown(): void
   onLearned(index: Index, entry: Bytes): void
   /** Called at the end of every step, and after each message from the node to itself. */

@@ -123,15 +123,6 @@ export class MultiPaxos implements Mode {
     if (!this.#leader.read({ node: self, boot, id })) this.#requests.forward(this.#heardLeader(), id, { kind: 'read', boot, id })
   }
 
-  /**
-   * Fetches the missing decisions up to `to`. A follower cannot fill the gaps by proposing entries, because only the
-   * leader may propose.
-   */
-  onWant(to: Index): void {
-    const { node } = this.#state.leaderBallot
-    this.#core.learner.fetch(to, node === '' ? undefined : node)
-  }
-
   onStepDown(): void {
     this.#leader.onStepDown()
   }

@@ -118,8 +118,6 @@ export class Paxos implements Protocol<PaxosMessage> {
         return this.#mode.onBarrier(input.id)
       case 'durable':
         return outbox.onDurable(input.token)
-      case 'want':
-        return this.#mode.onWant(input.to)
       case 'learn':
         return learner.learn(input.index, input.entry)
       case 'stepDown':

@@ -11,7 +11,7 @@ const among =
     ids.includes(from) && ids.includes(to)
 
 function repair(lab: Lab): void {
-  lab.node('n1').step({ kind: 'want', from: 101, to: 101 })
+  lab.node('n1').barrier()
   for (let turn = 0; turn < 20; turn++) {
     lab.tick(25)
     lab.flow(among('n1', 'n2'))
@@ -34,9 +34,14 @@ test('N1 repairs 101, N2 accepted v101 but learned nothing, and N3 decided v101 
   expect(name(lab.node('n1').slots.get(101)!.entry)).toBe('v101')
 })
 
-test('if nobody accepted anything at 101, the round decides a no-op', () => {
+test('if only N3 accepted something at 101, and is down, the round decides a no-op', () => {
   const lab = article()
   lab.flow()
+  lab.node('n3').offer(value('v101'))
+  lab.flow(({ message }) => message.kind !== 'accept')
+  lab.pool = []
+  lab.node('n1').barrier()
+  lab.flow(among('n1', 'n3'))
   lab.node('n3').crash()
   lab.pool = []
   repair(lab)
@@ -49,12 +54,14 @@ test('a round ends if a peer knows the decision', () => {
   const lab = article()
   lab.flow()
   lab.node('n3').offer(value('v101'))
-  lab.flow((packet) => among('n2', 'n3')(packet))
+  lab.flow((packet) => among('n2', 'n3')(packet) && packet.message.kind !== 'chosen')
+  lab.node('n1').barrier()
+  lab.flow(among('n1', 'n2'))
+  lab.flow(among('n2', 'n3'))
   expect(lab.node('n2').delivered).toBe(101)
   lab.pool = []
-  // n1 has received no status message, so it begins a round. Its peers answer that the slot is decided, instead of
-  // reporting the value that they accepted.
-  lab.node('n1').step({ kind: 'want', from: 101, to: 101 })
+  // n1 needs slot 101 for its read, and has not heard of the decision, so it begins a round. Its peers answer that the
+  // slot is decided, instead of reporting the value that they accepted.
   for (let turn = 0; turn < 20 && lab.packets('prepare').length === 0; turn++) lab.tick(25, ['n1'])
   lab.pool = lab.pool.filter(({ message }) => message.kind === 'prepare')
   lab.flow()

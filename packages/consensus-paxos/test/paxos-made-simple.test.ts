@@ -220,7 +220,7 @@ describe('2.3 learning a chosen value', () => {
     lab.flow(({ message, to }) => to !== 'n1' && message.kind !== 'accepted')
     lab.node('n3').crash()
     lab.pool = []
-    lab.node('n1').step({ kind: 'want', from: 1, to: 1 })
+    lab.node('n1').barrier()
     for (let turn = 0; turn < 20; turn++) {
       lab.tick(25)
       lab.flow()

@@ -141,13 +141,13 @@ export class Follower {
       state.fetchAt = clock.now + settings.heartbeatMs
     } else if (clock.now >= state.fetchAt) {
       state.fetchAt = clock.now + settings.electionTimeoutMs
-      this.fetch(state.target)
+      this.#fetch(state.target)
       // The peer may be dead and never answer this fetch. Forget the peer, so that the next fetch can go to any peer.
       state.peer = undefined
     }
   }
 
-  fetch(to: Index): void {
+  #fetch(to: Index): void {
     const { log, outbox } = this.#core
     const { peer } = this.#state
     const from = log.decidedThrough + 1

@@ -123,8 +123,6 @@ export class Raft implements Protocol<RaftMessage> {
         return this.#ask(input.id, input.kind === 'offer' ? input.entry : undefined)
       case 'durable':
         return outbox.onDurable(input.token)
-      case 'want':
-        return this.#follower.fetch(input.to)
       case 'learn':
         return this.#onLearn(input)
       case 'stepDown':

@@ -27,11 +27,6 @@ export type Input<M> =
   | { readonly kind: 'barrier'; readonly id: number }
   | { readonly kind: 'durable'; readonly token: Token }
   /**
-   * Tells the core that this node is missing the entries from `from` to `to`, inclusive. The core either gets those
-   * indexes decided or fetches the entries, unless it is already doing so.
-   */
-  | { readonly kind: 'want'; readonly from: Index; readonly to: Index }
-  /**
    * Passes on a *decided* entry from a peer. If the core is running its own round for this index, it stops that round.
    */
   | { readonly kind: 'learn'; readonly index: Index; readonly header: Bytes; readonly entry: Bytes }

@@ -7,7 +7,7 @@
  *   tick MS [node…]                 time passes at these nodes, or at all running ones. Each node has its own clock
  *   elect NODE                      makes NODE the leader, without printing steps
  *   available                       without a leader: delivers the status messages, without printing steps
- *   offer NODE entry… · barrier NODE · want NODE FROM TO · stepDown NODE
+ *   offer NODE entry… · barrier NODE · stepDown NODE
  *   sync [node…]                    writes become durable
  *   deliver|drop [what…]            messages in the pool: `n1>n2`, `n1>`, `>n2` or a kind; `not` excludes the next word;
  *                                   `first` or `last` selects only one of them
@@ -247,7 +247,6 @@ const commands: ReadonlyMap<string, Command> = new Map<string, Command>([
     },
   ],
   ['barrier', (scenario, [id]) => void scenario.node(id).barrier()],
-  ['want', (scenario, [id, from, to]) => scenario.node(id).step({ kind: 'want', from: number(from), to: number(to) })],
   ['stepDown', (scenario, [id]) => scenario.node(id).step({ kind: 'stepDown' })],
   [
     'sync',

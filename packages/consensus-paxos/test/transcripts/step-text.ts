@@ -34,8 +34,6 @@ function inputText(input: Input<PaxosMessage>): string {
       return `barrier #${input.id}`
     case 'durable':
       return `durable #${input.token}`
-    case 'want':
-      return `want ${input.from}..${input.to}`
     case 'learn':
       return `learn ${input.index}:${entryText(input.entry)}`
     case 'stepDown':
