@@ -5,6 +5,8 @@ import { KeyTree, leafOf } from '../src/subjects/key-tree.ts'
 
 const leaf = fc.oneof(fc.bigInt(0n, 2n ** 64n - 1n), fc.bigInt(0n, 7n), fc.bigInt(2n ** 56n - 2n, 2n ** 56n + 2n))
 
+const contentsOf = ({ parts }: KeyTree) => new Map(Array.from(parts, ([part, nodes]) => [part, nodes.subarray()]))
+
 /** Every secret in the tree, in hexadecimal. */
 function secretsIn({ parts }: KeyTree): Set<string> {
   const secrets = Array.from(parts.values(), (nodes) =>
@@ -23,7 +25,7 @@ test('a forgotten key is gone, and all others stay the same', () => {
         expect(tree.forget(gone)).toEqual([])
       }
       for (const each of [...forgotten, ...asked]) expect(tree.key(each)).toEqual(forgotten.includes(each) ? undefined : whole.key(each))
-      const saved = new KeyTree(tree.parts)
+      const saved = new KeyTree(contentsOf(tree))
       for (const each of [...forgotten, ...asked]) expect(saved.key(each)).toEqual(tree.key(each))
     }),
   )
@@ -48,7 +50,7 @@ test('the order in which subjects are forgotten does not matter', () => {
   const leaves = Array.from({ length: 300 }, (_, subject) => leafOf(`customer-${subject}`, 0))
   for (const gone of leaves) one.forget(gone)
   for (const gone of leaves.toReversed()) other.forget(gone)
-  expect(one.parts).toEqual(other.parts)
+  expect(contentsOf(one)).toEqual(contentsOf(other))
 })
 
 test('a crash between saving a new part and the trunk brings no key back', () => {
@@ -59,7 +61,7 @@ test('a crash between saving a new part and the trunk brings no key back', () =>
   expect(trunk).toBe(0)
   const crashed = new KeyTree([...before, [part!, tree.parts.get(part!)!]])
   expect(crashed.key(gone)).toBeUndefined()
-  expect(crashed.parts).toEqual(tree.parts)
+  expect(contentsOf(crashed)).toEqual(contentsOf(tree))
 })
 
 test('forgetting a key that is already gone reads little of its part, so rebuilding a read side is not quadratic', () => {
@@ -74,4 +76,21 @@ test('forgetting a key that is already gone reads little of its part, so rebuild
   tree.onSaved(part!, nodes, { length: nodes.length, subarray })
   expect(tree.forget(7n)).toEqual([])
   expect(bytesRead).toBeLessThan(nodes.length / 4)
+})
+
+test('a part is not read as a whole until it is saved, so that forgetting many keys does not block the node', () => {
+  const tree = KeyTree.grow(randomBytes(32))
+  const leaves = Array.from({ length: 60 }, (_, subject) => leafOf(`customer-${subject}`, 0) >> 8n)
+  tree.forgetAll(leaves.slice(4))
+  const nodes = tree.parts.get(1)!
+  let bytesRead = 0
+  const subarray = (from = 0, to = nodes.length): Uint8Array => {
+    bytesRead += to - from
+    return nodes.subarray(from, to)
+  }
+  tree.onSaved(1, nodes, { length: nodes.length, subarray })
+  for (const gone of leaves.slice(0, 4)) expect([tree.forget(gone), tree.key(gone)]).toEqual([[1], undefined])
+  expect(bytesRead).toBeLessThan(nodes.length / 4)
+  const saved = new KeyTree(contentsOf(tree))
+  for (const gone of leaves) expect(saved.key(gone)).toBeUndefined()
 })

@@ -49,7 +49,7 @@ export class KeyTree {
     return new KeyTree([[trunk, nodeOf(0n, 0, root)]])
   }
 
-  /** The parts, by part number. A part is never modified in place: a change replaces it. */
+  /** The parts, by part number. A change replaces a part, and the former one must not be used any more. */
   get parts(): ReadonlyMap<number, SavedKeys> {
     return this.#parts
   }
@@ -72,7 +72,8 @@ export class KeyTree {
 
   /** Returns the 32 bytes of a key, or undefined if it was forgotten. */
   key(leaf: bigint): Bytes | undefined {
-    return secretOf(this.#parts.get(partOf(leaf)) ?? this.#parts.get(trunk)!, leaf, levels)
+    const { nodes, forgotten } = ChangedPart.of(this.#parts.get(partOf(leaf)) ?? this.#parts.get(trunk)!)
+    return forgotten.has(leaf) ? undefined : secretOf(nodes, leaf, levels)
   }
 
   /**
@@ -84,9 +85,10 @@ export class KeyTree {
     const own = this.#parts.get(part)
     const secret = own === undefined ? secretOf(this.#parts.get(trunk)!, leaf, trunkLevels) : undefined
     const before = own ?? (secret && nodeOf(leaf, trunkLevels, secret))
-    const after = before && without(before, leaf, levels)
-    if (after === undefined || after === before) return []
-    this.#parts.set(part, after)
+    if (before === undefined) return []
+    const { nodes, forgotten } = ChangedPart.of(before)
+    if (forgotten.has(leaf) || nodeAbove(nodes, leaf) === undefined) return []
+    this.#parts.set(part, new ChangedPart(nodes, forgotten.add(leaf)))
     return own === undefined && this.#cut(part) ? [part, trunk] : [part]
   }
 
@@ -109,6 +111,35 @@ export class KeyTree {
     const after = without(before, firstLeafOf(part), trunkLevels)
     this.#parts.set(trunk, after)
     return after !== before
+  }
+}
+
+/**
+ * A part whose forgotten keys are cut out only when it is read, usually to be saved. With a million forgotten subjects,
+ * a part has 8 MB. If it were copied for every key, a slot that forgets many subjects would block the node for seconds.
+ */
+class ChangedPart implements SavedKeys {
+  nodes: SavedKeys
+  /** The leaves that are forgotten, but can still be computed from `nodes`. */
+  forgotten: Set<bigint>
+
+  constructor(nodes: SavedKeys, forgotten: Set<bigint>) {
+    this.nodes = nodes
+    this.forgotten = forgotten
+  }
+
+  static of(part: SavedKeys): ChangedPart {
+    return part instanceof ChangedPart ? part : new ChangedPart(part, new Set())
+  }
+
+  get length(): number {
+    return this.subarray().length
+  }
+
+  subarray(from?: number, to?: number): Bytes {
+    if (this.forgotten.size > 0) this.nodes = withoutLeaves(this.nodes.subarray(), [...this.forgotten])
+    this.forgotten = new Set()
+    return this.nodes.subarray(from, to)
   }
 }
 
@@ -190,6 +221,19 @@ function without(nodes: SavedKeys, leaf: bigint, level: number): SavedKeys {
     secret = children[side]
   }
   return Buffer.concat([nodes.subarray(0, above.at), ...left, ...right, nodes.subarray(above.at + nodeBytes)])
+}
+
+/** Like `without`, for many leaves that `nodes` still covers. Copies `nodes` only once. */
+function withoutLeaves(nodes: Bytes, leaves: readonly bigint[]): Bytes {
+  const pieces: Bytes[] = []
+  let from = 0
+  const byNode = Map.groupBy(leaves, (leaf) => nodeAbove(nodes, leaf)!.at)
+  for (const [at, own] of [...byNode].toSorted(([one], [other]) => one - other)) {
+    const rest = own.reduce<SavedKeys>((left, leaf) => without(left, leaf, levels), nodeAt(nodes, at))
+    pieces.push(nodes.subarray(from, at), rest.subarray())
+    from = at + nodeBytes
+  }
+  return Buffer.concat([...pieces, nodes.subarray(from)])
 }
 
 /** Returns 0 if the path from a node at this level to the leaf goes to the left, and 1 if it goes to the right. */

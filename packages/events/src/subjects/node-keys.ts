@@ -322,7 +322,9 @@ export class NodeKeys {
 
   async #savePart(id: string, tree: KeyTree, part: number): Promise<void> {
     const nodes = tree.parts.get(part)!
-    const saved = await this.#options.store?.save(`${id}-${part}`, nodes.subarray())
+    // Read the part even if there is no store, because that removes the forgotten keys from it.
+    const content = nodes.subarray()
+    const saved = await this.#options.store?.save(`${id}-${part}`, content)
     if (saved !== undefined) tree.onSaved(part, nodes, saved)
   }
 
@@ -369,8 +371,8 @@ export class NodeKeys {
     try {
       while (this.#unsaved.size > 0) {
         // Save the trunk (part 0) last. A part that was split off from the trunk must be on disk before the trunk is
-        // saved without it.
-        const part = Math.max(...this.#unsaved)
+        // saved without it. The other parts take turns, so that none of them collects forgotten keys for long.
+        const part = this.#unsaved.values().find((each) => each !== 0) ?? 0
         this.#unsaved.delete(part)
         const id = this.#used!
         const tree = this.#trees.get(id)
