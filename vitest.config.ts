@@ -25,8 +25,8 @@ class LongestFirst extends BaseSequencer {
 const postgresTemplates = { SYNOD_POSTGRES_TEMPLATES: join(homedir(), '.cache', 'synod', 'postgres-templates') }
 
 /**
- * There is one vitest project per environment rather than per package, because each project transforms the sources
- * again and starts its own workers. A test file belongs to the first environment that matches its path.
+ * The tests are divided into vitest projects by environment rather than by package, because each project transforms the
+ * sources again and starts its own workers. A test file belongs to the first environment that matches its path.
  */
 const environments = [
   // These tests cover initdb itself, so they do not copy a template cluster (see templateOf in
@@ -54,8 +54,8 @@ function projectsOf(mode: string): TestProjectInlineConfiguration[] {
     .filter((file) => file.endsWith('.long.test.ts') === isLong)
   // Test files in the same worker share their loaded modules, because reloading them for each file took minutes in
   // total. A file gets its own process if it measures memory, because garbage from other files would distort the
-  // measurement. A long test also gets its own process if it lowers its priority, fills the heap, or changes
-  // environment variables.
+  // measurement. The long tests named here also get their own process, because they lower its priority, fill its heap,
+  // or change its environment variables without restoring them.
   const isAlone = (file: string): boolean =>
     /\/(simulation|explorer|hostile-doors)\.long\./.test(file) ||
     readFileSync(join(import.meta.dirname, file), 'utf8').includes('process.memoryUsage')

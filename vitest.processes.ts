@@ -48,7 +48,7 @@ async function joinModules(): Promise<void> {
   write(register, registration(places))
 }
 
-/** Returns the programs of the app, and every export of the packages that it depends on. */
+/** Returns the programs of the app, and every export of the packages in `packages/` that the app depends on. */
 function entries(): string[] {
   const app = join(root, 'apps', 'event-store')
   const { dependencies } = manifestOf(app)

@@ -112,7 +112,10 @@ export class Player {
     this.#stepping = { from: this.#time, to: at }
   }
 
-  /** Jumps straight to the next change, and keeps playing. This is for visitors who prefer reduced motion. */
+  /**
+   * Jumps straight to the next change, and keeps playing unless that change ends the current part. This is for visitors
+   * who prefer reduced motion.
+   */
   jump(): void {
     const before = this.world
     this.step()

@@ -11,7 +11,7 @@ export const exitCodes = {
    * was written.
    */
   conflict: 3,
-  /** The stream has no events. */
+  /** The stream or group does not exist. */
   notFound: 4,
   /** No node answered before the timeout, or all were too busy (EX_UNAVAILABLE). Try again. */
   unavailable: 69,

@@ -13,7 +13,7 @@ import { codec, type ChairMessage } from './messages.ts'
 const beatMs = 100
 /**
  * A node that has been silent for this long counts as unreachable. An offer or barrier fails if it gets no answer in
- * this time.
+ * this time. Large entries get extra time.
  */
 const patienceMs = 2_000
 /**
@@ -21,7 +21,7 @@ const patienceMs = 2_000
  * node.
  */
 const waitingMax = 1_024
-/** The maximum number of bytes that the chair resends to one member every `beatMs`. */
+/** In each heartbeat, the chair stops resending to a member once it has resent at least this many bytes. */
 const resentBytesMax = 4 * 2 ** 20
 /** The header of every slot in the store. It only contains the version of the format. */
 const header: Bytes = new Uint8Array([1])

@@ -1,6 +1,6 @@
 /**
  * A projection: a list of all courses and how many seats are taken. No single stream has this list, so the projection
- * follows the streams of all courses, and keeps the list in a table. The list is at most a moment behind the store.
+ * follows the streams of all courses, and keeps the list in a table. The list may lag slightly behind the store.
  *
  * Each event changes the table and the saved checkpoint in one transaction. After a restart, the projection continues
  * from the checkpoint, so every event is counted exactly once.

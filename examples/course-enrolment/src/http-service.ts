@@ -14,9 +14,12 @@ interface Answer {
 }
 
 /**
- * Creates the HTTP server. The routes are `PUT /courses/{course}` with `{seats}`, `PUT` and
- * `DELETE /courses/{course}/students/{student}`, and `GET /courses`. The list of courses may lag slightly behind. All
- * requests can be repeated safely.
+ * Creates the HTTP server. All requests can be repeated safely.
+ *
+ *   PUT    /courses/{course}                       opens a course; the body is `{seats}`
+ *   PUT    /courses/{course}/students/{student}    enrols a student
+ *   DELETE /courses/{course}/students/{student}    withdraws a student
+ *   GET    /courses                                lists the courses, and may lag slightly behind
  */
 export function httpService(client: Client<CourseEvent>, catalogue: Pick<Catalogue, 'list'>): Server {
   return createServer((request, response) => {

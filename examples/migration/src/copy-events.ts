@@ -1,7 +1,7 @@
 /**
  * Copies events to Synod, keeping their ids and their order in the old store. Each append also records the progress of
  * the migration in a separate stream. So the migration can be interrupted and resumed, and no event is stored twice. If
- * two migrations run at the same time by mistake, the second one fails.
+ * two migrations run at the same time by mistake, one of them fails.
  */
 import type { Client, NewEvent, StreamWrite } from '@synod/client'
 
@@ -18,7 +18,10 @@ export type OldStore = (after: string | undefined) => AsyncIterable<OldEvent>
 /** The stream that records the progress. Delete it when the migration is done. */
 const progressStream = 'migration'
 
-/** An append can have up to 256 writes and 8 MiB. One of the writes is needed to record the progress. */
+/**
+ * By default, an append can have up to 256 writes and 8 MiB. One of the writes is needed to record the progress.
+ * `charactersMax` is well below 8 MiB, because a character takes up to three bytes.
+ */
 const writesMax = 255
 const charactersMax = 2 * 1024 * 1024
 

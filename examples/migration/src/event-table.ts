@@ -53,9 +53,9 @@ export function tableStore(database: Client, { name, query }: EventTable): OldSt
 }
 
 /**
- * Returns the highest position, after waiting for all transactions that have written to the table. The wait is needed
- * because an open transaction may have inserted a lower position than one that is already committed. New inserts are
- * blocked during the wait.
+ * Reads the highest position, and then waits for all open transactions that have written to the table. Such a
+ * transaction may have inserted an event at a lower position, and the copy would otherwise skip that event. New inserts
+ * are blocked during the wait.
  */
 async function endOf(database: Client, name: string, query: string): Promise<string> {
   const { rows } = await database.query<{ end: string }>(`SELECT coalesce(max(position), 0) AS end FROM (${query}) AS event`)

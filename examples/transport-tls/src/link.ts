@@ -3,8 +3,8 @@ import type { NodeId } from '@synod/codec'
 import type { Address } from './settings.ts'
 
 /**
- * This is Node's only TLS cipher for pre-shared keys that has forward secrecy: recorded traffic stays protected if the
- * secret leaks later.
+ * This TLS cipher uses a pre-shared key, and has forward secrecy: recorded traffic stays protected if the secret leaks
+ * later.
  */
 export const suite = { ciphers: 'ECDHE-PSK-CHACHA20-POLY1305', minVersion: 'TLSv1.2', maxVersion: 'TLSv1.2' } as const
 /** How often the other side sends a heartbeat. After three missing heartbeats, the connection is closed. */
@@ -38,7 +38,7 @@ export class Link {
     const socket = this.#socket
     if (!this.#isUp) return 'droppedUnlinked'
     if (socket.writableLength + 4 + frame.length > queueBytesMax) return 'droppedQueueFull'
-    // All frames of one turn of the event loop are sent together.
+    // Buffer the writes until the next tick, so that consecutive frames are sent together.
     if (socket.writableCorked === 0) {
       socket.cork()
       process.nextTick(() => socket.uncork())

@@ -31,7 +31,7 @@ interface Usable extends Certificates {
 /** The files are read at most this often. */
 const readMilliseconds = 1_000
 const makeNew = 'make a new one with "synod certificates node"'
-/** Other system errors, such as too many open files, say nothing about the file, so they get no advice. */
+/** Advice by system error code. Other codes, such as too many open files, say nothing about the file itself. */
 const advice: Readonly<Record<string, string>> = { ENOENT: 'create it with "synod certificates"', EACCES: 'correct its permissions' }
 
 export class CertificateFiles implements Credentials {
@@ -96,8 +96,8 @@ export class CertificateFiles implements Credentials {
     const expiresAt = new Date(Math.min(...path.map(({ validTo }) => Date.parse(validTo))))
     if (expiresAt.getTime() < Date.now())
       throw new CertificateError(`${certificate}, or its authority, expired on ${expiresAt.toISOString()}: ${makeNew}`)
-    // TLS may be unable to use the files, for example because a chain is incomplete. If so, fail now instead of at the
-    // first connection.
+    // TLS may still be unable to use the files, for example because a chain ends in the middle of a certificate. If so,
+    // fail now instead of at the first connection.
     orExplain(certificate, () => createSecureContext({ ca, cert, key }))
     return { ca, cert, key, expiresAt }
   }

@@ -1,6 +1,6 @@
 /**
- * The folder in which an operator keeps the certificates of a cluster. A node needs `authority.pem` and its own file,
- * but never the key of the authority, because anybody who has that key can pretend to be any node.
+ * The folder in which an operator keeps the certificates of a cluster. A node needs only `authority.pem` and its own
+ * file. Never give a node the authority's key, because anybody who has that key can pretend to be any node.
  */
 import { createPrivateKey, hash, X509Certificate } from 'node:crypto'
 import { readFileSync } from 'node:fs'

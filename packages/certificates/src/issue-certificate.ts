@@ -22,7 +22,10 @@ export interface Issued {
 
 export interface CertificateRequest {
   readonly authority: Issued
-  /** The certificate's common name (CN), which is meant for people to read. Up to 64 characters. */
+  /**
+   * The certificate's common name (CN), which is meant for people to read. X.509 allows up to 64 characters, but this
+   * limit is not checked here.
+   */
   readonly title: string
   /** The URI that identifies the holder of the certificate. */
   readonly name: string

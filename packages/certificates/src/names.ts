@@ -7,7 +7,8 @@ export function authorityName(cluster: string): string {
 }
 
 export function clientName(cluster: string, client: string): string {
-  // Node.js puts quotes around a name that contains an apostrophe, and `clientIn` would then not find the name.
+  // Encode apostrophes too. Node.js puts quotes around a name that contains one, and `clientIn` would then not find the
+  // name.
   return `${authorityName(cluster)}/client/${encodeURIComponent(client).replaceAll("'", '%27')}`
 }
 

@@ -1,7 +1,7 @@
 /**
- * A checkpoint as text for a subscriber to save, for example `17@5f0c…`: a position and the identity of the log it
- * belongs to. The position alone is not enough: if the cluster has been re-created, the new log may already be past the
- * same position.
+ * A checkpoint is a position and the identity of the log that it belongs to. A subscriber saves it as text, for example
+ * `17@5f0c…`. The position alone is not enough: if the cluster has been re-created, the new log may already be past
+ * that position, and the subscriber would skip events without noticing.
  */
 export interface Checkpoint {
   readonly position: number

@@ -58,8 +58,8 @@ const answered = record<Body<ClientMessage, 'begin'>>({ generation: u53, positio
 export const messageStartMax = 256 * 1024
 /**
  * The maximum number of entries in a client message, summed over all its lists: writes, events, checks, types, tags and
- * so on. Without this limit, a message of many empty entries would keep a node busy for seconds. The limits that nodes
- * apply to requests are far lower.
+ * so on. Without this limit, a message of many empty entries would keep a node busy for seconds. The default limits
+ * that nodes apply to requests are far lower.
  */
 export const entriesMax = 65_536
 

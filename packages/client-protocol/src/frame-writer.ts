@@ -1,6 +1,6 @@
 /**
- * A frame is one binary WebSocket message that holds one or more protocol messages. Everything sent in one turn of the
- * event loop shares a frame:
+ * A frame is one binary WebSocket message that holds one or more protocol messages. The messages that are sent in one
+ * turn of the event loop share a frame, as far as they fit:
  *
  *   frame   = message…
  *   message = kind u8 · request u32 · length u32 · body
@@ -12,7 +12,7 @@ import type { ClientMessage, NodeMessage } from './messages.ts'
 import { clientMessages } from './client-message-format.ts'
 import { nodeMessages } from './node-message-format.ts'
 
-/** The maximum size of a frame. If a frame is larger, the receiver closes the connection. */
+/** The maximum size of a frame. A node closes the connection if it receives a larger frame. */
 export const frameBytesMax = 16 * 1024 * 1024
 
 /** Collects the messages sent in one turn of the event loop into one frame. */

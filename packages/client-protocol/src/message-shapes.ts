@@ -1,15 +1,17 @@
 /**
- * The parts that messages are made of.
+ * The parts that messages are made of. `x?` is a bool, followed by x if it is true. `[x]…` is a u32 count, followed by
+ * that many x. `·` separates consecutive fields, and `|` separates alternatives. Each alternative begins with its
+ * number as a u8.
  *
- *   expected  = u8 (0 any, 1 noStream, 2 streamExists, 3 revision) [revision u53]
- *   start     = u8 (0 beginning, 1 from, 2 after a position) [u53] [log string, only after a position]
+ *   expected  = 0 (any) | 1 (noStream) | 2 (streamExists) | 3 · revision u53
+ *   start     = 0 (beginning) | 1 · from u53 | 2 · after u53 · log string
  *   item      = [type string]… · [tag string]…
  *   filter    = [item]… · [prefix string]… · [category string]…
  *   condition = [item]… · after? u53
  *   events    = [name string]… · [stream u32 (index into the names) · revision u53 · position u53 · record bytes · more]…
  *
- * `x?` is a bool, followed by x if it is true. `[x]…` is a u32 count, followed by that many x. In items and filters, an
- * empty list means the same as an absent one, and is decoded as absent.
+ * `more` stands for the additional fields that some messages have for each event. In items and filters, an empty list
+ * means the same as an absent one, and is decoded as absent.
  */
 import { checked, list, MalformedError, optional, record, string, u53, type Shape } from '@synod/codec'
 import { expectedWords, type AppendCondition, type EventFilter, type Expected, type QueryItem } from '@synod/event-record'

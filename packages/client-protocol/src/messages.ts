@@ -26,7 +26,10 @@ export const subprotocol = 'synod.v1'
  * subprotocol.
  */
 export const tokenSubprotocol = 'synod.token.'
-/** The WebSocket close code that a node uses when the client's credential is missing or invalid. */
+/**
+ * The WebSocket close code that a node uses if the client's credential is missing or invalid, or if the client's rights
+ * have changed.
+ */
 export const unauthenticatedCode = 4401
 /** The path at which a node accepts WebSocket connections from clients. */
 export const connectionPath = '/connection'
@@ -88,7 +91,7 @@ export type ClientMessage =
       readonly request: RequestNumber
       readonly stream?: string | undefined
       readonly start: Start
-      /** How many bytes of records the node may send before it gets more `credit`. */
+      /** How many bytes of records the node may send before it needs more `credit`. The last event may exceed this. */
       readonly creditBytes: number
     }
   | { readonly kind: 'credit'; readonly request: RequestNumber; readonly bytes: number }

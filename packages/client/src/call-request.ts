@@ -1,7 +1,7 @@
 /**
- * A call to one of the rarely used methods. Read-only and idempotent calls are retried until a node answers. Other
- * calls are retried only if they have certainly not been carried out, because a second execution could undo what
- * another client did after the first.
+ * A call to one of the rarely used methods. Read-only calls, `putGroup` and `forgetSubject` are retried until a node
+ * answers. Other calls are retried only if they have certainly not been carried out, because a second execution could
+ * undo what another client did after the first.
  */
 import type { ClientMessage } from '@synod/client-protocol'
 import { requireFewBytes } from './arguments.ts'
@@ -15,7 +15,7 @@ export interface Call {
   readonly method: string
   /** Keys whose value is undefined are not sent. */
   readonly argument: Readonly<Record<string, unknown>> & RequestSubject
-  /** Whether running the call twice has the same effect as running it once. */
+  /** Whether the call may be sent again after an attempt whose outcome is unknown. */
   readonly isRepeatable: boolean
   /** Whether any node may answer, even one that does not serve linearizable reads. */
   readonly isLocal?: boolean

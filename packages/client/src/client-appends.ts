@@ -171,7 +171,10 @@ function withRecords(writes: readonly GivenWrite[], records: readonly Bytes[]): 
   return writes.map(({ stream, expected, events }) => ({ stream, expected, records: records.slice(at, (at += events.length)) }))
 }
 
-/** Returns the records as the store would return them, except that their time is from this client's clock. */
+/**
+ * Returns the records as the store would return them, except that their time is from this client's clock and they have
+ * no principal.
+ */
 function storedRecords({ writes }: AppendMessage, { position, revisions }: Appended): readonly StoredRecord[] {
   const now = Date.now()
   let next = Number(position) + 1

@@ -67,9 +67,9 @@ export class ConditionTooBroadError extends ClientError {
 }
 
 /**
- * The log has not reached this position or revision. You probably saved it before the cluster was re-created or
- * restored from a backup. Nothing was read or written. Start again from the beginning and rebuild whatever you derived
- * from the events.
+ * The log has not reached this position or revision, or the checkpoint belongs to another log. You probably saved it
+ * before the cluster was re-created or restored from a backup. Nothing was read or written. Start again from the
+ * beginning and rebuild whatever you derived from the events.
  */
 export class UnknownPositionError extends ClientError {
   readonly code = 'unknown_position'
@@ -99,7 +99,7 @@ export class TooManyConflictsError extends ClientError {
   }
 }
 
-/** The stream was deleted for good and can never be appended to again. Use another name. */
+/** The stream was deleted for good and can never be read or appended to again. Use another name. */
 export class StreamTombstonedError extends ClientError {
   readonly code = 'stream_tombstoned'
 }
@@ -122,7 +122,10 @@ export class GroupExistsError extends ClientError {
   readonly code = 'group_exists'
 }
 
-/** The stream has no events. */
+/**
+ * The stream does not exist: nothing was ever appended to it, or it was deleted. A stream still exists if retention has
+ * hidden all its events.
+ */
 export class StreamNotFoundError extends ClientError {
   readonly code = 'stream_not_found'
   declare readonly stream: string
@@ -145,7 +148,10 @@ export class TooLargeError extends ClientError {
   readonly code = 'too_large'
 }
 
-/** Some of the event ids are already in the stream, and were written by a different append. Nothing was written. */
+/**
+ * A different append has already written some of the event ids to the stream, or this append uses an id twice in one
+ * stream. Nothing was written.
+ */
 export class EventIdConflictError extends ClientError {
   readonly code = 'event_id_conflict'
 }
@@ -163,7 +169,10 @@ export class ForbiddenError extends ClientError {
   readonly code = 'forbidden'
 }
 
-/** No node answered before the timeout. */
+/**
+ * No node answered before the timeout, or the outcome of an attempt is unknown and a retry cannot resolve it. For
+ * example, the answer to a deletion was lost.
+ */
 export class UnavailableError extends ClientError {
   readonly code = 'unavailable'
   /**

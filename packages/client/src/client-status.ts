@@ -9,7 +9,8 @@ export interface ClientCounters {
   /** How often a request had to be sent again, because its node went away or could not handle it. */
   retries: number
   /**
-   * `pagesRead` counts the pages read. `eventsReceived` counts the events received in pages and through subscriptions.
+   * `pagesRead` counts the pages read. `eventsReceived` counts the events received in pages, through subscriptions and
+   * from consumer groups.
    */
   pagesRead: number
   eventsReceived: number
@@ -22,7 +23,9 @@ export interface ClientCounters {
    * the client closed because it no longer needed them are not counted.
    */
   connectionsLost: number
-  /** Connection attempts that failed: no node answered, or the node belongs to another cluster. */
+  /**
+   * Connection attempts that failed: no node answered, the node refused the token, or it belongs to another cluster.
+   */
   connectionsFailed: number
   framesSent: number
   framesReceived: number

@@ -74,7 +74,10 @@ export interface ReadOptions {
   readonly from?: bigint
   /** Defaults to `forward`. */
   readonly direction?: Direction
-  /** The maximum number of events to read. Defaults to no limit. */
+  /**
+   * The maximum number of events to read. A stored event counts as one, even if it is upcast to several. Defaults to no
+   * limit.
+   */
   readonly limit?: number
   /**
    * `linearizable` (the default) returns every event that any node acknowledged before the page was requested. `local`
@@ -152,8 +155,8 @@ export interface Client<In extends EventType = EventType, Out extends EventType 
   /**
    * Writes to several streams in one atomic append. The request can also require that streams are in certain states,
    * and that no event matches a query. The error lists all requirements that were not met.
-   * @throws WrongExpectedRevisionError, ConditionFailedError, ConditionTooBroadError, EventHiddenError, and everything
-   * else that an append to one stream throws
+   * @throws WrongExpectedRevisionError, ConditionFailedError, ConditionTooBroadError, EventHiddenError,
+   * UnknownPositionError, and everything else that an append to one stream throws
    */
   append(request: AppendRequest<In>, options?: { readonly signal?: AbortSignal }): Promise<Appended>
   /**
@@ -174,8 +177,8 @@ export interface Client<In extends EventType = EventType, Out extends EventType 
   ): Promise<Decided<S, Out>>
   /**
    * Reads a stream. Reading begins when you iterate, and again each time you iterate; pages are fetched as needed.
-   * @throws StreamNotFoundError, InvalidArgumentError, SchemaError, UnavailableError, BusyError,
-   * ProtocolViolationError, ClientClosedError
+   * @throws StreamNotFoundError, StreamTombstonedError, UnknownPositionError, InvalidArgumentError, SchemaError,
+   * UnavailableError, BusyError, ProtocolViolationError, ClientClosedError
    */
   readStream(stream: string, options?: ReadOptions): AsyncIterable<RecordedEvent<Out>>
   /** Reads all events in their total order. Reading an empty store gives no events and no error. */
@@ -210,7 +213,7 @@ export interface Client<In extends EventType = EventType, Out extends EventType 
    * Hides all events of a stream. The name can be used again, and its revisions continue where they left off. With
    * `isHard`, the name can never be used again.
    * @throws StreamNotFoundError, WrongExpectedRevisionError, StreamTombstonedError
-   * @throws UnavailableError if the answer was lost. The client does not send a deletion twice, because somebody may
+   * @throws UnavailableError if the answer was lost. The client does not send the deletion again, because somebody may
    * have used the stream in the meantime. Check the stream, and delete it again if necessary
    */
   deleteStream(stream: string, options?: DeleteStreamOptions): Promise<StreamMetadataState>
@@ -227,8 +230,8 @@ export interface Client<In extends EventType = EventType, Out extends EventType 
    * Delivers all existing events and then new ones, without a gap between the two. The subscription ends when you leave
    * the loop or the signal aborts. If its node goes away, it resumes at another node after the last event received:
    * nothing is missed and nothing is delivered twice.
-   * @throws InvalidArgumentError, SchemaError, ProtocolViolationError, UnknownPositionError, ClientClosedError;
-   * UnavailableError if no node could be reached at the start
+   * @throws InvalidArgumentError, SchemaError, ProtocolViolationError, UnknownPositionError, StreamTombstonedError,
+   * ClientClosedError; UnavailableError if no node could be reached at the start
    */
   subscribe<const F extends EventFilter>(
     options?: SubscribeOptions<F & OnlyTypes<F, Out['type']>>,

@@ -6,7 +6,7 @@
  * An address that keeps failing is tried less and less often. Appends and linearizable reads go to the leader if it is
  * connected, and otherwise to any node that serves them. So if the leader is lost, these requests wait only until
  * another node reports that it can serve them. A connection that has not been needed for a while is closed, unless it
- * is the last one.
+ * is the last one or the next append would use it.
  *
  * A node closes the connections of a client when the client's rights or token change. The client then connects again,
  * with a new token if there is one. Requests fail only when no node accepts the client's token any more.
@@ -97,7 +97,8 @@ export class ClusterConnections implements ConnectionOwner {
 
   /**
    * The node for requests that any node can answer. Prefers nodes that are serving (`isServing`). Among those, it
-   * prefers nodes other than the leader, because the leader has the most work.
+   * prefers nodes that have not had a problem recently (`suspect`). Finally, it prefers nodes other than the leader,
+   * because the leader has the most work.
    */
   any(): NodeConnection | undefined {
     const { now } = this.#ticker

@@ -1,7 +1,7 @@
 /**
  * Consumer groups let several consumers share one subscription. The assignment of partitions, the progress of each
- * partition and the parked events are replicated, so nothing is rewound or skipped when a node dies. Events with the
- * same key (their stream, or a tag) are delivered in order.
+ * partition and the parked events are replicated. So if a node dies, the group continues from its recorded progress,
+ * and no event is missed. Events with the same key (their stream, or a tag) are delivered in order.
  */
 import type * as shared from '@synod/event-record'
 import type { EventType, RecordedEvent } from './event-types.ts'
@@ -31,16 +31,17 @@ export interface GroupDelivery<E extends EventType = EventType> {
   readonly attempt: number
   readonly generation: number
   /**
-   * Becomes false when the partitions are reassigned or the connection is lost. The event is then delivered again, to
-   * this consumer or another one.
+   * Becomes false when you call `nack`, when the connection is lost, or when a new generation begins (because
+   * partitions are reassigned or parked events are replayed). Unless the event has been acknowledged, parked or skipped
+   * by then, it is delivered again, to this consumer or another one.
    */
   readonly isCurrent: boolean
   /**
    * Acknowledges the event. The promise never rejects. It resolves to true once the acknowledgement is replicated,
-   * after which the event is not delivered again. It resolves to false if the acknowledgement had no effect or its
-   * outcome is unknown, in which case the event may be delivered again. You need not await the promise. If a stored
-   * event was upcast to several events, the stored event is acknowledged once you have called `ack` for all of them.
-   * All calls except the last resolve to false immediately.
+   * after which the event is not delivered again (except by a node that is cut off from the cluster). It resolves to
+   * false if the acknowledgement had no effect or its outcome is unknown, in which case the event may be delivered
+   * again. You need not await the promise. If a stored event was upcast to several events, the stored event is
+   * acknowledged once you have called `ack` for all of them. All calls except the last resolve to false immediately.
    */
   ack(): Promise<boolean>
   /** Rejects the event. `reason` is stored with it if it is parked. */
@@ -52,9 +53,9 @@ export interface ConsumeOptions {
   readonly consumer?: string
   /**
    * Decides what happens to an event that cannot be handled. It is called if the event's data does not match the
-   * schema, or if its type is not declared. With `handle`, it is also called if the handler throws. This is also the
-   * place to log the failure: `delivery.event` has the data as stored. By default the event is retried, with the
-   * error's message as the reason.
+   * schema, its type is not declared, or it cannot be upcast. In these cases, `delivery.event` has the data as stored.
+   * With `handle`, it is also called if the handler throws. This is the place to log the failure. By default the event
+   * is retried, with the error's message as the reason.
    */
   readonly onFailure?: (error: unknown, delivery: GroupDelivery) => Rejection
   readonly signal?: AbortSignal
@@ -121,9 +122,9 @@ export interface ConsumerGroups<E extends EventType = EventType> {
   consume(group: string, options?: ConsumeOptions): GroupConsumption<E>
   /**
    * Consumes with a handler. An event is acknowledged when the handler returns, and rejected when it throws or returns
-   * a rejection. If an event is delivered again while its handler is running, the handler is not called a second time.
-   * Events whose data was forgotten are acknowledged without calling the handler. When the signal aborts, `handle`
-   * waits for the running handlers and then rejects with the signal's reason.
+   * a rejection. If an event is delivered again while its handler is running, the handler is called again only if the
+   * running call fails. Events whose data was forgotten are acknowledged without calling the handler. When the signal
+   * aborts, `handle` waits for the running handlers and then rejects with the signal's reason.
    */
   handle(
     group: string,

@@ -52,14 +52,14 @@ export interface QueryDecider<S, In extends EventType = EventType, Out extends E
 export interface DecideOptions {
   /**
    * A UUID that identifies the decision, such as the id of the request that led to the decision. If the decision was
-   * already made, its events are returned and `decide` is not called. If the decision is based on a query, at least one
-   * of its events has to match the query, and a repeated call returns only the matching events. If all its events have
-   * been hidden, the decision is made again.
+   * already made, its events are returned and the decider's `decide` function is not called. If the decision is based
+   * on a query, at least one of its events has to match the query, and a repeated call returns only the matching
+   * events. If all its events have been hidden, the decision is made again.
    */
   readonly id?: string
   /**
-   * The maximum number of attempts to read and append. By default, only the time is limited: no attempt begins after
-   * `appendTimeout`.
+   * The maximum number of attempts to read and append. Defaults to no limit. In any case, a conflict is not retried
+   * once the decision has been running for `appendTimeout`.
    */
   readonly attemptsMax?: number
   readonly signal?: AbortSignal
@@ -73,7 +73,7 @@ export interface Decided<S, E extends EventType = EventType> {
   readonly state: S
   /**
    * The decision's events, in the same form as a read returns them, except that `recordedAt` comes from this client's
-   * clock.
+   * clock and `principal` is absent.
    */
   readonly events: readonly RecordedEvent<E>[]
   /** Undefined if there was nothing to append. */
@@ -89,7 +89,7 @@ export interface AppendedEvents {
 
 /** The parts of a client that a decision uses. */
 export interface DecisionStore {
-  /** No new attempt begins once a decision has been running for this long. */
+  /** A conflict is not retried once the decision has been running for this long. */
   readonly timeoutMilliseconds: number
   append(request: AppendRequest, signal: AbortSignal | undefined): Promise<AppendedEvents>
   /**

@@ -4,11 +4,13 @@
  * event is missed or delivered twice. If a node sends an older position, that is a protocol violation.
  *
  * A stored event may be upcast to several events, which are its parts. For every part except the last, the checkpoint
- * contains the position before the stored event and the number of parts delivered so far: `16@5ca1…+1`. A reader that
- * resumes there gets only the remaining parts.
+ * contains the position before the stored event and the number of parts delivered so far. For example, `16@5ca1…+1`
+ * means position 16 of the log `5ca1…`, plus one part of the next event. A reader that resumes there gets only the
+ * remaining parts.
  *
- * The node may send only as many bytes of events as it has credit for. The client grants new credit as the reader takes
- * events. So a slow reader never buffers more than the credit, and does not hold up other requests on the connection.
+ * The node may send events only while it has credit, which is measured in bytes. The client grants new credit as the
+ * reader takes events. So a slow reader buffers at most `bytesMax` plus one frame, and does not hold up other requests
+ * on the connection.
  */
 import { checkpointText, frameBytesMax, type ClientMessage, type Start, type StoredRecord } from '@synod/client-protocol'
 import type { SubscriptionStart } from './arguments.ts'

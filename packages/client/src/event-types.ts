@@ -55,7 +55,7 @@ export type NewEvent<E extends EventType = EventType> = E extends EventType
       (E extends { readonly metadata?: infer M } ? { readonly metadata?: M } : unknown) & {
         /**
          * A UUID. The client generates one if it is absent. If two appends to a stream have the same event ids, the
-         * events are stored only once.
+         * events are stored only once. The cluster only recognises the ids of its newest events.
          */
         readonly id?: string
         readonly tags?: readonly string[]
@@ -144,7 +144,8 @@ export type RecordedEvent<E extends EventType = EventType> = E extends EventType
       /** True if the subject was forgotten. In that case, `data` is undefined, regardless of its declared type. */
       readonly forgotten?: true
       /**
-       * The time on the clock of the node that received the append. It is for information only; nothing depends on it.
+       * The time on the clock of the node that received the append. Neither the order of events nor retention depends
+       * on it.
        */
       readonly recordedAt: Date
       /**

@@ -67,7 +67,8 @@ export class EventUpcasting {
   }
 
   /**
-   * Upcasts a stored event, and returns the resulting events that pass the filter.
+   * Upcasts a stored event, and returns the resulting events that pass the filter. If its type has no upcaster, the
+   * event is returned without a check, because the node has already applied the filter.
    * @throws SchemaError
    */
   apply(stored: RecordedEvent, filter: EventFilter = {}): readonly RecordedEvent[] {

@@ -2,7 +2,7 @@
  * Runs a group consumer's handler. Events of different partitions are handled concurrently, up to a limit; events of
  * one partition are handled one after another. The number of events that wait for their turn is limited too. When that
  * limit is reached, no more events are taken from the group. If the generation ends while an event is still waiting,
- * the event is skipped, because it will be delivered again.
+ * the event is dropped, because it will be delivered again.
  *
  * An event may also be delivered again while its handler is running:
  *
@@ -24,7 +24,7 @@ type Handler = (event: RecordedEvent, delivery: GroupDelivery) => Promise<Reject
 
 /**
  * The maximum number of events that have been taken from the group but not handled yet. Events that wait for a delayed
- * retry do not count, because they would then hold up events with other keys. The node limits the number of those
+ * retry do not count. If they did, they would hold up events with other keys. The node limits the number of those
  * retries.
  */
 const inHandMax = 256

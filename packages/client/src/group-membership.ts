@@ -4,9 +4,9 @@
  * at another node. Buffered events are also dropped when partitions are reassigned: the generation ends, and all its
  * deliveries become invalid. So after the first event of a new generation, no event of an older one is returned.
  *
- * All handler starts and acknowledgements from one turn of the event loop are sent in one frame. Each acknowledgement
- * has a promise, which resolves when the node reports the outcome for that position. If the connection is lost first,
- * the promise resolves to false, because the event may be delivered again.
+ * Handler starts and acknowledgements are collected until the next microtask, and then sent in batches. Each
+ * acknowledgement has a promise, which resolves when the node reports the outcome for that position. If the connection
+ * is lost first, the promise resolves to false, because the event may be delivered again.
  */
 import { frameBytesMax, type ClientMessage, type GroupRecord } from '@synod/client-protocol'
 import type { GroupDelivery, Rejection } from './consumer-groups.ts'
@@ -45,8 +45,8 @@ export interface WaitingDelivery {
   /** The events to pass to the handler. There is more than one if upcasting split the stored event. */
   readonly parts: readonly GroupDelivery[]
   /**
-   * Set if the event does not match its schema. Such an event is not handled, and `delivery` contains the data as
-   * stored.
+   * Set if the event does not match its schema, has an undeclared type, or cannot be upcast. Such an event is not
+   * handled, and `delivery` contains the data as stored.
    */
   readonly problem: { readonly error: unknown } | undefined
   /**
@@ -231,7 +231,8 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
     const { position, partition, attempt } = stored
     const [event] = events
     if (event === undefined) {
-      // The caller does not want this event: its type is not declared, or upcasting produced no events.
+      // The caller does not want this event: its type is not declared, or upcasting produced no event that passes the
+      // filter.
       void this.#acknowledge(term, position)
       return []
     }

@@ -9,9 +9,10 @@ import { withOnlyMetadata } from './with-metadata.ts'
 const traceMsMax = 60 * 60 * 1000
 
 /**
- * Calls a handler for an event. Consumer groups and projections already use this function. Use it yourself in the loop
- * of a subscription. The handler runs in the trace in which the event was appended, and any events that the handler
- * appends record this event as their cause. `consumer` names the handler in traces and metrics.
+ * Calls a handler for an event. `groups.handle` already uses this function, and so do projections for recent events.
+ * Use it yourself in a loop over `subscribe` or `groups.consume`. The handler runs in the trace in which the event was
+ * appended, unless the event is more than an hour old. Any events that the handler appends record this event as their
+ * cause. `consumer` names the handler in traces and metrics.
  */
 export function handleEvent<E extends RecordedEvent, T>(
   consumer: string,

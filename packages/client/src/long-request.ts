@@ -29,7 +29,10 @@ export interface LongRequestContext {
 export type ActiveRequest = Pick<LongRequest<unknown, unknown>, 'place' | 'wake' | 'tick' | 'fail'>
 
 export interface CallerOptions {
-  /** The maximum number of bytes of events that have been received but not yet taken. */
+  /**
+   * The maximum number of bytes of events that have been received but not yet taken. The buffer may exceed this limit
+   * by one frame.
+   */
   readonly bytesMax: number
   /** How long to wait for a node to accept the request for the first time, in milliseconds. */
   readonly timeout: number
@@ -43,8 +46,9 @@ export interface LongRequestOptions extends CallerOptions {
 }
 
 /**
- * How long a request stays at a node that is not serving. After that, the request moves to another node, because a node
- * without a quorum delivers nothing new. The delay avoids a pointless move during an election, when no node is serving.
+ * How long a request stays at a node that is not serving. After that, the request moves to a serving node if there is
+ * one, because a node without a quorum delivers nothing new. The delay avoids a pointless move during an election, when
+ * no node is serving.
  */
 const notServingTicksMax = 3000 / tickMilliseconds
 /**
@@ -161,7 +165,10 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
     connection.send(this.message(this.#number, bytesMax - this.bufferedBytes()))
   }
 
-  /** The client calls `place` after each tick. */
+  /**
+   * Checks the timeout, and leaves a node that has not been serving for too long. After each tick, the client calls
+   * `place` to send the request to a new node.
+   */
   tick(): void {
     const connection = this.#connection
     if (connection === undefined) {
@@ -223,16 +230,16 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
   }
 
   /**
-   * Ends the request because its node broke the protocol. The reader first gets the items that were received before the
-   * violation, and then the error.
+   * Ends the request because its node broke the protocol. The reader first gets the buffered items, unless `onUnplaced`
+   * drops them, and then the error.
    */
   protected violate(what: string): void {
     this.#finish({ error: new ProtocolViolationError(`${this.#connection?.url}: ${what}; start again after the last event you received`) })
   }
 
   /**
-   * Ends the request. The reader can still take the buffered items, and then gets the error in `failure`, if there is
-   * one.
+   * Ends the request. The reader can still take the buffered items, unless `onUnplaced` drops them. It then gets the
+   * error in `failure`, if there is one.
    */
   #finish(failure: { readonly error: unknown } | undefined): void {
     if (this.#isOver) return

@@ -5,15 +5,15 @@ import type { SubscriptionMessage } from './client.ts'
 export type Note = Exclude<SubscriptionMessage, { readonly kind: 'event' }>
 
 /**
- * Items that the reader has taken stay in the array until this many have accumulated. They are then removed in one
- * batch.
+ * Items that the reader has taken stay in the array, and are removed in one batch. That happens when all items have
+ * been taken, or when at least this many have been taken and they make up at least half of the array.
  */
 const takenItemsMax = 1024
 
 /**
  * The messages that a subscription has received but its reader has not taken yet, in order. The total size of the
  * buffered events is limited by the credit that the client gives the node. Messages other than events are called notes.
- * The buffer keeps only the newest note of each kind after each event.
+ * Among consecutive notes, the buffer keeps only the newest of each kind.
  */
 export class MessageBuffer {
   #items: (StoredRecord | Note)[] = []

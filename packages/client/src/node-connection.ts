@@ -1,6 +1,6 @@
 /**
- * One WebSocket to one node, shared by all requests to it. All messages from one turn of the event loop are sent in one
- * frame, and answers are matched to requests by request number. A node that is silent for a second is pinged, and one
+ * One WebSocket to one node, shared by all requests to it. Messages from the same turn of the event loop normally share
+ * a frame, and answers are matched to requests by request number. A node that is silent for a second is pinged, and one
  * that stays silent for three seconds counts as lost. The requests that were open at that node may or may not have been
  * carried out. Each request decides for itself whether to retry. A connection that has ended is never used again.
  */

@@ -15,9 +15,15 @@ export interface ConnectOptions {
    * function, it is called for each new connection, so it can return a renewed token.
    */
   readonly token?: Token | undefined
-  /** How long an append is retried, in milliseconds. Retries use the same event ids. Defaults to 30,000. */
+  /**
+   * How long an append is retried, in milliseconds. Retries use the same event ids. This is also how long `decide`
+   * keeps retrying after conflicts. Defaults to 30,000.
+   */
   readonly appendTimeout?: number
-  /** How long a client tries to read a page or to start a subscription, in milliseconds. Defaults to 30,000. */
+  /**
+   * How long the client tries to read a page, to start a subscription or a group consumer, or to make a call such as
+   * `streamInfo` or `deleteStream`, in milliseconds. Defaults to 30,000.
+   */
   readonly readTimeout?: number
   /** The maximum number of appends that are sent but not yet answered. Further appends wait. Defaults to 1,024. */
   readonly appendsInFlightMax?: number
@@ -31,13 +37,15 @@ export interface ConnectOptions {
   /** Like `appendsWaitingMax`, but limits the total size of the events, in bytes. Defaults to 64 MiB. */
   readonly appendBytesWaitingMax?: number
   /**
-   * The maximum number of bytes of events that a subscription buffers for its reader. The buffer may exceed this limit
-   * by one frame. Defaults to 2 MiB. In memory, small events take about four times their encoded size.
+   * The maximum number of bytes of events that a subscription or a group consumer buffers for its reader. The buffer
+   * may exceed this limit by one frame. Defaults to 2 MiB. In memory, small events take about four times their encoded
+   * size.
    */
   readonly subscriptionBytesMax?: number
   /**
    * Parses the text of data and metadata when events are read. Defaults to `JSON.parse`, which rounds numbers beyond
-   * 2^53. The text is exactly what was appended, including white space.
+   * 2^53. The text is exactly what was appended, including white space, except for parked events and the `lastEvent` of
+   * `streamInfo` (docs/client.md).
    */
   readonly parseJson?: (text: string) => unknown
   /** Called with a warning if requests wait because no node can be reached. Defaults to `console.warn`. */

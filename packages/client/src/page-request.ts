@@ -21,8 +21,8 @@ export interface PageQuery {
 export interface Page {
   readonly events: readonly StoredRecord[]
   /**
-   * The position up to which the node has searched, or undefined if no search was needed. This page and the earlier
-   * pages cover all events up to that position.
+   * The last position that the node has searched. The next page begins after it, in the direction of the read.
+   * Undefined for an ordinary page of a read without a filter.
    */
   readonly considered: number | undefined
   readonly isEnd: boolean

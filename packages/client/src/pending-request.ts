@@ -53,7 +53,8 @@ export abstract class PendingRequest<T> implements ConnectionRequest {
 
   abstract message(number: number): ClientMessage
   /**
-   * Settles or fails the request with this answer. Returns false if the answer is of the wrong kind for this request.
+   * Settles or fails the request with this answer. Returns false if the request cannot use the answer, for example
+   * because it is a temporary refusal or a message of the wrong kind.
    */
   protected abstract accept(answer: AnswerMessage): boolean
   /**

@@ -2,7 +2,7 @@
  * Sends requests of one kind. Both the number of requests in flight and the number of queued requests are limited. If a
  * node is temporarily unable to serve requests, the refused requests wait for one shared pause and are then sent again.
  * Requests whose connection was lost are sent again in their original order, before those that have not been sent yet.
- * All paused requests share one timer. Request timeouts are measured by the client's `Ticker`.
+ * Request timeouts are measured by the client's `Ticker`.
  */
 import { BusyError, UnauthenticatedError } from './client-error.ts'
 import type { ClientCounters } from './client-status.ts'

@@ -101,7 +101,7 @@ export abstract class StreamCalls {
     return this.ask({ method, argument: { ...argument, consistency }, isRepeatable: true, isLocal }, options.signal)
   }
 
-  /** Makes a call that changes a stream. Such a call is sent only once. */
+  /** Makes a call that changes a stream. It is retried only if it has certainly not been carried out. */
   async #change(method: string, stream: string, argument: Call['argument'], signal: AbortSignal | undefined): Promise<StreamMetadataState> {
     return toMetadataState(await this.ask({ method, argument: { stream: toStream(stream), ...argument }, isRepeatable: false }, signal))
   }

@@ -1,7 +1,7 @@
 /**
- * The client's only clock. Timeouts are counted in ticks. If the process was busy or suspended, all the ticks that it
- * missed count as a single tick. This gives the client a chance to read the messages that arrived in the meantime,
- * before it gives up on a node.
+ * The clock for the timeouts of requests and connections, which are counted in ticks. If the process was busy or
+ * suspended, all the ticks that it missed count as a single tick. This gives the client a chance to read the messages
+ * that arrived in the meantime, before it gives up on a node.
  */
 export const tickMilliseconds = 250
 
@@ -37,7 +37,10 @@ export class Ticker {
   }
 }
 
-/** The longest pause, in ticks, before the client redials a failed address or retries a refused request. */
+/**
+ * The longest pause, in ticks, before the client redials a failed address or retries a refused subscription or group
+ * membership.
+ */
 export const restTicksMax = 2000 / tickMilliseconds
 
 /**

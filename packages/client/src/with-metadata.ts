@@ -24,8 +24,8 @@ const storage = hooks && new hooks.AsyncLocalStorage()
 
 /**
  * Adds metadata to all events that are appended while `run` runs, even after an `await`. If an event's metadata already
- * has one of the keys, the event's own value wins. Metadata that is not a JSON object is left unchanged. A key whose
- * value is undefined adds nothing.
+ * has one of the keys, the event's own value wins. If an event's own metadata is not a JSON object, nothing is added to
+ * it. Keys of `metadata` whose value is undefined are ignored.
  */
 export function withMetadata<T>(metadata: AddedMetadata, run: () => T): T {
   const known = Object.entries(metadata).filter(([, value]) => value !== undefined)
@@ -51,8 +51,8 @@ export function withCorrelation<T>(run: () => T): T {
 export function mergeMetadata(given: unknown, added: AddedMetadata | undefined): unknown {
   if (added === undefined) return given
   if (given === undefined || given === null) return Object.keys(added).length === 0 ? undefined : added
-  // A plain object has at most one prototype in its chain. In Jest, that may be the `Object.prototype` of another
-  // realm.
+  // A plain object has at most one prototype in its chain. Comparing that prototype with `Object.prototype` would fail
+  // in Jest, where the object may come from another realm.
   const isPlain = typeof given === 'object' && Object.getPrototypeOf(Object.getPrototypeOf(given) ?? given) === null
   return isPlain ? { ...added, ...given } : given
 }

@@ -13,8 +13,8 @@ export class ByteReader {
   #entries = 0
 
   /**
-   * `entriesMax` limits the total number of entries across all lists. Set it for untrusted input, because entries cost
-   * more time and memory than their encoded size suggests.
+   * `entriesMax` limits the total number of items across all lists. Set it for untrusted input, because items cost more
+   * time and memory than their encoded size suggests.
    */
   constructor(bytes: Bytes, entriesMax = Number.POSITIVE_INFINITY) {
     this.#bytes = bytes

@@ -5,8 +5,9 @@ interface ExactJson {
 }
 
 /**
- * Parses JSON like JSON.parse, but keeps the source text of numbers that would lose digits, so that JSON.stringify
- * writes them back in full. Platforms without JSON.rawJSON (added between 2023 and 2025) round such numbers.
+ * Parses JSON like JSON.parse, but in such a way that JSON.stringify writes every number back as it was. A number whose
+ * text would change, such as `1.0` or an integer with too many digits, is returned as a JSON.rawJSON object. Platforms
+ * without JSON.rawJSON (added between 2023 and 2025) return an ordinary number, which may be rounded.
  * @throws SyntaxError, or RangeError if the text is nested too deeply
  */
 export function parseJsonExactly(text: string): unknown {

@@ -47,7 +47,7 @@ interface FastPaxosState {
   peers: PeerState
   rounds: RoundsState
   offers: OffersState
-  /** The time of the last status message. Undefined before the first tick. */
+  /** When this node last sent a status message. Undefined if it has not sent one yet. */
   statusAt: number | undefined
   /** Every slot up to this index has to be decided, because a read or the runtime needs it. */
   wantTo: Index
@@ -217,7 +217,7 @@ export class FastPaxos implements Protocol<FastPaxosMessage> {
   #settle(): void {
     this.#offers.place()
     const { options, outbox, quorums, window } = this.#core
-    // When a round ends, the next one begins at once for the reads that have arrived in the meantime.
+    // When a read round ends, the next one begins at once for the reads that have arrived in the meantime.
     for (;;) {
       const sequence = this.#reads.begin(options.self, window.acceptedHigh)
       if (sequence !== undefined) this.#sendStatus(sequence)
@@ -250,8 +250,8 @@ export class FastPaxos implements Protocol<FastPaxosMessage> {
     // until all earlier slots are decided.
     const to = Math.min(Math.max(wantTo, window.acceptedHigh, ...rounds.rounds.keys()), from + settings.windowMax)
     for (let index = from; index <= to; index++) {
-      // At most `repairsMax` rounds may run at a time. The first undecided slot is exempt: every node has room for that
-      // slot, and later slots may have to wait for it.
+      // Start no more rounds here once `repairsMax` are running, counting those for this node's own offers. The first
+      // undecided slot is exempt: every node has room for that slot, and later slots may have to wait for it.
       if (index > from && this.#rounds.size >= settings.repairsMax) return
       if (window.isDecided(index) || this.#rounds.has(index)) continue
       const due =

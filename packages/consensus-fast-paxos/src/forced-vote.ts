@@ -27,8 +27,8 @@ export function forcedVote(quorums: FastQuorums, reports: ReadonlyMap<NodeId, Vo
 }
 
 /**
- * Returns all votes that may have been chosen. If fewer nodes than a phase-1 quorum have reported, there may be
- * several.
+ * Returns all votes that may have been chosen. If fewer nodes than a phase-1 quorum have reported, these votes may be
+ * for different values.
  */
 export function possibleVotes<V extends Pick<Vote, 'ballot'>>(quorums: FastQuorums, reports: ReadonlyMap<NodeId, V>): readonly V[] {
   const votes = [...reports.values()].filter(({ ballot }) => ballot.round > 0)

@@ -1,10 +1,10 @@
 /**
  * Assigns a slot to every offer (an entry that this node has been asked to propose). Normally, the node that receives
  * an offer takes the next slot that it believes to be free. If two nodes take the same slot, their proposals collide.
- * After a collision, a single member assigns the slots for all nodes. This is the first member in the configuration
- * that responds quickly. A node goes back to choosing its own slots when the other nodes have not proposed anything for
- * a while. Asking for a slot costs two more message delays, but avoids collisions. Safety does not depend on how slots
- * are assigned, because a classic round resolves every collision.
+ * After a collision, a single member assigns the slots for all nodes. Of the members that respond quickly, it is the
+ * one that the configuration lists first. A node goes back to choosing its own slots when the other nodes have not
+ * proposed anything for a while. Asking for a slot costs two more message delays, but avoids collisions. Safety does
+ * not depend on how slots are assigned, because a classic round resolves every collision.
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import { bytesEqual } from '@synod/codec'
@@ -90,7 +90,8 @@ export class Offers {
     if (state.named >= this.#lastWithRoom) state.named = Math.max(learner.knownThrough, window.acceptedHigh)
     const late = state.queue.filter(({ until }) => until <= clock.now)
     state.queue = state.queue.filter(({ until }) => until > clock.now)
-    // An offer that was never sent in an accept message has not reached any node, so it is settled as `refused`.
+    // An offer is settled as `refused` if it can never be decided: either it was never sent in an accept message, or
+    // every slot for which it was sent has been decided with another entry.
     for (const offer of [...late, ...this.#rounds.expire(clock.now)]) this.#settle(offer, offer.isProposed ? 'abandoned' : 'refused')
     if (state.asked === undefined || clock.now - state.asked.at < state.asked.waitMs) return
     if (state.asked.waitMs * 2 < settings.retransmitMs) return this.#ask(state.asked.node, state.asked.waitMs * 2)
@@ -142,7 +143,7 @@ export class Offers {
 
   /**
    * Takes the next free slot. Skips slots that other nodes know to be decided, even if this node has not learned those
-   * decisions yet. Returns undefined if the window has no room, because other nodes would ignore proposals for later
+   * decisions yet. Returns undefined if the window has no room, because other nodes might ignore proposals for later
    * slots.
    */
   #nextFree(): Index | undefined {

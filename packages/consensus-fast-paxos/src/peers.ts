@@ -1,15 +1,16 @@
 /**
  * Tracks which members answer quickly. A fast round needs nearly all members. So a member that has missed the deadline
- * of a fast round is left out for a while. That period doubles with each miss. This way, a dead or slow member causes
- * only an occasional timeout, rather than one for each slot.
+ * of a fast round counts as slow for a while. That period doubles with each miss. Fast rounds are only tried if the
+ * members that are not slow form a fast quorum. This way, a dead or slow member causes only an occasional timeout,
+ * rather than one for each slot.
  */
 import type { NodeId } from '@synod/codec'
 import type { Core } from './core.ts'
 
 export interface PeerState {
   /**
-   * When each peer last answered this node. An answer is ignored if it replies to a message from an earlier boot of
-   * this node.
+   * When each peer last answered a status message of this node. An answer is ignored if it replies to a message from an
+   * earlier boot of this node.
    */
   heardAt: Map<NodeId, number>
   slow: Map<NodeId, { until: number; pauseMs: number }>

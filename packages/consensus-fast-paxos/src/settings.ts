@@ -1,13 +1,14 @@
 import { coreDefaults, numericOptions, type SlotSettings } from '@synod/consensus/core-parts'
 
 /**
- * The options of Fast Paxos. `windowBytesMax` limits the size of the offers (the entries that this node has been asked
- * to propose). That includes abandoned offers, as long as they can still be decided.
+ * The options of Fast Paxos. `windowBytesMax` limits the total size of the offers (the entries that this node has been
+ * asked to propose). That includes abandoned offers, as long as they can still be decided.
  */
 export interface Settings extends SlotSettings {
   /**
-   * Once a fast round has the votes of a classic quorum, it waits at least this long for a fast quorum. Then a classic
-   * round takes over. This is also how long a node waits for an answer when it has asked another node to assign slots.
+   * A fast round that has the votes of a classic quorum waits at least this long for a fast quorum, counted from the
+   * start of the round. Then a classic round takes over. This is also how long a node first waits for an answer when it
+   * has asked another node to assign slots.
    */
   readonly fastTimeoutMs: number
 }

@@ -1,8 +1,8 @@
 /**
  * The rounds that this node drives, one for each slot. An offer begins with the fast round if enough members answer
  * quickly, and otherwise with phase 1 of a classic round. If proposals collide, or if there are too few answers for a
- * fast quorum, a classic round for the same slot follows. A round ends only when its slot is known to be decided, so an
- * offer is never in two undecided slots.
+ * fast quorum, a classic round for the same slot follows. This node keeps working on a slot until it knows that the
+ * slot is decided. Only then can the offer move to another slot, so an offer is never in two undecided slots.
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import { duelMs, duelMsMin, noBallot, sameBallot, slownessMs, type Ballot } from '@synod/consensus/core-parts'
@@ -28,7 +28,7 @@ interface Round {
   waitMs: number
   /**
    * `lost` counts how many times this node has lost to another node in this slot. `retryAt` is the time of the next
-   * attempt, or 0 while this round may still succeed.
+   * attempt, or 0 if none is scheduled.
    */
   lost: number
   retryAt: number
@@ -74,7 +74,10 @@ export class SlotRounds {
     return this.#state.rounds.has(index)
   }
 
-  /** Starts a round for an undecided slot that does not have one yet. Without an offer, the round proposes a no-op. */
+  /**
+   * Starts a round for an undecided slot that does not have one yet. Without an offer, the round proposes an entry that
+   * an acceptor reports or, if there is none, a no-op.
+   */
   start(index: Index, offer?: Offer): void {
     const { options, quorums } = this.#core
     const common = { yes: new Map<NodeId, Vote>(), no: new Set<NodeId>(), sentAt: 0, waitMs: 0, lost: 0, retryAt: 0 }

@@ -1,7 +1,7 @@
 /**
  * Reassembles entries that were published in parts. The parts of one publisher are in order, but parts of several
  * publishers may be interleaved. The result depends only on the messages in the stream. So all nodes agree on which
- * message completes which entry, no matter where they started reading.
+ * message completes which entry, as long as a node that resumes reading starts at `readFrom`.
  */
 import { plainBytes, type Bytes, type NodeId } from '@synod/codec'
 import type { StreamMessage } from './stream-message.ts'

@@ -157,8 +157,8 @@ class JetstreamSequencer implements Sequencer {
     const { replicas, answerMsMax } = this.#options
     const inbox = createInbox()
     const published: Link['published'] = new Map()
-    // Ignore errors here. An error means that this user may not subscribe to answers, and `newest` reports that
-    // problem.
+    // Ignore errors here. An error means that this node's NATS user may not subscribe to answers, and `newest` reports
+    // that problem.
     connection.subscribe(`${inbox}.*`, { callback: (error, message) => (error === null ? this.#onAnswer(published, message) : undefined) })
     this.#link = { connection, stream: new JetstreamStream(connection, this.#name, replicas, answerMsMax), published, inbox }
     return true
@@ -186,8 +186,8 @@ class JetstreamSequencer implements Sequencer {
   }
 
   /**
-   * If this user may not publish to the stream, the server reports an error instead of answering the messages. If the
-   * user may not answer flow control, the server reports an error too, and stops delivering.
+   * If this node's NATS user may not publish to the stream, the server reports an error instead of answering the
+   * messages. If the user may not answer flow control, the server reports an error too, and stops delivering.
    */
   #onServerError(error: Error): void {
     if (!(error instanceof PermissionViolationError)) return

@@ -92,8 +92,8 @@ export class JetstreamStream {
   }
 
   /**
-   * Confirms that the stream's leader answers, and that this user may publish to the stream and read it. Rejects with a
-   * SequencerError, or with a RangeError if the stream has too few replicas.
+   * Confirms that the stream's leader answers, and that this node's NATS user may publish to the stream and read it.
+   * Rejects with a SequencerError, or with a RangeError if the stream has too few replicas.
    */
   async check(): Promise<void> {
     const manager = await this.#manager

@@ -16,8 +16,8 @@ export interface JetstreamOptions {
    */
   readonly durability: Capabilities['durability']
   /**
-   * If an entry has not been read back from the stream within this time, it is offered to the stream again. In
-   * milliseconds, from 100 to 60,000. Default 3000.
+   * If a published entry has not been read back and decided within this time, it is offered to the stream again. Large
+   * entries get more time. In milliseconds, from 100 to 60,000. Default 3000.
    */
   readonly offerMsMax: number
   /**

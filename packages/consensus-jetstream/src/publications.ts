@@ -29,7 +29,10 @@ export interface PublicationsOptions {
   readonly sequencer: Sequencer
   readonly publisher: Publisher
   readonly scheduler: Scheduler
-  /** After this time, the node gives up on an offer or a marker. Large entries get more time. */
+  /**
+   * After this time, the node gives up on an offer or a marker. The time is extended in proportion to the total size of
+   * the open offers.
+   */
   readonly offerMsMax: number
   readonly onRefused: (why: string) => void
 }

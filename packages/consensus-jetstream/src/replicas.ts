@@ -43,7 +43,7 @@ const askMs = 100
 const aheadMax = 64
 /**
  * If `through` is stuck for this long, this node assumes that the other nodes cannot read the stream. The value is
- * longer than the offer timeout.
+ * longer than the default offer timeout (`offerMsMax`).
  */
 const standstillMsMax = 5000
 
@@ -83,7 +83,10 @@ export class Replicas {
     return this.#ofMajority([durable, ...[...this.#peers.values()].map(({ agreed }) => Math.min(agreed, durable))])
   }
 
-  /** Like `through`, but without comparing digests. Shows how far behind this node may be. */
+  /**
+   * Like `through`, but digests are not compared, and the majority need not include this node. Shows how far behind
+   * this node may be.
+   */
   get reported(): Index {
     return this.#ofMajority([this.#options.entries.durable, ...[...this.#peers.values()].map(({ reported }) => reported)])
   }

@@ -37,7 +37,7 @@ const channel = 1
 const tickMs = 100
 /**
  * How long the node counts as unavailable after the stream has refused a message, for example because the server's disk
- * is full.
+ * is full. This period ends early if the node reads from the stream again.
  */
 const refusalMs = 5000
 const brokenKey = 'broken'

@@ -1,7 +1,8 @@
 /**
  * Reads the stream continuously. It first checks that the stream exists and still has all messages that this node has
- * already read. It then reads from the last of those messages, and starts over if the connection is lost. It also
- * checks the stream every second, because a stream without a leader does not close the connection.
+ * already read. It then resumes at the last of those messages, or earlier if an entry is still missing parts. It
+ * repeats these steps if the connection is lost. It also checks the stream every second. The connection stays open when
+ * the stream loses its leader, so reading alone would not reveal that.
  */
 import type { Scheduler } from '@synod/scheduler'
 import { BrokenEpochError, type EntryOrder, type Taken } from './entry-order.ts'
@@ -66,8 +67,8 @@ export class StreamFollower {
   }
 
   /**
-   * Stops reading and waits for the reader to finish. Close the sequencer before you await this, because reading only
-   * ends when the sequencer is closed.
+   * Stops reading and waits for the reader to finish. Close the sequencer before you await this. Otherwise, this also
+   * waits for any request that the sequencer has not answered yet.
    */
   async close(): Promise<void> {
     this.stop()

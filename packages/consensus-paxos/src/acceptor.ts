@@ -1,6 +1,6 @@
 /**
  * The Paxos acceptor, used in both modes (`multi` and `basic`). With a leader, one promise covers all slots. Without a
- * leader, each slot has its own promise. An answer leaves the node only when the state that it reveals is durable.
+ * leader, each slot has its own promise. A promise or a vote leaves the node only when it is durable.
  */
 import { bytesEqual, type NodeId } from '@synod/codec'
 import {
@@ -61,10 +61,10 @@ export class Acceptor {
     const operations: StoreOperation[] = compareBallots(ballot, window.promised) > 0 ? [window.raisePromise(ballot)] : []
     const indexes: Index[] = []
     for (const slot of slots) {
-      // A decided slot counts as accepted, whatever the proposed entry is. If the leader's ballot is higher than the
-      // ballot that chose the decided entry, the leader proposes the same entry. If the leader's ballot is lower, the
-      // proposed entry may be a different one, but it cannot be chosen: a quorum has promised the higher ballot, and
-      // the remaining nodes do not form a quorum.
+      // A slot up to `decidedThrough` counts as accepted, whatever the proposed entry is. If the leader's ballot is
+      // higher than the ballot that chose the decided entry, the leader proposes the same entry. If the leader's ballot
+      // is lower, the proposed entry may be a different one, but it cannot be chosen: a quorum has promised the higher
+      // ballot, and the remaining nodes do not form a quorum.
       if (slot.index <= window.decidedThrough || this.#accept(from, ballot, slot, operations)) indexes.push(slot.index)
     }
     if (operations.length > 0) window.persist(operations)

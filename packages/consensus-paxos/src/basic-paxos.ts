@@ -2,9 +2,9 @@
  * Paxos without a leader: any node proposes, and each slot needs a full round. An offer (an entry that this node wants
  * to add to the log) is proposed for the first slot that is not known to be decided. The offer moves on to another slot
  * only once a different entry is *known* to be decided in its current slot. If it moved sooner, it could be chosen
- * twice, because another node might still complete the round for the first slot. If phase 1 reports an accepted entry,
- * the round proposes that entry. Otherwise, it proposes the offer, or a no-op if there is no offer. A round ends early
- * if a peer knows the decision.
+ * twice, because another node might still complete the round for the slot that it left. If phase 1 reports an accepted
+ * entry, the round proposes that entry. Otherwise, it proposes the offer, or a no-op if there is no offer. A round ends
+ * early if a peer knows the decision.
  */
 import { type Bytes, bytesEqual, drawRandom, type NodeId } from '@synod/codec'
 import { type Ballot, ballotText, compareBallots, duelMs, noBallot, type Role, sameBallot } from '@synod/consensus/core-parts'
@@ -166,7 +166,7 @@ export class BasicPaxos implements Mode {
   settle(): void {
     this.#placeOffer()
     const { options, outbox, reads, window } = this.#core
-    // When a round ends, the next one begins at once for the reads that have arrived in the meantime.
+    // When a read round ends, the next one begins at once for the reads that have arrived in the meantime.
     for (;;) {
       const sequence = reads.begin(options.self, window.acceptedHigh)
       if (sequence !== undefined) this.#sendStatus(sequence)
@@ -341,8 +341,8 @@ export class BasicPaxos implements Mode {
   }
 
   /**
-   * Gives up on the offers that have waited too long. An offer that was never sent in an accept message has not reached
-   * any node, so its outcome is `refused`. The outcome of any other expired offer is `abandoned`.
+   * Gives up on the offers that have waited too long. The outcome is `abandoned` if the entry may still be decided. It
+   * is `refused` if the entry was never sent in an accept message, or only for slots that other entries have won.
    */
   #expireOffers(): void {
     const { clock, outbox } = this.#core

@@ -106,7 +106,7 @@ export class Election {
 
   /**
    * Answers a pre-vote request. Refuses it if this node is still in contact with a leader, because an election would
-   * disrupt that leader.
+   * disrupt that leader. Also refuses it if the candidate is too far behind, or if this node's disk is stuck.
    */
   onPreVote(from: NodeId, { boot, nonce, decidedThrough }: Extract<PaxosMessage, { kind: 'preVote' }>, hearsLeader: boolean): void {
     const { outbox, settings, window } = this.#core

@@ -23,7 +23,7 @@ export type PaxosMessage =
   // are in ascending order.
   | { readonly kind: 'accept'; readonly ballot: Ballot; readonly commit: Index; readonly slots: readonly ProposedSlot[] }
   | { readonly kind: 'accepted'; readonly ballot: Ballot; readonly indexes: readonly Index[] }
-  /** `ballot` was refused because the sender has promised the higher ballot `promised`. */
+  /** `ballot` was refused because the sender has promised, or seen from a leader, the higher ballot `promised`. */
   | { readonly kind: 'nack'; readonly ballot: Ballot; readonly index: Index; readonly promised: Ballot }
   // Decisions. `chosen` does not contain the entry: nodes that accepted it under this ballot already have it, and the
   // others ask for it. `ahead` means that the sender knows all decisions up to an index.

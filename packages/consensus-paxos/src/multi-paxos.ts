@@ -144,7 +144,10 @@ export class MultiPaxos implements Mode {
     return node === '' ? { role, available: false } : { role, leader: node, available: this.#hearsLeader(settings.electionTimeoutMs * 2) }
   }
 
-  /** The leader that this node follows, or undefined if there is none or if this node leads. */
+  /**
+   * The leader that this node follows. Undefined if there is none, if it has been silent for twice `electionTimeoutMs`,
+   * or if this node leads.
+   */
   #heardLeader(): NodeId | undefined {
     const { leading, leaderBallot } = this.#state
     return leading === undefined && this.#hearsLeader(this.#core.settings.electionTimeoutMs * 2) ? leaderBallot.node : undefined

@@ -63,7 +63,7 @@ export class Paxos implements Protocol<PaxosMessage> {
     this.#mode = mode
   }
 
-  /** Continues from the state in the store. Throws a MalformedError if a different protocol has written that state. */
+  /** Continues from the state in the store. Throws a MalformedError if that state cannot be decoded. */
   static open(options: ProtocolOptions, settings: Settings): Paxos {
     const window = recoverWindow(options)
     const highestRound = Math.max(window.promised.round, ...[...window.slots.values()].map((slot) => slot.promised.round))

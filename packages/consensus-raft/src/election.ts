@@ -109,7 +109,8 @@ export class Election {
     state.answered.add(from)
     if (granted) state.granted.add(from)
     if (!options.quorums.phase1(state.granted)) {
-      // The votes are split, so no node leads this term. Try again soon.
+      // If all nodes have answered, this node has lost. Try again soon, because a split vote may have left this
+      // term without a leader.
       if (state.phase === 'Voting' && state.answered.size === options.members.length) this.rest(0.25)
       return
     }

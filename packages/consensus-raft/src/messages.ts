@@ -30,8 +30,8 @@ export type RaftMessage =
       readonly granted: boolean
       readonly decidedThrough: Index
     }
-  // Messages about the log. `commit` is the leader's decided index. `sequence` numbers all messages that a leader sends
-  // within its term.
+  // Messages about the log. `commit` is the leader's decided index. `sequence` increases with each `append`,
+  // `heartbeat` and `commit` message that a leader sends within its term.
   | {
       readonly kind: 'append'
       readonly term: number
@@ -45,8 +45,8 @@ export type RaftMessage =
   | { readonly kind: 'appended'; readonly term: number; readonly match: Index }
   /**
    * Rejects an `append`. The sender's entry at `previous` has the term `hintTerm` instead of the expected term. The
-   * sender's first entry with `hintTerm` is at `hint`. A `hintTerm` of 0 is a special case: it only means that the
-   * sender needs the entries starting at `hint`.
+   * sender's first undecided entry with `hintTerm` is at `hint`. A `hintTerm` of 0 is a special case: it only means
+   * that the sender needs the entries starting at `hint`.
    */
   | {
       readonly kind: 'conflict'

@@ -69,7 +69,7 @@ export class Raft implements Protocol<RaftMessage> {
     })
   }
 
-  /** Continues from the state in the store. Throws a MalformedError if a different protocol has written that state. */
+  /** Continues from the state in the store. Throws a MalformedError if that state cannot be decoded. */
   static open(options: ProtocolOptions, settings: Settings): Raft {
     const { members, recovered, seed, self } = options
     return new Raft(options, settings, {

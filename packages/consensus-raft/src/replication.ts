@@ -68,8 +68,8 @@ export class Replication {
   }
 
   /**
-   * Probes each follower that has sent no acknowledgement for `retransmitMs`, to find out which entries it has. Only
-   * the missing entries are resent.
+   * Probes each follower that is behind and has acknowledged nothing new for `retransmitMs`, to find out which entries
+   * it has. Only the missing entries are resent.
    */
   onTick(members: ReplicationState): void {
     const { clock, log, outbox, settings } = this.#core

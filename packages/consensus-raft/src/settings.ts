@@ -1,14 +1,15 @@
 import { coreDefaults, numericOptions, type CoreSettings } from '@synod/consensus/core-parts'
 
 /**
- * The options of Raft. Here, `windowMax` also limits how many unacknowledged entries each follower can have, and how
- * many decided entries are kept in memory for followers that are slightly behind.
+ * The options of Raft. Here, `windowMax` and `windowBytesMax` also limit the decided entries that are kept in memory
+ * for followers that are slightly behind. The leader also stops sending entries to a follower that has `windowMax` or
+ * more unacknowledged entries.
  */
 export interface Settings extends CoreSettings {
   /**
-   * The maximum total size of the entries in one message, in bytes. The same limit applies to the total size of a
-   * follower's unacknowledged entries. An entry that exceeds the limit is sent on its own. The limit is kept small
-   * because heartbeats queue behind these messages.
+   * The maximum total size of the entries in one message, in bytes. An entry that exceeds the limit is sent on its own.
+   * The leader also stops sending entries to a follower once that follower's unacknowledged entries reach this size.
+   * The limit is kept small because heartbeats queue behind these messages.
    */
   readonly messageBytesMax: number
 }

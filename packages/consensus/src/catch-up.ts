@@ -67,7 +67,10 @@ const replyMs = 1000
 /** How long to wait for a peer that has been silent for `silentMs` and may be dead. It is used instead of `replyMs`. */
 const silentReplyMs = 300
 const silentMs = 2000
-/** The maximum size of a chunk. Chunks are small, because heartbeats queue behind them on a slow link. */
+/**
+ * A chunk ends once it reaches this size, so its last entry may exceed the limit. Chunks are small, because heartbeats
+ * queue behind them on a slow link.
+ */
 const chunkBytesMax = 1024 * 1024
 /**
  * The maximum number of requests that are answered at the same time. Further requests are dropped, and their senders
@@ -99,8 +102,8 @@ export class CatchUp {
   }
 
   /**
-   * Fetches the entries in the range `from`..`to`. If a running fetch needs an entry in this range next, it continues,
-   * and is extended up to `to` if necessary. Any other running fetch is replaced by a new one.
+   * Fetches the entries in the range `from`..`to`. If the next entry that a running fetch needs is in this range, that
+   * fetch continues, and is extended up to `to` if necessary. Any other running fetch is replaced by a new one.
    */
   fetch(from: Index, to: Index, peer: NodeId | undefined): void {
     const asked = peer !== undefined && this.#options.peers.includes(peer) ? peer : this.#lastHeard([])
@@ -156,7 +159,7 @@ export class CatchUp {
     fetch.waiting = false
     const next = this.#lastHeard(fetch.asked)
     if (next === undefined) {
-      // No peer has the entries at the moment, so give up. The core will keep asking while it still needs them.
+      // No peer has supplied the entries, so give up. The core will keep asking while it still needs them.
       fetch.isOver = true
       return
     }

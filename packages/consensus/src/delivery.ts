@@ -9,8 +9,9 @@ export class Delivery {
   /** For each slot that has not been delivered yet, the `Token` that identifies the last write to that slot. */
   readonly #tokens = new Map<Index, Token>()
   /**
-   * Decided entries that are waiting for an earlier entry, or for their own write to become durable. The store limits
-   * the number of outstanding writes, which also bounds the size of this map.
+   * Decided entries that are waiting for an earlier entry, or for their own write to become durable. The size of this
+   * map is bounded, because the core limits how many decisions it holds out of order, and the store limits the bytes
+   * that are waiting to be written.
    */
   readonly #waiting = new Map<Index, DecidedEntry>()
   readonly #entries: DurableEntries

@@ -1,7 +1,7 @@
 /**
- * Sends large entries separately from the messages that refer to them. A message contains only the hash of such an
- * entry. A receiver that does not have the entry requests it in parts, a few at a time, and handles the message when
- * the entry is complete. This has three advantages:
+ * Sends large entries (over 1 MiB) separately from the messages that refer to them. A message contains only the hash of
+ * such an entry. A receiver that does not have the entry requests it in parts, a few at a time, and handles the message
+ * when the entry is complete. This has three advantages:
  *
  * - A heartbeat queues behind at most a few parts, never behind a whole entry.
  * - An entry crosses a link only once, no matter how often the protocol sends it.
@@ -10,9 +10,11 @@
  * A node sends a large entry to its peers before offering it, so that the transfer does not hold up small entries.
  * Correctness does not depend on this.
  *
- * A medium entry normally stays in its message, which saves a hash and a round trip. But on a slow link, the protocol
- * sends it again while the first copy is still on its way, and each copy makes the link slower. So once the protocol
- * has resent a medium entry, this node sends all medium entries separately for a while.
+ * A medium entry (over 64 KiB) normally stays in its message, which saves a hash and a round trip. But on a slow link,
+ * the protocol sends it again while the first copy is still on its way, and each copy makes the link slower. So once
+ * the protocol has resent a medium entry, this node sends all medium entries separately for a while.
+ *
+ * `take` asks a peer to fetch an entry, and `taken` confirms that it has the entry. `want` requests a `part`.
  *
  *   take = hash 32 · length u32               taken = hash 32
  *   want = hash 32 · from u32 · to u32        part = hash 32 · from u32 · bytes
@@ -78,8 +80,9 @@ const repeatMsMin = 200
 const slowMs = 10_000
 const partBytesMax = 128 * 1024
 /**
- * The maximum number of bytes to request from one peer at once. Even a slow link transfers this much in a tenth of a
- * second. The entries that come from the same peer share the limit, but at least one part of each is always requested.
+ * The maximum number of bytes to request from one peer at once. A link of 40 Mbit/s transfers this much in about a
+ * tenth of a second. The entries that come from the same peer share the limit, but at least one part of each is always
+ * requested.
  */
 const askedBytesMax = 512 * 1024
 /** If no part arrives for this long, the missing parts are requested again. */

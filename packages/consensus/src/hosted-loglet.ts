@@ -1,7 +1,7 @@
 /**
- * The runtime that hosts a protocol core as a loglet. Each input is passed to the core immediately. The effects are
- * collected until the end of the event loop turn, and then carried out together: one write to the store, and one frame
- * to each peer.
+ * The runtime that hosts a protocol core as a loglet. Each input is passed to the core immediately. The core's writes
+ * and messages are collected until the end of the event loop turn, and then handled together: one write to the store,
+ * and one frame to each peer.
  *
  * Consensus is correct only if effects happen in the right order, and this file alone is responsible for that order. A
  * message leaves the node once the core's earlier writes are durable. The exception is a message that would remain true
@@ -210,8 +210,8 @@ export class HostedLoglet<M> implements Loglet {
   }
 
   /**
-   * Passes one input to the core. An error in the core means that an invariant is broken. In that case, none of the
-   * effects of this event loop turn leave the node.
+   * Passes one input to the core. An error in the core means that an invariant is broken. In that case, the loglet
+   * stops, and drops the writes and messages that it has collected in this event loop turn.
    */
   #step(input: Input<M>): void {
     if (this.#closed) return

@@ -19,8 +19,8 @@ export class LetterCodec<M> {
   }
 
   /**
-   * Encodes a message. Pass its receivers as `to` if a resend of the message's entries should count as a sign of a slow
-   * link.
+   * Encodes a message. Pass its receivers as `to` to detect slow links: if an entry is sent to the same receiver again,
+   * the link may be slow (entry-exchange.ts).
    */
   encode(message: M, to: readonly NodeId[] = []): Letter {
     const whole = this.#codec.encode(message)
@@ -36,9 +36,9 @@ export class LetterCodec<M> {
   }
 
   /**
-   * Decodes a message and passes it to `onMessage`. If it has large entries that are sent separately, `onMessage` is
-   * called once they have arrived. Otherwise `onMessage` is called immediately. Throws a MalformedError if the message
-   * is invalid.
+   * Decodes a message and passes it to `onMessage`. That happens immediately, unless the message has entries that are
+   * sent separately. Then `onMessage` is called once they have arrived, which may be never. Throws a MalformedError if
+   * the message is invalid.
    */
   decode(from: NodeId, { message, names }: Letter, onMessage: (message: M) => void): void {
     const short = this.#codec.decode(message)

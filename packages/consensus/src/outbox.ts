@@ -12,8 +12,8 @@ interface Held {
   to: readonly NodeId[]
   readonly letter: Letter
   /**
-   * The message is sent once the write with this token is durable. If the token is 0, the message is sent at the end of
-   * the current event loop turn.
+   * The message is sent once the write with this token is durable. If the token is 0, the message does not wait for any
+   * write.
    */
   readonly after: Token
   /**

@@ -63,7 +63,7 @@ export type Effect<M> =
   | { readonly kind: 'role'; readonly role: string; readonly leader?: NodeId; readonly available: boolean; readonly why?: string }
   /**
    * Asks the runtime for decided entries, which arrive as `learn` inputs. The runtime asks `peer` first. A new `fetch`
-   * replaces the previous one.
+   * replaces or extends the previous one.
    */
   | { readonly kind: 'fetch'; readonly from: Index; readonly to: Index; readonly peer?: NodeId }
   /** Reports elections, rounds and conflicts for people who read traces. */

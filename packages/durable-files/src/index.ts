@@ -37,8 +37,9 @@ export async function makeFolder(folder: string, mode?: number): Promise<void> {
 }
 
 /**
- * Returns true only if there is definitely nothing at `path`. Call this before creating something there, because
- * `existsSync` also returns false if the disk fails, or if a link points to a disk that is not mounted.
+ * Returns true only if there is definitely nothing at `path`. Use this instead of `existsSync` before creating
+ * something there. `existsSync` also reports a missing path if the disk fails, or if a link points to a disk that is
+ * not mounted.
  */
 export function isMissing(path: string): boolean {
   return lstatSync(path, { throwIfNoEntry: false }) === undefined

@@ -49,7 +49,10 @@ export interface PartitionStatus<N extends number | bigint = number> {
   readonly parked: number
   /** The oldest event that is not settled, if the responding node knows of one. */
   readonly oldest?: { readonly position: N; readonly attempts: number }
-  /** Says in plain words why the partition makes no progress. Absent if it makes progress or has nothing to do. */
+  /**
+   * Says in plain words what the partition is waiting for. A healthy partition can have a `why` too, for example while
+   * a handler runs. Absent if the partition has nothing to do, or if the responding node knows of no reason.
+   */
   readonly why?: string
 }
 
@@ -80,7 +83,10 @@ export interface ParkedEvent<E> {
   readonly event: E
   readonly partition: number
   readonly attempts: number
-  /** The reason given with the rejection. `follows` means that an earlier event with the same key was parked. */
+  /**
+   * Why the event was parked, for example the reason given with the rejection. `follows` means that an earlier event
+   * with the same key was parked.
+   */
   readonly reason: string
 }
 
@@ -98,7 +104,10 @@ export type GroupNotice =
    * acknowledged are delivered again, to this consumer or to another one.
    */
   | { readonly kind: 'assigned'; readonly generation: number; readonly partitions: readonly number[] }
-  /** The acknowledgements for these positions have been replicated, so the events will not be delivered again. */
+  /**
+   * The acknowledgements for these positions have been replicated, so the events will not be delivered again, except by
+   * a node that is cut off and does not know about the acknowledgements yet.
+   */
   | { readonly kind: 'settled'; readonly generation: number; readonly positions: readonly number[] }
   /**
    * These acknowledgements or rejections had no effect: they belong to an earlier generation, or to events that are not

@@ -1,7 +1,8 @@
 /**
  * An event as bytes. The client encodes it (over HTTP, the node does). After that, only the proposing node changes it:
- * the node adds the time, the id if the client left it out, and the client's name if the node knows it. In a command,
- * each event is a blob of its own, so that it can be hashed and read on its own.
+ * the node adds the time, the id if the client left it out, and the client's name if the node knows it. It also
+ * encrypts the data of an event that has a subject. In a command, each event is a blob of its own, so that it can be
+ * hashed and read on its own.
  *
  *   record = version u8 (1) · recordedAt u53 · id 16 bytes · content u8 (flags) · type string
  *            · [content type string, if flag 1] · data bytes
@@ -115,8 +116,9 @@ export function recordTagsAt(bytes: Bytes): number {
   let at = fixedBytes
   at += 4 + u32(bytes, at)
   at += 4 + u32(bytes, at)
-  // The type and the data, which every record has, were skipped above. Now skip one more field for each optional part.
-  // Most events are JSON without metadata, so they have no optional parts.
+  // Every record has two fields for the type and the data, and one more for each optional part. Each field begins with
+  // its length, so only the number of fields matters here, not their order. Most events are JSON without metadata, so
+  // they have no optional parts.
   for (let left = partsBesidesData(content); left > 0; left--) at += 4 + u32(bytes, at)
   const tagsAt = at
   const tags = u32(bytes, at)

@@ -1,7 +1,7 @@
 /**
- * The data of an event with a subject has three forms. It is open (not encrypted) when services and nodes exchange it,
- * sealed (encrypted) in the log, and forgotten once its key is destroyed. A record is converted from one form to
- * another without being decoded: only its flags and its data change. How data is encrypted is up to the store.
+ * The data of an event with a subject has three forms. It is open (not encrypted) between a client and a node, sealed
+ * (encrypted) in the log, and forgotten once its key is destroyed. A record is converted from one form to another
+ * without being decoded: only its flags and its data change. How data is encrypted is up to the store.
  *
  *   sealed data = generation u32 · encrypted bytes
  */
@@ -66,7 +66,7 @@ export function sealedData(record: Bytes, tagsAt: number): SealedData {
   }
 }
 
-/** Returns the same record with empty data. */
+/** Returns a copy of the record with empty data, marked as open. The record must have a subject. */
 export function withoutData(record: Bytes): Bytes {
   return withData(record, subjectForms.open, nothing)
 }

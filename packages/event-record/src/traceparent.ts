@@ -1,6 +1,6 @@
 /**
- * Connects events with traces. The JSON metadata of an event may have a `traceparent`, in the form of the HTTP header of
- * the same name (W3C Trace Context). It names the span in which the event was appended.
+ * Connects events with traces. The JSON metadata of an event may have a `traceparent`, in the form of the HTTP header
+ * of the same name (W3C Trace Context). It names the span in which the event was appended.
  */
 
 /** A span, as OpenTelemetry identifies it. */

@@ -1,6 +1,6 @@
 /**
- * The pages of a snapshot. They are the output of COPY in its binary format, split between rows, so that each page is
- * valid input for COPY on its own.
+ * The pages of a snapshot. They are the output of COPY in its binary format, split at row boundaries, so that each page
+ * is valid input for COPY on its own.
  *
  *   page = index of the table in `copiedTables` u8 · copySignature · rows · trailer
  */

@@ -1,7 +1,7 @@
 /**
- * The only connection that writes. Its commits do not wait for the disk (`synchronous_commit` is off). A crash may lose
- * the last flushes, but they can be repeated from the log. Each transaction also updates the mark, which records the
- * last flushed slot. After a crash, flushing resumes from there.
+ * The one connection that writes all flushes. Its commits do not wait for the disk (`synchronous_commit` is off). A
+ * crash may lose the last flushes, but they can be repeated from the log. Each transaction also updates the mark, which
+ * records the last flushed slot. After a crash, flushing resumes from there.
  *
  * If the connection is lost during COMMIT, it is unknown whether the commit happened. So the next connection locks the
  * mark's row before reading it. Taking the lock waits until the earlier transaction has ended.

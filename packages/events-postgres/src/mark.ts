@@ -4,7 +4,7 @@ import { damaged } from './row.ts'
 
 /**
  * The mark records the last slot that was flushed to the read side. The mark's row also contains a boot number, which
- * identifies the process that owns the read side. Only this row and the cells are ever updated.
+ * identifies the process that owns the read side. Outside a restoration, only this row and the cells are ever updated.
  */
 export interface OwnedMark {
   readonly boot: number

@@ -1,11 +1,12 @@
 import type { Migrations } from '@synod/postgres-schema'
 
 /**
- * The schema of the read side. Only the tables `mark` and `cells` are ever updated. They leave room in each page, so
- * that an update does not touch an index. Names are stored as bytes, so that any name can be stored, even one with a
- * NUL character, and nothing depends on a collation. The columns are ordered to avoid alignment padding. The column
- * `slots.index` consists mostly of random ids, so Postgres is told not to compress it (storage `external`). The table
- * `restoration` has one row from the start of a restoration until the restored read side is opened.
+ * The schema of the read side. Outside a restoration, only the tables `mark` and `cells` are ever updated. They leave
+ * room in each page (`fillfactor`), so that an updated row can stay in its page and no index has to change. Names are
+ * stored as bytes, so that any name can be stored, even one with a NUL character, and nothing depends on a collation.
+ * The columns are ordered to avoid alignment padding. The column `slots.index` consists mostly of random ids, so
+ * Postgres is told not to compress it (storage `external`). The table `restoration` has one row from the start of a
+ * restoration until the restored read side is opened.
  */
 export const migrations: Migrations = {
   '0001_events': `

@@ -69,8 +69,9 @@ class PostgresReadSide implements ReadSide {
     try {
       await this.#migrate()
       await this.#refuseIncomplete()
-      // The update runs in an explicit transaction. Otherwise, a delayed update could reach Postgres after the next
-      // process has opened the read side, and would lock that process out (`fenced`).
+      // The update runs in an explicit transaction, so it is only committed once this process has seen its result.
+      // Otherwise, a delayed update could reach Postgres after the next process has opened the read side, and would
+      // lock that process out (`fenced`).
       const { rows } = await inTransaction(this.#reads.pool, (client) =>
         client.query(
           `update "${schema}".mark set boot = boot + 1, settings = coalesce(settings, $1) where settings is null or settings = $1 returning ${markColumns}`,

@@ -24,7 +24,7 @@ const postingsRowMax = 512
  * once.
  */
 const copyTermsMax = 8192
-/** The size of a row without its positions. */
+/** The approximate size of a row without its positions. */
 const rowBytes = 62
 
 /**

@@ -26,7 +26,7 @@ export class ReadPool {
   lastMark: OwnedMark | undefined
   /**
    * The first error that stopped all reads and flushes. Either another process took over, Postgres lost flushes that it
-   * had not synced, or a flush failed with an unknown outcome.
+   * had not synced, or a flush failed.
    */
   #failure: ReadSideError | undefined
   onFailure: ((error: ReadSideError) => void) | undefined

@@ -15,8 +15,8 @@ import { readSideErrorOf } from './postgres-failure.ts'
 import type { CheckedOptions } from './postgres-read-side-options.ts'
 
 /**
- * The timeout for ANALYZE and DELETE, set to the longest delay that a timer allows. Both read tens of thousands of
- * pages from each large table. If they timed out once, they would time out again on every startup.
+ * The timeout for ANALYZE and DELETE, set to the longest delay that a timer allows. Both can take long on large tables.
+ * If they timed out once, they would time out again on every startup.
  */
 const longStatementMsMax = 2 ** 31 - 1
 

@@ -80,7 +80,7 @@ export interface ReadOptions {
    * a short page does not mean that the end was reached.
    */
   readonly limit: number
-  /** Sets a size limit for this page. It cannot raise `pageBytesMax`. A page can always hold one event. */
+  /** Lowers the size limit (`pageBytesMax`) for this page. The first event is returned even if it exceeds the limit. */
   readonly bytesMax?: number
   readonly consistency: Consistency
   /**
@@ -121,7 +121,7 @@ export type StreamPage = StreamPageOf<number>
 export interface ListStreamsOptions extends StreamInfoOptions {
   /** Lists only the streams whose names begin with one of these. By default all are listed. */
   readonly prefixes?: readonly string[]
-  /** Defaults to `name` if there are prefixes, and otherwise to `lastChange`. */
+  /** Defaults to `name` if there is a non-empty prefix, and otherwise to `lastChange`. */
   readonly order?: StreamOrder
   /** The `cursor` of the previous page. That page must have been requested with the same prefixes and order. */
   readonly cursor?: string

@@ -10,7 +10,8 @@ const installMillisecondsMax = 600_000
 
 /**
  * Installs a package from conda-forge once, into `<cache>/<name>-<version>`, with micromamba, mamba or conda, whichever
- * is found first. The package cannot be installed elsewhere and then moved, because its files contain their paths.
+ * is found first. A file named `complete` marks a finished installation. Installing into a temporary folder and
+ * renaming it would not work, because the package's files contain their own paths.
  * @returns the folder, which contains `bin`
  * @throws the installer's error, or an error saying that no installer was found
  */

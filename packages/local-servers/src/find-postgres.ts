@@ -29,12 +29,13 @@ const placesOfInstallers = [
 ] as const
 
 /**
- * Finds the Postgres programs for a data folder: those in `SYNOD_POSTGRES_BIN`, or the newest installed ones. If there
- * are none, downloads the package from conda-forge or Debian once, which takes a few seconds and does not require root.
- * A folder that already has data needs the major version that wrote it.
+ * Finds the Postgres programs for a data folder: those in `SYNOD_POSTGRES_BIN` if it is set, and otherwise the newest
+ * installed ones. If the variable is not set and no suitable version is installed, downloads the package from
+ * conda-forge or Debian once, which takes a few seconds and does not require root. A folder that already has data needs
+ * the major version that wrote it.
  * @param report called if something has to be downloaded
  * @param signal aborts a download
- * @throws ServerError `postgres_not_found`, which says what to install
+ * @throws ServerError `postgres_not_found`, which says what to install, or `data_folder_damaged`
  */
 export async function findPostgres(
   dataFolder: string,

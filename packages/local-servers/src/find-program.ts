@@ -1,4 +1,4 @@
-/** Finds the programs that tests and benchmarks run, except for Postgres (find-postgres.ts). */
+/** Finds the programs that `synod start`, tests and benchmarks run, except for Postgres (find-postgres.ts). */
 import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
@@ -76,9 +76,9 @@ export function findChromium(): Promise<FoundProgram> {
 }
 
 /**
- * Finds a working program, meaning one that responds to `--version`. Uses the path in the program's environment
- * variable, or searches the PATH. If nothing is found, downloads Debian's package once into the user's cache folder,
- * which does not require root.
+ * Finds a working program, meaning one that responds to `--version`. If the program's environment variable is set, only
+ * the path in that variable is tried. Otherwise, searches the PATH. If the program is not there, downloads Debian's
+ * package once into the user's cache folder, which does not require root.
  */
 async function findProgram(program: Program, signal?: AbortSignal): Promise<FoundProgram> {
   const { variable, code, withDependencies = false } = program

@@ -44,7 +44,10 @@ export function clusterNameOf(folder: string): string {
   return `synod-${dev}-${ino}`
 }
 
-/** Returns the running processes of the server in `folder`: a postmaster and all its children. */
+/**
+ * Returns the running processes of the server in `folder`: a postmaster and all its children. On systems other than
+ * Linux, the list is always empty.
+ */
 export function postgresProcessesIn(folder: string): number[] {
   if (process.platform !== 'linux' || !existsSync(folder)) return []
   const name = clusterNameOf(folder)

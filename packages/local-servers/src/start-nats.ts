@@ -48,7 +48,7 @@ export interface NatsServer extends AsyncDisposable {
   readonly pidFile: string
   readonly exited: Promise<void>
   stop(): Promise<void>
-  /** Kills the server with SIGKILL. The data remains for another start with the same `dataDir`. */
+  /** Kills the server with SIGKILL. If the option `dataDir` was given, the data remains for another start. */
   kill(): Promise<void>
 }
 

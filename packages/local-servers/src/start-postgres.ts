@@ -57,7 +57,7 @@ const logBytesMax = 16 * 1024 * 1024
  * owner has shut down. If the owner is killed, Postgres keeps running, and the next start in the same folder stops it
  * first.
  * @throws ServerError `postgres_not_found`, `data_folder_in_use`, `data_folder_foreign`, `data_folder_unreachable`,
- * `server_did_not_start`, `server_did_not_stop`
+ * `data_folder_damaged`, `no_free_port`, `server_did_not_start`, `server_did_not_stop`
  */
 export async function startPostgres(options: PostgresOptions): Promise<PostgresServer> {
   const folder = resolve(options.dataDir)

@@ -13,8 +13,8 @@ export interface TemporaryPostgres extends PostgresServer, AsyncDisposable {
 }
 
 /**
- * Starts a Postgres server for one test, in a new folder. The server and the folder are removed soon after this process
- * exits, even if this process is killed.
+ * Starts a Postgres server for tests or benchmarks, in a new folder. The server and the folder are removed soon after
+ * this process exits, even if this process is killed.
  */
 export async function temporaryPostgres(
   options: { readonly settings?: Readonly<Record<string, string>> } = {},

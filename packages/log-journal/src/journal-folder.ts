@@ -84,8 +84,8 @@ export class JournalFolder {
   }
 
   /**
-   * Creates a segment with room for at least `recordBytes` bytes of records. Rejects if `demand` returns `never` before
-   * the segment is ready.
+   * Creates a segment with room for at least `recordBytes` bytes of records. Rejects if `demand` returns `never` while
+   * a new file is being filled with zeros.
    */
   async begin(header: Omit<SegmentHeader, 'bytes'>, demand: () => Demand, recordBytes = 0): Promise<OpenSegment> {
     const ordinary = header.number === 1 ? Math.min(firstBytesMax, this.#segmentBytes) : this.#segmentBytes

@@ -4,8 +4,8 @@
  *   record = magic u32 · body length u32 · checksum u32 · body      body = sequence u53 · count u32 · operations
  *   end    = magic u32 · checksum u32                               after the last record of a full segment
  *
- * The checksum also covers the salt of the segment. So if a file is reused, its old records are not mistaken for new
- * ones.
+ * The checksum also covers a salt, which is different for each segment (`saltOf`). So if a file is reused, its old
+ * records are not mistaken for new ones.
  */
 import { crc32 } from 'node:zlib'
 import { ByteReader, ByteWriter, MalformedError, plainBytes, type Bytes } from '@synod/codec'
@@ -78,7 +78,7 @@ const endMagic = 0x53_4a_45_31 // "SJE1"
 
 /**
  * Returns the end mark of a segment. The writer appends this mark after the last record, before it moves on to the next
- * segment. If the journal's last segment is lost, the only evidence is this mark at the end of the segment before it.
+ * segment. If that next segment is lost, this mark may be the only evidence that it existed.
  */
 export function encodeEnd(salt: number): Bytes {
   const magic = new ByteWriter(4).u32(endMagic).finish()

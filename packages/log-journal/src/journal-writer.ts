@@ -1,6 +1,6 @@
 /**
  * Appends records to the journal, one at a time: each is durable before the next one is written. The next segment is
- * prepared in advance, so that no write has to wait for it.
+ * prepared in advance, so that a write rarely has to wait for it.
  */
 import { StoreError } from '@synod/log'
 import { journalError } from './journal-error.ts'
@@ -103,7 +103,7 @@ export class JournalWriter {
 
   #begin(number: number, recordBytes?: number): Promise<OpenSegment> {
     const begun = this.#options.folder.begin({ ...headerOf(this.#options), number }, () => this.#demand, recordBytes)
-    // Ignore a failure here. The write that needs this segment tries again, and reports it.
+    // Ignore a failure here. The write that needs this segment tries again, and rejects if that attempt fails too.
     begun.catch(() => {})
     return begun
   }

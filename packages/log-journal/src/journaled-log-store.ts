@@ -43,9 +43,9 @@ export interface JournalOptions {
   /** A folder that only this journal uses, on a disk of this node. It is created if it does not exist. */
   readonly folder: string
   /**
-   * A soft limit on the total size of the segments. Normally, a segment is kept until a database checkpoint in the
-   * inner store covers its records. Above this limit, the oldest segments are released earlier, as soon as the inner
-   * store has their records. Default 1 GiB.
+   * A soft limit on the total size of the journal's files, including spare ones. Normally, a segment is kept until a
+   * database checkpoint in the inner store covers its records. Above this limit, the oldest segments are released
+   * earlier, as soon as the inner store has their records. Default 1 GiB.
    */
   readonly bytesMax?: number
   /** The size of a segment. Default 16 MiB. */
@@ -68,9 +68,9 @@ interface Opened {
   readonly journal: string
 }
 
-/** The pause between two copies into the inner store, in milliseconds. */
+/** How long after a write the next copy into the inner store begins, in milliseconds. */
 const copyPauseMs = 100
-/** The maximum number of bytes that are not yet in the inner store. If there are more, writes wait. */
+/** Writes wait while more than this many bytes are in the journal but not yet in the inner store. */
 const unsavedBytesMax = 64 * 1024 * 1024
 /** The maximum number of bytes in one record, unless a single write is larger. */
 const recordBytesMax = 4 * 1024 * 1024
@@ -163,7 +163,8 @@ class JournaledLogStore implements LogStore {
   async *read(epoch: Epoch, from: Index, to: Index): AsyncIterable<readonly StoredSlot[]> {
     for (let next = from; next <= to;) {
       this.#usable()
-      // Read memory before the inner store, because data is removed from memory as soon as the inner store has it.
+      // Read memory before the inner store. A slot is removed from memory as soon as the inner store has it. So in the
+      // other order, a slot that is copied between the two reads would be missed.
       const unsaved = this.#unsaved.slots(epoch, next, to)
       const saved = await firstBatch(this.#inner.read(epoch, next, Math.min(to, this.#unsaved.voidFrom(epoch) - 1)))
       const batch = merged(saved, unsaved)
@@ -327,8 +328,9 @@ async function firstBatch(batches: AsyncIterable<readonly StoredSlot[]>): Promis
 }
 
 /**
- * Merges slots from the inner store with slots from memory, in ascending order. Unless `saved` is empty, the result
- * never goes past its last slot. If a slot is in both places, the copy in memory wins, because it is newer.
+ * Merges slots from the inner store with slots from memory, in ascending order. If `saved` is not empty, the result
+ * never goes past the last slot in `saved`, because the inner store may have more slots after that batch. If a slot is
+ * in both places, the copy in memory wins, because it is newer.
  */
 function merged(saved: readonly StoredSlot[], unsaved: readonly StoredSlot[]): readonly StoredSlot[] {
   const through = saved.at(-1)?.index ?? Infinity

@@ -30,8 +30,9 @@ export function hasRecords(segment: FoundSegment): boolean {
 
 /**
  * Yields the valid records of one journal in ascending order. Leaves out records that a previous owner wrote after
- * another process had taken over. Also leaves out damaged records, so the caller must look for gaps. Skips files that
- * have no record with a sequence number above `known`. After a long period under load, nearly all files are skipped.
+ * another process had taken over. Also leaves out damaged records, so the caller must look for gaps. The caller already
+ * has the records up to `known`. Reading starts with the file that should contain the next record, so some known
+ * records may be yielded too. After a long period under load, this skips nearly all files.
  */
 export function* journalRecords(
   segments: readonly FoundSegment[],

@@ -6,7 +6,7 @@
  *
  * `startsAfter` is the sequence number of the last valid record when this boot began. Any record from an earlier boot
  * is void if its sequence number is higher than that. `bytes` is the size of the file. If the file is shorter than
- * that, it has been truncated.
+ * that, it has been truncated. The header is padded with zeros to 64 bytes.
  */
 import { closeSync, constants, fdatasync, openSync, write } from 'node:fs'
 import { promisify } from 'node:util'

@@ -9,11 +9,11 @@ import type { JournalFolder } from './journal-folder.ts'
 
 interface FilledSegment {
   readonly path: string
-  /** The number of the last record of the segment. */
+  /** The number of the last record of the segment, or 0 for a segment of an earlier boot. */
   readonly last: number
   /**
-   * The end position of the inner store's own journal (its WAL), recorded after this segment's last record was copied
-   * to the store. Absent until that record has been copied.
+   * The end position of the inner store's own journal (its WAL), recorded once the record after `last` has been copied
+   * to the store. Absent until then.
    */
   writtenTo?: number
 }

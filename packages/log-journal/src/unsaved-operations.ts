@@ -16,7 +16,7 @@ interface UnsavedEpoch {
   readonly slots: Map<Index, Effect<StoredSlot>>
   readonly meta: Map<string, Effect<Bytes>>
   /**
-   * Truncations that have not been applied to the inner store yet, so that store still has the truncated slots. A
+   * Truncations that have not been applied to the inner store yet. The inner store still has the truncated slots. A
    * truncation deletes the slot at its index and all later slots.
    */
   truncations: Effect<Index>[]

@@ -1,8 +1,8 @@
 /**
- * The only writer of a store. Writes that arrive while a transaction is running share the next transaction, in call
- * order (group commit). The fence row contains the boot that owns the store, and the number of the last write
- * (`write_sequence`). Every write updates this row. So the writer runs only one transaction at a time: a second one
- * would have to wait for the row anyway.
+ * Carries out the `write` calls of a store. Writes that arrive while a transaction is running share the next
+ * transaction, in call order (group commit). The fence row contains the boot that owns the store, and the number of the
+ * last write (`write_sequence`). Every write updates this row. So the writer runs only one transaction at a time: a
+ * second one would have to wait for the row anyway.
  *
  * If Postgres does not answer, the writer does not know whether the write happened. So the writer opens a new
  * connection and locks the fence row. Taking this lock waits until the previous transaction has ended. The content of
@@ -117,8 +117,8 @@ export class FencedWriter {
 
   /**
    * Makes the store fail if the database has lost a commit that it had acknowledged, which can happen after a failover
-   * to a standby. Without this check, a reader could mistake an old vote for the decided entry, or a kept part for a
-   * reclaimed one. The check compares both `write_sequence` and the number of reclaimed slots, because storing
+   * to a standby. Without this check, a reader could mistake an old vote for the decided entry, or conclude that a kept
+   * part no longer exists. The check compares both `write_sequence` and the number of reclaimed slots, because storing
    * reclaimed slots does not change `write_sequence`.
    */
   async refuseSetBack(client: ClientBase): Promise<void> {
@@ -211,8 +211,8 @@ export class FencedWriter {
   }
 
   /**
-   * Calls `run` until it succeeds. The connection is replaced after every failure. `run` must detect whether an earlier
-   * attempt has already taken effect.
+   * Calls `run`, and retries after transient errors for up to `reconnectTimeoutMs`. The connection is replaced after
+   * every failure. `run` must detect whether an earlier attempt has already taken effect.
    */
   #retried(run: (client: ClientBase, isNew: boolean) => Promise<void>): Promise<void> {
     const { settings } = this.#options

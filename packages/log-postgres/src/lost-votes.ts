@@ -17,8 +17,8 @@ import { replaceTable, salvagePiece } from './salvage-piece.ts'
 export const lostKey = 'lost_votes'
 
 /**
- * Reads the slots that are not decided, and leaves out damaged ones. No write can run concurrently, because the caller
- * has locked the fence row in another transaction.
+ * Reads the slots that are not decided. If some are damaged, deletes those and records the loss. No write can run
+ * concurrently, because the caller has locked the fence row in another transaction.
  */
 export async function readUndecided(
   client: ClientBase,

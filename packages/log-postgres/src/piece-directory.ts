@@ -1,8 +1,8 @@
 /**
  * Tracks which slots are in which table. The slots of an epoch are divided into adjacent pieces, which begin at
- * index 1. While the slots of a piece are complete, they are in a table `slots_<number>`. After the piece has been
- * reclaimed, the kept parts are in a table `kept_<number>`. If nothing was kept, the piece has no table. The last piece
- * of an epoch has no end, so every slot belongs to a piece. The statements of the store name these tables directly.
+ * index 1. Until a piece is reclaimed, its slots are in a table `slots_<number>`. After the piece has been reclaimed,
+ * the kept parts are in a table `kept_<number>`. If nothing was kept, the piece has no table. The last piece of an
+ * epoch has no end, so every slot belongs to a piece. The statements of the store name these tables directly.
  * docs/decisions/0028-space-is-reclaimed-in-pieces.md explains why they are not partitions of one table.
  *
  * The directory is always an exact copy of the table `pieces`, because only the owner of the store can change that
@@ -49,7 +49,7 @@ export class PieceDirectory {
     return this.#epochs.get(epoch) ?? []
   }
 
-  /** Returns the piece that contains a slot, or undefined if nothing was ever written in its epoch. */
+  /** Returns the piece that contains a slot, or undefined if no slot was ever written in its epoch. */
   holding(epoch: Epoch, index: Index): KnownPiece | undefined {
     const pieces = this.of(epoch)
     return pieces[firstWhere(1, pieces.length, (at) => pieces[at]!.from > index) - 1]

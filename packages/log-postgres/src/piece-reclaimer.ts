@@ -4,10 +4,11 @@
  * that the next boot finds either the old piece or the new one. This transaction delays only writes that are retried
  * or that add a piece. Finally, the old table is dropped.
  *
- * If the previous piece was reclaimed too, and its table is still small, the parts are added to that table. So a log
- * with few visible events has few tables. If such a copy is interrupted, it leaves extra rows in that table, with
- * indexes past the end of the previous piece. These rows are never read, and are deleted before the next copy. Tables
- * that do not belong to any piece are dropped by the next reclaim, or the next time the store is opened.
+ * When a piece is reclaimed for the first time, it is merged with the previous piece if that piece is reclaimed and
+ * still small. The parts are then copied into the previous piece's table. So a log with few visible events has few
+ * tables. If such a copy is interrupted, it leaves extra rows in that table, with indexes past the end of the previous
+ * piece. These rows are never read, and are deleted before the next copy. Tables that do not belong to any piece are
+ * dropped by the next reclaim, or the next time the store is opened.
  */
 import { checkKept, fencedError, reclaimedError, StoreError, type Epoch, type KeptSlot, type Piece } from '@synod/log'
 import type { Bytes } from '@synod/codec'
@@ -18,7 +19,7 @@ import { beginOwned, createKeptTable, insertParts, nextNumber, replacePieces } f
 import type { StoreSettings } from './postgres-log-store-options.ts'
 import { withConnection } from './write-connection.ts'
 
-/** The maximum number of parts and bytes that one transaction copies. */
+/** The maximum number of parts and bytes that one transaction copies, unless a single part is larger. */
 const copyPartsMax = 2048
 const copyBytesMax = 1024 * 1024
 

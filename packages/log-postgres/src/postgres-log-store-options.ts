@@ -10,8 +10,8 @@ export interface PostgresLogStoreOptions {
    */
   readonly schema?: string
   /**
-   * The maximum number of connections for reading, at least 2. If all of them are in use, readers wait. Writing uses
-   * one more connection. Default 4.
+   * The maximum number of connections for reading, at least 2. If all of them are in use, readers wait. Writing,
+   * reclaiming, repairing and `writeKept` each use one more connection. Default 4.
    */
   readonly readConnectionsMax?: number
   /**

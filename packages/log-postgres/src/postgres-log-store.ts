@@ -1,9 +1,9 @@
 /**
  * A LogStore on a Postgres database, in a schema of its own.
  *
- * While no process has the store open, the database may be restored from an older copy, or lose the end of its WAL. In
- * both cases, Postgres starts without an error, and this store does not notice anything. Only something outside the
- * database, such as the journal, can notice the loss.
+ * This store does not notice if, while no process has it open, the database is restored from an older copy or loses the
+ * end of its WAL. In both cases, Postgres starts without an error. Only something outside the database, such as the
+ * journal, can notice the loss.
  */
 import type { Bytes } from '@synod/codec'
 import {

@@ -2,8 +2,9 @@
  * Copies all readable rows of a piece into a new table. The old table is not repaired in place, because every update,
  * vacuum or backup would fail again at a damaged page.
  *
- * The rows are read block by block and not through the index, because the index itself may be damaged. If a range of
- * blocks cannot be read, it is split in half and each half is retried, down to individual rows.
+ * The rows are read block by block (a block is a page of the table) and not through the index, because the index itself
+ * may be damaged. If a range of blocks cannot be read, it is split in half and each half is retried, down to individual
+ * rows.
  */
 import { dropUnlessLocked } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'

@@ -16,8 +16,8 @@ import type { StoreSettings } from './postgres-log-store-options.ts'
 
 const rowsMax = 1024
 /**
- * A query for kept parts ends with the slot in which it reaches this many rows. The limit counts rows and not slots,
- * because Postgres works through all these rows even if only the first few fit into the batch.
+ * A query for kept parts stops after this many rows, but always finishes the current slot. The limit counts rows and
+ * not slots, because Postgres works through all these rows even if only the first few fit into the batch.
  */
 const keptRowsMax = 4096
 const slicesMax = 4096
@@ -204,8 +204,9 @@ export class SlotReader {
   }
 
   /**
-   * Calls `read`, which reads the table of a piece. Returns undefined if the piece was reclaimed in the meantime. In
-   * that case, the piece directory already points to the new table, and the caller tries again.
+   * Calls `read`, which reads the table of a piece. Returns undefined if that table is gone, because the piece was
+   * reclaimed or repaired in the meantime. In that case, the piece directory already points to the new table, and the
+   * caller tries again.
    */
   async #whilePieceStands<T>(piece: KnownPiece, read: () => Promise<T>): Promise<T | undefined> {
     try {

@@ -43,8 +43,9 @@ export class SlotRepairer {
   }
 
   /**
-   * Makes a damaged piece writable again. Slots that cannot be read are dropped, and count as missing afterwards.
-   * Errors from pg are passed on.
+   * Makes a damaged piece writable again. Decided slots that cannot be read are dropped, and count as missing
+   * afterwards. If an undecided slot cannot be read, rejects with a StoreError `unavailable`. Errors from pg are passed
+   * on.
    */
   salvage(client: ClientBase, piece: KnownPiece): Promise<void> {
     return this.#repairPiece(client, piece, undefined)

@@ -2,9 +2,9 @@
  * Builds one SQL statement for a whole batch of operations, so a batch takes one transaction and one round trip,
  * without BEGIN and COMMIT. The first part of the statement updates the fence row. That update matches no row if
  * another boot owns the store, if this write has already been executed (`write_sequence`), or if the settings of the
- * server have become unsafe. In that case, the other parts write nothing either. All headers, entries and values are
- * sent as one binary parameter, which the statement splits up, because pg would send an array of bytea as hexadecimal
- * text.
+ * server have become unsafe. In that case, the other parts write nothing either. The byte strings for each table
+ * (headers and entries, or meta values) are sent as one binary parameter, which the statement splits up. An array of
+ * bytea is not used, because pg would send it as hexadecimal text.
  *
  * All parts of a `with` statement see the tables as they were before the statement. So a truncation must leave out the
  * rows that another part writes. The statement writes directly to each piece's table, because writing through one
@@ -63,8 +63,8 @@ function tableOf(directory: PieceDirectory, { epoch, index }: SlotRow): number {
 }
 
 /**
- * Returns the SQL for a write of a single slot, optionally with a decided index. Nearly every write has this form, and
- * a statement without arrays is much faster for it.
+ * Returns the SQL for a write of a single slot, optionally with a decided index. Without a journal in front of the
+ * store, nearly every write has this form. A statement without arrays is much faster for such a write.
  */
 function oneSlotText(schema: string, table: number, isDecided: boolean): string {
   const parts = [
@@ -105,8 +105,8 @@ function anyStatement(schema: string, boot: number, sequence: number, merged: Me
   }
   if (merged.meta.length > 0) metaPart(schema, merged, parameter, parts)
   if (merged.decided.size > 0) decidedPart(schema, merged, parameter, parts)
-  // Two kinds of batch are rare, so they get no prepared statement: those that write to several tables, and those that
-  // only change a slot's header.
+  // Rare batches get no prepared statement. A batch is rare if it needs more than two inserts or deletes on tables of
+  // slots, or if it changes the header of a slot without writing the entry.
   const name = `synod_write_${kinds.join('')}${merged.meta.length > 0 ? 'm' : ''}${merged.decided.size > 0 ? 'd' : ''}`
   return { ...(kinds.length <= 2 && headers.length === 0 && { name }), text: statementText(parts), values }
 }

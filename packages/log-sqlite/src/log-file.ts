@@ -2,7 +2,8 @@
  * The SQLite file of a store. All methods are synchronous. Those that write must be called in a `transaction`, which is
  * durable when it returns.
  *
- * SQLite does not verify its pages, so every row that matters for a vote or a decision has a checksum.
+ * SQLite does not verify its pages, so every slot, kept part and meta value has a checksum. The other rows, such as the
+ * decided index of an epoch, have none.
  */
 import { isDeepStrictEqual } from 'node:util'
 import { DatabaseSync, type StatementSync } from 'node:sqlite'

@@ -1,8 +1,9 @@
 /**
- * A LogStore in one SQLite file, for nodes that have no database server. Writes in the same turn of the event loop
- * share a transaction. SQLite works synchronously, so each transaction blocks the process until it is on disk. If that
- * takes too long, put `journaledLogStore` in front of this store. Writes then wait only for the journal, which does not
- * block the process.
+ * A LogStore in one SQLite file, for nodes that have no database server. Consecutive writes share a transaction if the
+ * caller does not await anything between them. SQLite works synchronously, so each transaction blocks the process until
+ * it is on disk. If that takes too long, put `journaledLogStore` in front of this store. Writes then wait only for the
+ * journal, which does not block the process. The copies from the journal to SQLite still block it, but only a few times
+ * a second.
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import {

@@ -104,7 +104,8 @@ export interface LogStore {
    *
    * If a write rejects with a StoreError (`fenced`, `disk_full`, `unavailable`), the store is dead: every later call
    * rejects with the same error and writes nothing. An impossible operation, such as an index below 1 or a truncation
-   * down to `decidedThrough`, is a bug in the caller. It causes a RangeError, and nothing from the batch is written.
+   * at or below `decidedThrough`, is a bug in the caller. It causes a RangeError, and nothing from the batch is
+   * written.
    */
   write(operations: readonly StoreOperation[]): Promise<void>
   /**
@@ -153,8 +154,8 @@ export interface LogStore {
   writeKept(epoch: Epoch, range: Pick<Piece, 'from' | 'to'>, entries: readonly KeptEntry[]): Promise<void>
   /**
    * Replaces damaged or missing decided slots with copies from a peer. The same damage may have made other slots
-   * unreadable too. After this call, those slots count as missing, and can be repaired in the same way. Atomic and
-   * durable. Throws a RangeError if a slot is undecided or was reclaimed. Throws a StoreError `unavailable` if the
+   * unreadable too. After this call, those other slots count as missing, and can be repaired in the same way. Atomic
+   * and durable. Throws a RangeError if a slot is undecided or was reclaimed. Throws a StoreError `unavailable` if the
    * caller may try again.
    */
   repair(epoch: Epoch, slots: readonly StoredSlot[]): Promise<void>
@@ -164,7 +165,10 @@ export interface LogStore {
    * before `neededFrom` survives even if the end of the journal is lost.
    */
   ownJournal?(): Promise<{ readonly writtenTo: number; readonly neededFrom: number }>
-  /** Returns the used storage in bytes, the number of written rows, and so on. The names become metric labels. */
+  /**
+   * Returns the used storage in bytes, the number of written rows, and so on. The node's metrics look up some of them
+   * by name, such as `storage_bytes`. The other names become metric labels.
+   */
   counters(): Readonly<Record<string, number>>
   /** Closes the store after all outstanding writes. Idempotent. */
   close(): Promise<void>
@@ -194,7 +198,7 @@ export interface LogStoreFactory {
   readonly name: string
   /**
    * Creates a store. Throws a StoreError `invalid_options` if the options are invalid. Does no I/O: that only begins
-   * with `writeGenesis` or `open`.
+   * with `genesis`, `writeGenesis` or `open`.
    */
   create(options: LogStoreOptions): LogStore
 }

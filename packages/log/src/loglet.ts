@@ -49,7 +49,8 @@ export interface Loglet {
    * Asks for the entry to be decided at any index.
    * - `offered`: the entry is decided, and has been or will be delivered.
    * - `refused`: the entry was not sent to any node, and never will be.
-   * - `abandoned`: the entry may or may not be decided later. To make sure, the caller offers its commands again.
+   * - `abandoned`: the entry may or may not be decided later. To get its commands decided, the caller offers them
+   *   again.
    */
   offer(entry: Bytes): Promise<'offered' | 'refused' | 'abandoned'>
   /**
@@ -82,7 +83,10 @@ export interface LogletOptions {
   readonly recovered: RecoveredEpoch
   readonly network: PeerNetwork
   readonly scheduler: Scheduler
-  /** The random seed. It is used only to randomise timeouts. */
+  /**
+   * The nonce of this process. Cores use it as their random seed. It also distinguishes two processes that run on
+   * copies of the same store.
+   */
   readonly seed: number
   /** Called at most once, if an invariant is broken or the store is dead. The node must stop. */
   readonly onFailure: (error: Error) => void

@@ -21,9 +21,10 @@ import { VirtualLog } from './virtual-log.ts'
 
 /**
  * Opens the store, the machine and the loglet of the current epoch, and begins to apply entries. Closing the log closes
- * all of these, and the transport as well. If the store is empty or belongs to another node, the node takes no part in
- * the cluster, and the status of its log says why. Rejects with a StoreError if the store fails, or with a LogError if
- * the log's saved state has a different format version, or if the log has to be opened again (`restart`).
+ * all of these, and the transport as well. If the store is empty or belongs to another node or cluster, the node takes
+ * no part in the cluster, and the status of its log says why. Rejects with a StoreError if the store fails, or with a
+ * SnapshotError if a required snapshot cannot be installed. Can also reject with a LogError, for example if this build
+ * does not know the log's formats, or if the log has to be opened again (`restart`).
  */
 export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<OrderedLog<O>> {
   const options = completeOptions(given)

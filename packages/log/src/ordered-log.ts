@@ -40,7 +40,8 @@ export interface LogStatus {
   /**
    * `recovering` means that the store was set back. Until the node gets its vote back, it only learns decided entries.
    * `diverged` means that the node's entries differ from those of the majority. The node takes no part in the cluster
-   * until an operator has decided which history is right.
+   * until an operator has decided which history is right. `wiped` means that the store has no genesis record, and
+   * `foreign` that it belongs to another node or cluster.
    */
   readonly state: 'serving' | 'catchingUp' | 'unavailable' | 'recovering' | 'diverged' | 'wiped' | 'foreign' | 'stopped'
   /** Tells an operator why the state is not `serving`. */
@@ -82,22 +83,26 @@ export interface LogSpace {
   pieces(through: Slot): readonly Piece[]
   /**
    * Like `LogStore.reclaim`. Also rejects with a RangeError if the piece ends after `reclaimableThrough`, and with a
-   * StoreError `unavailable` if the node holds a snapshot when `keep` ends.
+   * StoreError `unavailable` if the node holds a snapshot once all of `keep` has been read.
    */
   reclaim(piece: Piece, keep: AsyncIterable<readonly KeptSlot[]>): Promise<void>
 }
 
 export interface OrderedLog<O> {
-  /** Executes the command at most once. Never rejects: if the signal aborts, the outcome is `unknown` or `never`. */
+  /**
+   * Executes the command at most once. Never rejects: if the signal aborts, the outcome is `unknown` or `never`. Throws
+   * a RangeError if the command's principal is invalid.
+   */
   propose(command: Envelope, options?: { readonly signal?: AbortSignal }): Promise<Outcome<O>>
   /**
    * Resolves with the slot at which a read is linearized, once this node has applied every slot up to that one. Rejects
-   * with a LogError `unavailable`, `busy` or `aborted`.
+   * with a LogError `unavailable`, `busy`, `aborted` or `closed`.
    */
   read(options?: { readonly signal?: AbortSignal }): Promise<Slot>
   /**
-   * Reads applied entries in ascending order, each once and without gaps. Ends with the last entry that was applied at
-   * the time of the call. Rejects with a StoreError `reclaimed` when it reaches a reclaimed entry.
+   * Reads applied entries in ascending order, each once and without gaps. Ends at `to`, or with the last entry that was
+   * applied at the time of the call, whichever comes first. Rejects with a StoreError `reclaimed` when it reaches a
+   * reclaimed entry.
    */
   entries(from: Slot, to?: Slot): AsyncIterable<AppliedEntry>
   /**
@@ -106,9 +111,9 @@ export interface OrderedLog<O> {
    */
   slices(requests: readonly SlotSlice[]): Promise<(Bytes | undefined)[]>
   readonly space: LogSpace
-  /** The identity of the cluster in hexadecimal digits. Empty if the node takes no part in a cluster. */
+  /** The identity of the cluster in hexadecimal digits. Empty if the node's state is `wiped` or `foreign`. */
   readonly identity: string
-  /** The configuration of the current epoch. Undefined if the node takes no part in a cluster. */
+  /** The configuration of the current epoch. Undefined if the node's state is `wiped` or `foreign`. */
   configuration(): Configuration | undefined
   /**
    * Changes the configuration while the log is running. Resolves with the current configuration when the change is
@@ -120,8 +125,8 @@ export interface OrderedLog<O> {
   onStatus(listener: () => void): void
   counters(): Readonly<Record<string, number>>
   /**
-   * Answers a request from `takeBackup`. Returns undefined if this node cannot answer now, because it takes no part in
-   * the current epoch or is busy with other requests.
+   * Answers a request from `takeBackup`. Returns undefined if this node cannot answer, for example because it takes no
+   * part in the current epoch or is busy with other requests.
    */
   answerSnapshot(request: Bytes): Promise<Bytes | undefined>
   /** Hands over the leadership if this node is the leader. */

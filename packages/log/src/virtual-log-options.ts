@@ -58,7 +58,7 @@ export interface VirtualLogOptions<O> {
   readonly limits?: Partial<VirtualLogLimits>
   /**
    * The id of the cluster to which the store must belong. If the store belongs to another cluster, the node does not
-   * participate.
+   * participate. A node with an empty store needs this option to found or join a cluster.
    */
   readonly cluster?: string
   /**
@@ -86,7 +86,8 @@ export interface VirtualLogOptions<O> {
   /**
    * If set, the space of old slots is freed in the background. At least this many slots are kept, so that nodes that
    * have been down can catch up. A node that needs older slots starts from a snapshot. Use this option only with
-   * machines that never read the log. By default, the log grows until the application reclaims pieces (`LogSpace`).
+   * machines that support snapshots and never read the log. By default, the log grows until the application reclaims
+   * pieces (`LogSpace`).
    */
   readonly keptSlotsMin?: number
   /**
@@ -99,8 +100,8 @@ export interface VirtualLogOptions<O> {
   /** Called with progress reports while a snapshot is being installed. */
   readonly onInstall?: (progress: InstallProgress) => void
   /**
-   * Called at most once, if an invariant is broken or the store is dead. The log has stopped, and the process should
-   * end.
+   * Called at most once, when the log cannot continue. If the error is a LogError with the code `restart`, close the
+   * log and open it again. After any other error, such as a broken invariant or a failed store, the process should end.
    */
   readonly onFailure: (error: Error) => void
 }

@@ -52,7 +52,10 @@ export interface Opened {
   readonly chain: EpochChain
   readonly state: LogState
   readonly peers: LogPeers
-  /** Why the store was set back and had to begin a new incarnation. Absent if it is still in its first incarnation. */
+  /**
+   * Why the store was set back and had to begin a new incarnation. Absent if it is still in its first incarnation, or
+   * if an operator has vouched for the store at this start (`keepsHistory`).
+   */
   readonly setBack?: string
   /**
    * The reason why this node must not take part in the cluster. Present only if its history differs from that of the

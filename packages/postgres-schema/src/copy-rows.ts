@@ -1,8 +1,8 @@
 /**
  * Reads rows in the binary format of COPY (Postgres documentation, "COPY", File Formats): a signature, the rows, and a
  * trailer. A row consists of a field count, followed by the length and bytes of each field. COPY is used because `pg`
- * receives ordinary query results as text, where binary data takes twice the space. For both Postgres and Node, that
- * conversion would cost more than all the other work.
+ * receives ordinary query results as text, where binary data takes twice the space. For both Postgres and Node,
+ * converting to and from text would cost more than all the other work.
  */
 import type pg from 'pg'
 import { to as copyTo } from 'pg-copy-streams'

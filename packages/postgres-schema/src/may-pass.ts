@@ -3,7 +3,7 @@ import pg from 'pg'
 /**
  * The SQLSTATEs of transient failures, which are not the fault of the statement: a lost connection (08), a cancelled
  * statement or a server that is shutting down or starting up (57), conflicts (40), too little memory (53200), too many
- * connections (53300), and lock and idle timeouts.
+ * connections (53300), an exceeded configuration limit (53400), and lock, idle and transaction timeouts.
  */
 const passing = /^(08...|57...|40...|53200|53300|53400|55P03|25P0[345])$/
 

@@ -7,7 +7,10 @@ interface RetryOptions {
   readonly onRetry?: () => void
 }
 
-/** Calls `attempt` until it succeeds, with growing pauses. Rejects with the error of the last attempt. */
+/**
+ * Calls `attempt` until it succeeds, with growing pauses. Rejects with the error of the last attempt if `mayRetry`
+ * returns false or the time is up.
+ */
 export async function retry<T>(attempt: () => Promise<T>, { forMs, mayRetry, onRetry }: RetryOptions): Promise<T> {
   let deadline: number | undefined
   for (let pauseMs = 10; ; pauseMs = Math.min(pauseMs * 2, 500)) {

@@ -11,9 +11,9 @@ const parsers = new Map<number, Parser>([
 ])
 
 /**
- * The type parsers for the connections of a store. pg's default parsers are shared by the whole process, and an
- * application may replace them, for example to get `bigint` columns as BigInt. Types that are not listed above,
- * including `bigint`, are returned as text.
+ * The type parsers for the connections of a store. A store does not use pg's default parsers, because the whole process
+ * shares them. An application may replace them, for example to get `bigint` columns as BigInt. Types that are not
+ * listed above, including `bigint`, are returned as text.
  */
 export const typeParsers = { getTypeParser: (type: number): Parser => parsers.get(type) ?? String }
 

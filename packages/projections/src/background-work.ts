@@ -1,5 +1,6 @@
 /**
- * Work that continues until it is stopped. If it fails, it starts again after a pause, which grows with each failure.
+ * Work that continues until it is stopped or its client is closed. If it fails, it starts again after a pause, which
+ * grows with each failure.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ClientClosedError } from '@synod/client'

@@ -130,8 +130,8 @@ export class FollowUps {
     try {
       await append([{ stream, events: { id, ...event } }, note])
     } catch (error) {
-      // If the stream is tombstoned, or already has an event with the follow-up's id, append only the event that marks
-      // the follow-up as done.
+      // If the target stream is tombstoned, or already has an event with the follow-up's id, append only the event that
+      // marks the follow-up as done.
       if (!(error instanceof StreamTombstonedError || error instanceof EventIdConflictError)) throw error
       await append([note])
     }

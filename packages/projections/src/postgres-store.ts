@@ -25,8 +25,8 @@ const dialect: SqlDialect = {
 }
 
 /**
- * Keeps a projection in Postgres. For `pg`, pass the pool: handlers then write with one of its connections. For any other
- * client, pass two functions: one that runs a transaction, and one that runs a statement in it.
+ * Keeps a projection in Postgres. For `pg`, pass the pool: handlers then write with one of its connections. For any
+ * other client, pass two functions: one that runs a transaction, and one that runs a statement in it.
  */
 export function postgresStore<Connection extends PgConnection>(pool: PgPool<Connection>): ProjectionStore<Connection>
 export function postgresStore<Db>(client: SqlClient<Db>): ProjectionStore<Db>

@@ -15,7 +15,10 @@ import { MessageQueue } from './message-queue.ts'
 import type { ProjectionLease, VersionState } from './projection-store.ts'
 import type { Projection, ProjectionOptions, ProjectionProgress, ProjectionTarget } from './projection.ts'
 
-/** The maximum number of messages that are handled in one transaction. */
+/**
+ * The maximum number of messages that are handled in one transaction. It is exceeded only to keep together the events
+ * that were upcast from one stored event.
+ */
 const batchMax = 500
 /** The target for the duration of a transaction. If one takes longer, the batch size is halved. */
 const batchMs = 250
@@ -149,9 +152,9 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
   }
 
   /**
-   * Handles the events that have arrived, all in one transaction: a single event if the projection is up to date, and
-   * up to `batchMax` if it is behind. After each start or restart, the batch size begins at 1 and then grows. So if one
-   * event keeps failing, the events before it still get saved.
+   * Handles events until the signal aborts. Each transaction handles the events that have arrived: a single event if
+   * the projection is up to date, and up to `batchMax` if it is behind. After each start or restart, the batch size
+   * begins at 1 and then grows. So if one event keeps failing, the events before it still get saved.
    */
   async #follow(lease: ProjectionLease<Db>, signal: AbortSignal, succeeded: () => void): Promise<void> {
     const { leaseMs } = this.#options
@@ -188,13 +191,14 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
   }
 
   /**
-   * Replaces a saved checkpoint that was refused with one that no log accepts. This is needed if the log has lost its
-   * last events: new events will soon take their positions, and the log would then wrongly accept the old checkpoint.
+   * Called when the log has refused the saved checkpoint. Overwrites it with a checkpoint that no log accepts. This is
+   * needed if the log has lost its last events: new events will soon take their positions, and the log would then
+   * wrongly accept the old checkpoint.
    */
   async #markAsLost(lease: ProjectionLease<Db>, signal: AbortSignal): Promise<void> {
     const { position, checkpoint } = lease.start
-    // Subscribing at position 0 throws if the checkpoint is from another log. In that case, the checkpoint is not
-    // replaced, because the client may just be connected to the wrong cluster.
+    // Subscribe with the same checkpoint, but with its position set to 0. This throws if the checkpoint is from another
+    // log. In that case, the checkpoint is not replaced, because the client may just be connected to the wrong cluster.
     for await (const _ of this.#subscribe(checkpoint?.replace(/^\d+/, '0'), signal)) break
     await lease.save({ position, checkpoint: lostAt(position) }, false, () => Promise.resolve())
   }

@@ -13,14 +13,17 @@ export interface ProjectionVersion {
 /** A projection's saved progress. */
 export interface SavedPosition {
   readonly position: bigint
-  /** The checkpoint, as text, from which a subscription resumes. Undefined before the first event. */
+  /** The checkpoint, as text, from which a subscription resumes. Undefined until the first save. */
   readonly checkpoint: string | undefined
 }
 
 export interface VersionState {
   readonly version: number
   readonly position: bigint
-  /** True once this version has caught up. Readers use the newest live version. */
+  /**
+   * True once this version has caught up. The first version of a projection is live from the start. Readers use the
+   * newest live version.
+   */
   readonly isLive: boolean
 }
 
@@ -36,10 +39,10 @@ export interface ProjectionLease<Db> {
   /** Where the previous owner of the lease stopped. */
   readonly start: SavedPosition
   /**
-   * Runs `write`, saves the position and renews the lease, all in one transaction. If `hasCaughtUp` is true, readers
-   * use this version from now on, unless another live version is further ahead in the same log. (A checkpoint names its
-   * log after the `@`.) If `save` rejects, the transaction was rolled back, with one exception: if COMMIT got no
-   * answer, for example because the connection was lost, the transaction may have been committed.
+   * Runs `write`, saves the position and renews the lease, all in one transaction. If `hasCaughtUp` is true, this
+   * version becomes live, unless another live version is further ahead in the same log. (In a checkpoint, the part
+   * after the `@` identifies the log.) If `save` rejects, the transaction was rolled back, with one exception: if
+   * COMMIT got no answer, for example because the connection was lost, the transaction may have been committed.
    * @throws LeaseLostError, and whatever `write` throws
    */
   save(next: SavedPosition, hasCaughtUp: boolean, write: (db: Db) => Promise<void>): Promise<void>

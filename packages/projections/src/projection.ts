@@ -34,7 +34,8 @@ export interface ProjectionDefinition<Out extends EventType, Db, F extends Event
   readonly create?: (target: ProjectionTarget<Db>) => unknown
   /**
    * Writes the changes that result from the event. Events are delivered one after another, in order. If the handler
-   * throws, nothing is saved, and the event is delivered again after a pause. No event is ever skipped.
+   * throws, nothing is saved, and the event is delivered again after a pause. An event is skipped only if its data has
+   * been forgotten (docs/personal-data.md).
    */
   readonly handle: (event: RecordedEvent<Selected<Out, F>>, target: ProjectionTarget<Db>) => unknown
 }
@@ -88,7 +89,7 @@ export interface Projection extends AsyncDisposable {
   waitFor(position: bigint, options?: { readonly signal?: AbortSignal }): Promise<void>
   /**
    * Returns the name of the table that readers should use now. This is the table of the newest version that has caught
-   * up.
+   * up, or of the first version if none has.
    */
   table(): Promise<string>
   progress(): Promise<ProjectionProgress>

@@ -6,7 +6,7 @@
  */
 import type { Client, EventFilter, EventType, FilterOf, GroupDefinition, NewEvent, OnlyTypes, RecordedEvent, Selected } from '@synod/client'
 
-/** When a follow-up is appended: at a time, or this many milliseconds after the event that caused it. */
+/** The time to append a follow-up: either a point in time, or this many milliseconds after the event that caused it. */
 export type FollowUpTime = { readonly at: Date } | { readonly after: number }
 
 export interface Reaction<In extends EventType = EventType> {
@@ -37,7 +37,10 @@ export interface ReactorDefinition<In extends EventType, Out extends EventType =
   readonly name: string
   /** Defaults to all events. */
   readonly filter?: F & OnlyTypes<F, Out['type']>
-  /** Performs the side effects for an event. If the handler throws, the event is delivered again after a pause. */
+  /**
+   * Performs the side effects for an event. If the handler throws, the event is delivered again after a pause. After
+   * `attemptsMax` attempts, the event is parked.
+   */
   readonly handle: (event: RecordedEvent<Selected<Out, F>>, reaction: Reaction<In>) => unknown
 }
 
@@ -63,7 +66,10 @@ export interface ReactorProgress {
    * excludes.
    */
   readonly lag: number
-  /** The number of events that failed too often and were set aside. */
+  /**
+   * The number of events that were set aside, because they failed too often or follow a parked event with the same
+   * partition key.
+   */
   readonly parked: number
 }
 

@@ -1,10 +1,10 @@
 /**
  * A ProjectionStore for SQL databases. It keeps one row for each version of a projection, in a table that it creates.
  *
- * Every transaction starts by updating that row. The update only succeeds if the row still contains this lease and the
- * last saved position. The row then stays locked until the transaction ends, so no other instance can take over in the
- * meantime. Checking the position also detects an earlier transaction that was silently rolled back, for instance
- * because `write` ignored a failed statement.
+ * Every `save` and `renew` starts its transaction by updating that row. The update only succeeds if the row still
+ * contains the lease and the last saved position. The row then stays locked until the transaction ends, so no other
+ * instance can take over in the meantime. Checking the position also detects an earlier transaction that was silently
+ * rolled back, for instance because `write` ignored a failed statement.
  */
 import { randomUUID } from 'node:crypto'
 import {

@@ -1,6 +1,6 @@
 /**
- * Provides the clock, timers and deferred calls. All other code goes through this interface, which lets the simulator
- * control time.
+ * Provides the clock, timers and deferred calls. The code that runs in the simulator goes through this interface, so
+ * that the simulator can control time.
  */
 export interface Scheduler {
   /** The time in milliseconds on a monotonic clock, which starts at an arbitrary value. */

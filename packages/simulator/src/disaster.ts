@@ -72,8 +72,8 @@ function append({ clients, dice }: Run, nodes: readonly SimNode[]): { readonly i
 }
 
 /**
- * True if the survivors have accepted every entry that any node has applied. If `isUndecided` is true, there must also
- * be at least one such entry that no survivor has applied yet.
+ * True if every entry that any node has applied has been accepted by at least one survivor. If `isUndecided` is true,
+ * there must also be at least one such entry that no survivor has applied yet.
  */
 function isAllHeld(run: Run, survivors: readonly SimNode[], lost: readonly SimNode[], isUndecided: boolean): boolean {
   const { agreement, latest } = run
@@ -86,7 +86,8 @@ function isAllHeld(run: Run, survivors: readonly SimNode[], lost: readonly SimNo
     const decided = lost.filter(({ serving }) => (serving?.log.status().applied ?? 0) >= slot).map((node) => entryAt(node, slot))[0]
     const held = survivors.flatMap((node) => entryAt(node, slot) ?? [])
     if (decided === undefined || held.length === 0 || held.some((entry) => !bytesEqual(entry, decided))) return false
-    // If no survivor has applied a seal, a forced end replaces it (surviving-log.ts), so the seal would be lost.
+    // This seal would be lost: a forced end replaces it with a no-op, because no survivor has applied it
+    // (surviving-log.ts).
     if (decodeEntry(decided).kind === 'seal') return false
   }
   return true

@@ -57,7 +57,8 @@ async function demandReturn(run: Run, quorum: readonly SimNode[], returning: rea
 
 /**
  * Waits until each node has accepted an append and answered a linearizable read. Reports a violation if a node is too
- * slow. No violation is reported if so many disks are lost that the cluster cannot continue.
+ * slow. No violation is reported if the cluster cannot continue because too many disks, or the keys for personal data,
+ * are lost.
  */
 export async function demandServing(run: Run, nodes: readonly SimNode[], when: string, msMax = convergeMsMax): Promise<boolean> {
   const { world, clients, tally, violations, onViolation } = run

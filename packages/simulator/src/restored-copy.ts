@@ -17,7 +17,7 @@ export async function restoreCopy(run: Run): Promise<void> {
   if (others.length * 2 <= run.latest.configuration.voters.length) return
   const [disk, restoreReadSide] = [node.disk.copy(), node.readDisk.copy()]
   // Restart the node after making the copy. The other members will know about this restart, but the copy has no record
-  // of it.
+  // of it. That difference later shows the node that its disk is an old copy.
   node.crash('started again')
   if (!(await demandServing(run, voters, 'after a crash'))) return
   node.isKeptUp = false

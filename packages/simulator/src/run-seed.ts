@@ -1,6 +1,7 @@
 /**
  * Runs one seed. In the safety phase, any fault can happen. In the liveness phase, a randomly chosen quorum is healed
- * while all other nodes are frozen, and the quorum has to converge and serve. Then the history is checked.
+ * while all other nodes are frozen, and the quorum has to converge and serve. Some seeds then finish an upgrade, change
+ * the configuration, restore an old disk, or lose a majority. Finally, the history is checked.
  *
  * A run depends only on its options. The same options always give exactly the same run. The hash of the trace proves
  * this.
@@ -138,8 +139,9 @@ export async function runSeed(options: SeedOptions): Promise<SeedResult> {
 
 /**
  * Replays the steps of the cores through the specification. A step that is not allowed is a violation. Runs with a
- * single node are not replayed, because a single node never sends its proposals as messages. Runs with several epochs
- * are not replayed either, because the specification has only one epoch.
+ * single node are not replayed, because a single node never sends its proposals as messages. Runs that may have several
+ * epochs are not replayed either, because the specification has only one epoch. Nor are runs of a core without
+ * `isReplayed`, such as Raft.
  */
 function compare({ recorder, nodes, plan, quorums, onViolation, tally }: Run): Replayed | undefined {
   if (nodes.length === 1 || plan.changeRate > 0 || !coreOf(plan.mode).isReplayed) return undefined
@@ -286,7 +288,7 @@ function configurationOf(members: readonly NodeId[], plan: SeedPlan): Configurat
       node,
       incarnation: (at + 1).toString(16).padStart(2, '0').repeat(16),
       // Record the founding members' addresses in the log if nodes move to new addresses in this run. Normally, the log
-      // only has the addresses of members that were added or replaced.
+      // only has the addresses that were given in requests to add a member.
       ...(plan.faults.move > 0 && { address: node, url: `http://${node}` }),
     })),
   }

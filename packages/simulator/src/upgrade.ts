@@ -1,6 +1,7 @@
 /**
  * Some clusters are upgraded while faults are being injected. Once the quorum serves again, an operator finishes the
- * upgrade, one node after another. The cluster must then begin to use the new commands on its own.
+ * upgrade, one node after another. The cluster must then begin to use the next version's commands
+ * (`world/next-build.ts`) on its own.
  */
 import { demandServing } from './liveness.ts'
 import { hasVote } from './operator.ts'

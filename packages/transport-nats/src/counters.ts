@@ -1,4 +1,7 @@
-/** Everything that a NATS transport counts. The names become metric labels, so they must not change. */
+/**
+ * Everything that a NATS transport counts. Do not rename the counters that metrics read by name: `framesSent`,
+ * `framesReceived`, `bytes…` and `dropped…`.
+ */
 export type Counters = ReturnType<typeof countersFromZero>
 export type PeerCounters = ReturnType<typeof peerCountersFromZero>
 
@@ -7,7 +10,7 @@ export function peerCountersFromZero() {
   return {
     framesSent: 0,
     framesReceived: 0,
-    /** The total size of the NATS messages that carry frames, including headers. */
+    /** The total size of the NATS messages that carry frames, including each message's head (message.ts). */
     bytesSent: 0,
     bytesReceived: 0,
     messagesSent: 0,

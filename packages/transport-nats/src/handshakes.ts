@@ -83,7 +83,8 @@ export class Handshakes {
     const stream = new MessageStream((part) => send(peer, subject, { id, answerTo, part }))
     const begun: Begun = { id, subject, stream, isDone: false, timer: setTimeout(() => this.#end(this.#begun, peer), handshakeMs) }
     this.#begun.set(peer, begun)
-    // The server name tells the other node which handshake this connection belongs to.
+    // The TLS server name (SNI) carries the id, so that the other node can match the finished connection to its
+    // handshake.
     const socket = connect({ socket: stream, ...tlsClientOptions(credentials, peer), servername: id })
     socket.on('error', (error) => {
       const why = explainTlsError(error, peer)

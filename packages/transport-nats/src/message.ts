@@ -1,18 +1,20 @@
 /**
- * The format of one NATS message. If the nodes have certificates, each message travels in a sealed message
- * (session.ts).
+ * The format of one NATS message. If the nodes have certificates, messages are wrapped in sealed (encrypted) messages,
+ * except for handshakes and refusals (session.ts). Each message begins with a head. The numbers in parentheses below
+ * are the values of `kind` in the head.
  *
- *   head    "SYNn" · version u8 · kind u8 · [length u8, id] of the sender · [length u8, id] of the receiver · life u53 · link u32
- *   frames  0 · head · (length u32, frame)…         the frames of one turn, at most 4,096
- *   hello   1 · head · [length u8, subject]         asks the peer to answer on this subject
- *   answer  2 · head · verdict u8 · [length u8, id] of the node that the hello was for
- *   bye     3 · head                                the sender is closing its transport
- *   shake   4 · head · session 8 · [length u8, subject] · [length u32, part] of a TLS handshake (handshakes.ts). The
- *                                                   subject is the one to answer on, and is empty in an answer
+ *   head           "SYNn" · version u8 · kind u8 · [length u8, id] of the sender · [length u8, id] of the receiver ·
+ *                  life u53 · link u32
+ *   frames (0)     head · (length u32, frame)…      frames from one turn, at most 4,096
+ *   hello (1)      head · [length u8, subject]      asks the peer to answer on this subject
+ *   answer (2)     head · verdict u8 · [length u8, id] of the node that the hello or handshake was for
+ *   bye (3)        head                             the sender is closing its transport, or its link to this peer
+ *   handshake (4)  head · session id (8 bytes) · [length u8, subject] · [length u32, part] of a TLS handshake
+ *                  (handshakes.ts). The subject is the one to answer on, and is empty in an answer
  *
- * `life` identifies an instance of the sender, and `link` counts the sender's connections to a server. A frame is stale
- * if it arrives after a frame from a later connection. Without certificates, anybody who may publish on the subject can
- * claim to be any node.
+ * `life` is a random number that identifies a running instance of the sender, and `link` counts the sender's
+ * connections to a server. A frame is stale if it arrives after a frame from a later connection. Without certificates,
+ * anybody who may publish on the subject can claim to be any node.
  */
 import { ByteReader, type Bytes, bytesToHex, ByteWriter, hexToBytes, isNodeId, MalformedError, plainBytes, type NodeId } from '@synod/codec'
 import { isSubject } from './address.ts'

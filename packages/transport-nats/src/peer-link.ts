@@ -154,7 +154,10 @@ export class PeerLink implements Link<string> {
     if (this.#up) this.#send(encodeBye(this.#head()))
   }
 
-  /** Called when the peer has begun a handshake. If the peer is a new process, the link has to be established again. */
+  /**
+   * Called when a handshake that the peer began has succeeded. If the link is down, or the peer is a new process, this
+   * node begins its own handshake.
+   */
   onHandshake(life: number): void {
     if (this.#up && life === this.#answeredBy) return
     this.#down()
@@ -187,8 +190,8 @@ export class PeerLink implements Link<string> {
   }
 
   /**
-   * Handles the peer's answer to a hello. If the answer was sealed (encrypted and authenticated), `session` is the
-   * session that sealed it.
+   * Handles the peer's answer to a hello or a handshake. If the answer was sealed (encrypted and authenticated),
+   * `session` is the session that sealed it.
    */
   onAnswer(life: number, session: Session | undefined): void {
     // Ignore an unsealed answer once the peer has proven who it is. The real peer would have sealed its answer, so this
@@ -205,8 +208,8 @@ export class PeerLink implements Link<string> {
   }
 
   /**
-   * Takes the link down when the peer says that it is closing. Then sends a hello immediately, because another instance
-   * of the peer may already be running.
+   * Takes the link down when the peer says `bye`. Then sends a hello immediately, because another instance of the peer
+   * may already be running.
    */
   onBye(life: number): void {
     if (!this.#up || life !== this.#answeredBy) return

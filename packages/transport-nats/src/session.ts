@@ -6,7 +6,8 @@
  * messages themselves cannot use that TLS connection, because the connection would break as soon as a message was lost
  * or a stranger sent one.
  *
- *   sealed message = "SYNs" · version u8 · session 8 · number u53 · content, encrypted with AES-256-GCM · tag 16
+ *   sealed message = "SYNs" · version u8 · session id (8 bytes) · number u53 ·
+ *                    content, encrypted with AES-256-GCM · authentication tag (16 bytes)
  *
  * The number is the nonce, and increases with every message. The receiver refuses a message unless its number is higher
  * than all previous numbers. So it refuses both repeated and reordered messages. Messages are reordered only when the

@@ -1,4 +1,7 @@
-/** Everything that a TCP transport counts. The names become metric labels, so they must not change. */
+/**
+ * Everything that a TCP transport counts. Do not rename the counters that metrics read by name: `framesSent`,
+ * `framesReceived`, `bytes…` and `dropped…`.
+ */
 export type Counters = ReturnType<typeof countersFromZero>
 export type PeerCounters = ReturnType<typeof peerCountersFromZero>
 
@@ -26,9 +29,12 @@ export function countersFromZero() {
     /** Outgoing connections that the peer accepted. */
     linksOpened: 0,
     linksClosed: 0,
-    /** Links that were closed because the peer did not answer two probes. */
+    /**
+     * Outgoing links that were closed because the peer did not answer two probes, and incoming links that were closed
+     * because the peer had stopped sending.
+     */
     linksSilent: 0,
-    /** Attempts to connect that failed: refused, timed out, or without a DNS entry. */
+    /** Attempts to connect that failed: refused, timed out, without a DNS entry, or rejected (`dialsRejected`). */
     dialsFailed: 0,
     /**
      * Outgoing connections that reached the address, but were closed because the TLS handshake failed, the greeting was
@@ -37,7 +43,7 @@ export function countersFromZero() {
      */
     dialsRejected: 0,
     accepted: 0,
-    /** Connections that did not begin with a greeting. */
+    /** Connections that did not begin with a greeting, failed the TLS handshake, or did not use TLS when required. */
     strangersMalformed: 0,
     /** Connections that did not send a greeting within `greetingMsMax`. */
     strangersLate: 0,
@@ -45,7 +51,7 @@ export function countersFromZero() {
     strangersEvicted: 0,
     /** Greetings that were not answered with `welcome`, for example because the sender is not a peer. */
     strangersRefused: 0,
-    /** Incoming links that were closed because the same peer had opened newer links. */
+    /** Incoming connections that were closed because the same peer had opened too many newer ones. */
     linksSuperseded: 0,
     /** Links that were closed because of an invalid frame length. */
     framesMalformed: 0,

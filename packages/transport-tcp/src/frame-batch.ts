@@ -1,6 +1,6 @@
 /**
- * Collects the frames that are sent to one peer in one turn of the event loop, and encodes them: each length as a u32,
- * then the frame. Small frames are copied into shared buffers (slabs), so that a thousand frames need only a few
+ * Collects the frames that are sent to one peer until the next write, and encodes each one as its length (a u32)
+ * followed by its bytes. Small frames are copied into shared buffers (slabs), so that a thousand frames need only a few
  * buffers. Large frames are not copied.
  *
  * No part of a slab is written twice, because the socket may not have sent it yet.

@@ -82,8 +82,8 @@ export function encodeAnswer({ verdict, self, frameBytesMax }: Answer): Bytes {
 
 /**
  * Decodes a hello or a question. Returns undefined if the greeting is still incomplete. `known` is false if the sender
- * has a different version. In that case, the rest of the greeting is not read. Throws a MalformedError at the first
- * wrong byte.
+ * has a different version. In that case, the rest of the greeting is not read. Throws a MalformedError if the greeting
+ * is invalid. A wrong byte among the first four is reported without waiting for the rest.
  */
 export function decodeHello(bytes: Bytes): Greeted<Hello | { readonly known: false }> | undefined {
   const kind = bytes[3] === (magics.question & 0xff) ? 'question' : 'hello'

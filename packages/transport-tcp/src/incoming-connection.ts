@@ -1,8 +1,9 @@
 /**
  * A connection that another node has opened. It must begin with a greeting. The greeting names a member, and that
  * member must confirm that it sent the greeting (call-back.ts). After that, the connection carries the peer's frames.
- * This node writes only its answer to the greeting, and signs of life. It skips a sign of life if the previous one is
- * still unsent. So nothing piles up in memory if the peer stops reading.
+ * This node writes only its answer to the greeting, and signs of life: single bytes that show that this node is
+ * reading. It skips a sign of life if the previous one is still unsent. So nothing piles up in memory if the peer stops
+ * reading.
  */
 import type { Socket } from 'node:net'
 import { type Bytes, MalformedError, type NodeId } from '@synod/codec'
@@ -78,8 +79,8 @@ export class IncomingConnection {
 
   /**
    * Called once per `pingMs` of this node. Closes the connection if the peer has been silent for too many ticks. The
-   * connection counts ticks instead of measuring time, because this process may have been suspended. After it resumes,
-   * it can read the data that has arrived before it gives up on the peer.
+   * connection counts ticks instead of measuring time, because this process may have been suspended. A suspension then
+   * counts as only one tick, so the data that arrived in the meantime is read before the peer is considered dead.
    */
   tick(): void {
     if (++this.#ticksSilent > this.#ticksSilentMax) {

@@ -6,7 +6,8 @@
  * does not affect the other. The price is an additional socket for each pair of nodes, and TCP acknowledgements that
  * cannot share packets with data.
  *
- * With credentials, both connections use TLS 1.3, and each side proves with a certificate which node it is.
+ * With credentials, both connections use TLS 1.3, and each side proves with a certificate which node it is. If
+ * certificates are not required yet, connections without TLS are also allowed.
  *
  * Frames sent from one callback leave together in one write. A frame is never kept for later. Without a connection, it
  * is dropped, because it would be outdated by the time the connection is back.

@@ -6,7 +6,7 @@ export interface LinkOptions {
   readonly frameBytesMax: number
   /**
    * The maximum number of bytes that may wait for one peer. Above this limit, the newest frames are dropped and counted
-   * (`droppedQueueFull`). Must be at least `frameBytesMax` + 4.
+   * (`droppedQueueFull`). Must be at least `frameBytesMax` + 4, so that the largest frame fits with its length field.
    */
   readonly queueBytesMax: number
   /** How often a link is probed, in milliseconds. After two unanswered probes, it counts as broken. */

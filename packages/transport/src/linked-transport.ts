@@ -28,8 +28,8 @@ export interface Link<A> {
    */
   readdress(addresses: readonly A[]): boolean
   /**
-   * Closes the link, because the peer was removed or has moved. Waiting frames are dropped, and `onLink` is called
-   * before this returns.
+   * Closes the link, because the peer was removed or has moved. Waiting frames are dropped. If the link was up,
+   * `onLink` is called before this returns.
    */
   leave(): void
 }
@@ -67,7 +67,7 @@ export abstract class LinkedTransport<A, L extends Link<A>, C extends { framesRe
   /** Throws a TransportError `invalid_options` if this is not a valid address for the peer. */
   protected abstract parseAddress(peer: NodeId, text: string): A
   protected abstract open(peer: NodeId, addresses: readonly A[], counters: C, onState: (state: LinkState) => void): L
-  /** Schedules `flush` to run after all `send` calls in this turn of the event loop. */
+  /** Schedules `flush` to run soon, for example in a microtask. The frames sent until then form one batch. */
   protected abstract defer(flush: () => void): void
   protected abstract shutDown(): Promise<void>
 

@@ -1,8 +1,8 @@
 const reasonsMax = 100
 
 /**
- * Rate-limits warnings, so that strangers cannot flood the log. Passes on one message per minute for each reason, and
- * at most a hundred messages per minute in total.
+ * Rate-limits warnings, so that strangers cannot flood the log. In each period of `quietMs` (by default a minute),
+ * passes on one message for each reason, and at most a hundred messages in total.
  */
 export class SeldomWarning {
   readonly #warn: (message: string) => void

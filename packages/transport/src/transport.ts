@@ -37,7 +37,8 @@ export interface Transport {
   /**
    * Returns everything that has been counted since the transport was opened: `framesSent` (excluding frames that `send`
    * dropped), `framesReceived` (by the listener), one `dropped…` counter for each reason to drop a frame, and any other
-   * counters. Counters never decrease, even when a peer is removed. Their names become metric labels.
+   * counters. Counters never decrease, even when a peer is removed. Metrics look the counters up by name. For example,
+   * `droppedQueueFull` is reported with the label `reason="queueFull"`.
    */
   counters(): Readonly<Record<string, number>>
   /**
@@ -48,7 +49,7 @@ export interface Transport {
    */
   peerCounters?(): ReadonlyMap<NodeId, Readonly<Record<string, number>>>
   /**
-   * Returns the reason why a link could not be opened, for each peer that is reachable but has no link. The text is
+   * Returns the reason why a link could not be opened, for each peer whose address answered the attempt. The text is
    * meant for operators. This method is optional.
    */
   refusals?(): ReadonlyMap<NodeId, string>

@@ -6,7 +6,7 @@ export type Work = (typeof works)[number]
 export interface BenchPlan {
   /**
    * The number of rounds per target and workload. The `memory` workload always has a single round. Each reported figure
-   * is the median over the rounds.
+   * is the median over the rounds, except that the longest pause after a kill is the maximum.
    */
   readonly rounds: number
   /** The length of a round of appends. */

@@ -1,7 +1,7 @@
 /**
- * Runs the benchmark. Every store is started once, at the beginning. The stores take turns, round by round, so that
- * other activity on the machine affects all of them alike. Stores that are not being measured are idle. Each figure is
- * the median of its rounds.
+ * Runs the benchmark. Every store is started once, at the beginning. (Only the `protocols` workload starts a new
+ * cluster for each round.) The stores take turns, round by round, so that other activity on the machine affects all of
+ * them alike. Stores that are not being measured are idle. Each figure is the median of its rounds.
  */
 import { appendWork, type AppendFigures } from './append-work.ts'
 import { BenchError } from './bench-error.ts'

@@ -20,7 +20,7 @@ const prefixBytes = 5
 export async function startEtcd(): Promise<RunningStore> {
   const cluster = await startEtcdCluster()
   const session = connect(cluster.leaderUrl)
-  session.on('error', () => {}) // every request in flight fails with this error
+  session.on('error', () => {}) // safe to ignore, because every request in flight also fails with this error
   const value = Buffer.from(JSON.stringify(eventBody()))
   let keysCount = 0
   return {

@@ -9,10 +9,7 @@ export type EventBody = {
 
 const text = randomBytes(eventBytes).toString('base64url')
 
-/**
- * Returns a value that has exactly `eventBytes` bytes as JSON and cannot be compressed much. `number` must be below
- * 10^12.
- */
+/** Returns a value that has exactly `eventBytes` bytes as JSON and cannot be compressed much. */
 export function eventBody(number = 0): EventBody {
   const frameBytes = JSON.stringify({ number, payload: '' }).length
   return { number, payload: text.slice(0, eventBytes - frameBytes) }

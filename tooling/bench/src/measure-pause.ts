@@ -24,8 +24,8 @@ export async function measurePause(
   // Leave out the protocol's counters, because a killed node cannot report them.
   const { protocol: _, ...uncounted } = target
   const watched = { ...uncounted, append: (turn: number) => target.append(turn).then(look) }
-  // Run the round until it is aborted, not for a fixed time. `kill` first waits until all nodes are serving, which can
-  // take arbitrarily long.
+  // Run the round until it is aborted, not for a fixed time. `kill` first waits until all nodes are serving, so we do
+  // not know in advance when the kill happens.
   const ending = new AbortController()
   const appending = runRound(watched, { inFlight, milliseconds: Infinity, signal: AbortSignal.any([signal, ending.signal]) }).catch(
     (error: unknown) => {

@@ -53,7 +53,7 @@ export interface ProtocolDoor {
 
 /** Totals of all nodes since they were started. */
 export interface ClusterCounts {
-  /** All messages between processes, except for client traffic. */
+  /** The messages between nodes. If the protocol is JetStream, this includes the messages of the NATS servers. */
   readonly messages: number
   /** The number of transactions committed to the nodes' logs. Each one needs an fsync. */
   readonly commits: number
@@ -75,7 +75,7 @@ export interface ReplayDoor {
   readonly reader: string
   /** Appends this many events, which `read` then reads back. Called once. */
   fill(count: number): Promise<void>
-  /** Reads from the first event. Resolves when the last of `count` events has been parsed. */
+  /** Reads the events that `fill` appended. Resolves when the last of `count` events has been parsed. */
   read(count: number, signal: AbortSignal): Promise<void>
 }
 

@@ -1,6 +1,6 @@
 /**
  * Checks the results of a run: compares the events of all nodes, and runs the simulator's checkers on what the clients
- * saw. By this point, the load must have ended and every append must have been answered.
+ * saw. The caller must first wait for `Load.endAppends`.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { checkGroup, checkHistory, type SeenEvent, type WitnessEvent } from '@synod/simulator/checkers'
@@ -12,7 +12,7 @@ import { recovered, type Cluster } from './machines/cluster.ts'
 import type { RecordedEvent } from '@synod/client'
 
 export interface Violation {
-  /** For example `lost`. The simulator's checkers define the kinds. */
+  /** For example `lost`. Most kinds come from the simulator's checkers. The chaos run adds a few, such as `node`. */
   readonly kind: string
   readonly message: string
 }
@@ -56,7 +56,8 @@ export async function judge(cluster: Cluster, load: Load): Promise<readonly Viol
 
 /**
  * Waits until a node has applied everything that was acknowledged. The node may be restarting even though the cluster
- * seemed healthy. That happens because a node notices lost flushes only a moment after its Postgres is back.
+ * seemed healthy. A node exits when it notices lost flushes, and it does not notice them until a moment after its
+ * Postgres is back.
  */
 function caughtUp(id: string, url: string): Promise<void> {
   return recovered(async () => {
@@ -87,8 +88,8 @@ function firstDifference(one: readonly SeenEvent[], other: readonly SeenEvent[])
 
 /**
  * Returns the complete log of a node. Reads do not return hidden events, so those are reconstructed from the answers to
- * their appends. Any other missing event counts as lost. Lost events are filled in too, so that each one is reported
- * only once.
+ * their appends. Any other missing event is reported as lost. Lost events are reconstructed too, so that the checkers
+ * do not report them a second time.
  */
 function logOf(node: string, visible: readonly SeenEvent[], { appends, hidden }: History): { witness: WitnessEvent[]; wrong: Violation[] } {
   const witness: WitnessEvent[] = []

@@ -71,6 +71,7 @@ async function runOn(cluster: Cluster, options: ChaosOptions): Promise<ChaosResu
     const fault = waiting.shift()!
     try {
       // Each fault has its own dice, because the number of draws in a fault may depend on the speed of the machine.
+      // With shared dice, the same seed would then not repeat the later faults.
       const done = await strike(fault, cluster, load, dice.named(`fault${struck.length}`))
       struck.push(done)
       const left = Math.max(0, milliseconds - (performance.now() - begun))

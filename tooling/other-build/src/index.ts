@@ -1,4 +1,7 @@
-/** Runs another commit of this repository beside the working tree, to compare the two or to upgrade from one to the other. */
+/**
+ * Installs another commit of this repository in a temporary folder, to compare the current build with that commit or to
+ * test an upgrade from it.
+ */
 import { execFile } from 'node:child_process'
 import { mkdtempSync } from 'node:fs'
 import { rm } from 'node:fs/promises'

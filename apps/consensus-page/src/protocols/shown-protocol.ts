@@ -16,7 +16,7 @@ export interface ShownProtocol<M> {
 }
 
 export interface Saying {
-  /** The kind of the message, as the protocol calls it. */
+  /** The short label that is drawn next to the message, such as `accept` or `prepare 2.n1`. */
   readonly kind: string
   readonly text: string
   /** The entry in the message, if there is exactly one. */
@@ -26,7 +26,8 @@ export interface Saying {
 }
 
 export interface Vote {
-  /** The ballot or term that the node has promised. `accepted` is the ballot or term of the accepted entry. */
+  /** The ballot that the node has promised for this slot. Raft has no such promise. */
   readonly promised?: string | undefined
+  /** The ballot or term of the accepted entry. */
   readonly accepted?: string | undefined
 }

@@ -11,7 +11,7 @@ import { useFrames } from './use-frames.ts'
 import { useKeys } from './use-keys.ts'
 import { Wire } from './wire.tsx'
 
-/** The props that every component gets. A component calls `refresh` after it has changed something. */
+/** The props of the components that control the player. A component calls `refresh` after it has changed something. */
 export interface Played {
   readonly player: Player
   readonly refresh: () => void

@@ -33,10 +33,10 @@ const changesMax = 100
 const answerMillisecondsMax = 5000
 
 /**
- * Whether requests carry the browser's cookies and passwords. Normally they do not, because the browser would prompt
- * for a name and a password before the page could ask for a token. But a proxy that authenticates users needs those
- * credentials. To detect such a proxy, the page requests itself without credentials. A node serves the page to anybody,
- * so a failure means that there is a proxy in front of the node.
+ * Whether requests carry the browser's cookies and passwords. Normally they do not, because a 401 answer would then
+ * make the browser prompt for a name and a password before the page could ask for a token. But a proxy that
+ * authenticates users needs those credentials. To detect such a proxy, the page requests itself without credentials. A
+ * node serves the page to anybody, so a failure means that there is a proxy in front of the node.
  */
 const credentials: Promise<RequestCredentials> = fetch(nodeUrl, {
   method: 'HEAD',

@@ -10,7 +10,7 @@ import { toFilter, type EventQuery } from './event-query.ts'
 import { charactersMax, EventWindow, sizeOf } from './event-window.ts'
 
 const pageEvents = 200
-/** A text search reads this many events, and then waits for the user to ask for more. */
+/** A text search reads at most this many events, and then waits for the user to ask for more. */
 const searchedEvents = 20_000
 /**
  * If the page falls more than this many events behind, it skips ahead to the newest ones instead of showing them all.

@@ -49,7 +49,7 @@ export function EventRow({ event, isInStream, isSelected, onSelect }: EventRowPr
   )
 }
 
-/** Gives each type its own colour, so that an event of a different type stands out in a long list. */
+/** Derives a colour from the name of a type, so that an event of a different type stands out in a long list. */
 function hueOf(type: string): number {
   let hue = 0
   for (let index = 0; index < type.length; index++) hue = (hue * 31 + type.charCodeAt(index)) % 360

@@ -10,7 +10,7 @@ export const charactersMax = 32 * 1024 * 1024
 const overhead = 256
 
 export class EventWindow {
-  /** The oldest event comes first. */
+  /** The oldest event comes first, so this array is in the opposite order to the indexes of the list. */
   #events: StoredEvent[] = []
   #characters = 0
   /**

@@ -6,8 +6,8 @@ export type StreamOrder = NonNullable<ListStreamsOptions['order']>
 
 const pageStreams = 256
 /**
- * The maximum number of streams in the list. No user would scroll that far, and the remaining streams can be found by
- * prefix.
+ * The list stops growing once it has this many streams. No user would scroll that far, and the remaining streams can be
+ * found by prefix.
  */
 const streamsMax = 100_000
 

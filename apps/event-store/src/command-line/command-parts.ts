@@ -64,7 +64,10 @@ export function exit(code: number): never {
   process.exit(code)
 }
 
-/** Wraps a command's action, and reports the usage errors that commander cannot detect. */
+/**
+ * Wraps a command's action. The wrapper ends the process with the exit code that the action returns, and reports the
+ * usage errors that commander cannot detect.
+ */
 export function usageGuarded<A extends readonly unknown[]>(action: (...given: A) => Promise<number>): (...given: A) => Promise<void> {
   return async (...given) => {
     try {

@@ -24,7 +24,7 @@ export function askWith(token: string | undefined): Ask {
 }
 
 /**
- * Sends `GET /cluster` to every node, and returns the first answer.
+ * Sends `GET /cluster` to all of these URLs, and returns the first answer.
  * @throws NoNodeError, or the error from `ask` if a node refuses the request
  */
 export async function describeCluster(urls: readonly string[], signal: AbortSignal, ask: Ask = fetch): Promise<ClusterAnswer> {

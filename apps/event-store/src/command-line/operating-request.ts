@@ -110,8 +110,9 @@ export interface OperableNode {
 }
 
 /**
- * Returns the nodes whose operating address can be reached from this machine. A node on another machine may report a
- * loopback address. From here, that address leads to a different node, or to no node at all.
+ * Returns the nodes whose operating address can be reached from this machine. Each address is tried, because a node on
+ * another machine may report a loopback address. From here, that address leads to a different node, or to no node at
+ * all.
  */
 export async function operableFromHere(
   nodes: readonly ClusterNode[],

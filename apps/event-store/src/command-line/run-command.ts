@@ -32,8 +32,8 @@ export interface CommandRun {
   readonly ask: Ask
   readonly output: Output
   /**
-   * Aborts with an InterruptedError when the process receives a signal, and with an OutputClosedError when the program
-   * that reads the output has gone away.
+   * Aborts with an InterruptedError when the process receives a signal, with an OutputClosedError when the program that
+   * reads the output has gone away, and with an InputError when writing the output fails for another reason.
    */
   readonly signal: AbortSignal
   /** Prints a line for people on standard error. Does nothing with --json. */

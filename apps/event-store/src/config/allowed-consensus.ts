@@ -1,7 +1,7 @@
 /**
  * Checks that a node loads only the consensus packages that its own config names. A name or path that arrives in a
  * request, in a frame or in the log is compared with that list before it is resolved or imported. Without this check,
- * anyone could run any file on this machine.
+ * whoever sends the name could make the node run any file on this machine.
  */
 import { dirname, resolve } from 'node:path'
 import { ConfigError } from './config-error.ts'

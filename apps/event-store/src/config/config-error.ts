@@ -1,4 +1,4 @@
-/** A configuration that cannot be used. The message names the file and the key, and says what is allowed. */
+/** A configuration that cannot be used. The message says which file, key or package is wrong, and why. */
 export class ConfigError extends Error {
   readonly code:
     | 'config_unreadable'

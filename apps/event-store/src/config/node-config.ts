@@ -57,7 +57,10 @@ const limits = z.strictObject({
   subscriptionsMax: z.int().min(1).default(10_000),
   /** A subscriber, or any other client, that reads none of its data for this long is disconnected. */
   subscriberStallMillisecondsMax: timerMilliseconds.default(30_000),
-  /** An append or a read that is not answered after this time gets 503 `unavailable`. */
+  /**
+   * An append or a read that is not answered after this time gets 503 `unavailable`. An append gets more time if it is
+   * large or waits behind other requests (append-patience.ts).
+   */
   answerMillisecondsMax: z.int().min(100).max(3_900).default(3_500),
   /**
    * The maximum number of open appends, reads and subscriptions on one client connection. Further requests get `busy`.
@@ -120,10 +123,10 @@ export const nodeConfigSchema = z.strictObject({
      * own origins may do so.
      */
     origins: z.array(origin).max(100).optional(),
-    /** Host names that clients may use for this node, in addition to those in the members' URLs. */
+    /** Host names that clients may use for this node, in addition to `localhost` and those in the members' URLs. */
     hosts: z.array(hostName).max(100).optional(),
   }),
-  /** The listener for changing the cluster and reading metrics. */
+  /** The listener for changing the cluster, taking backups and reading metrics. */
   operating: z.strictObject({ host: z.string().min(1).default('127.0.0.1'), port: port.optional() }).prefault({}),
   consensus: consensus.prefault({ package: '@synod/consensus-paxos', options: { mode: 'multi' } }),
   transport: pluggable,

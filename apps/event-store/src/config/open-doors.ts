@@ -1,12 +1,12 @@
 /**
- * Finds a node's open doors: the addresses at which other machines can reach it without authenticating. A node with an
- * open door refuses to start, unless its config says that something else protects it.
+ * Finds a node's open doors: the addresses at which other machines can reach it without authenticating, or over plain
+ * HTTP. A node with an open door refuses to start, unless its config says that something else protects it.
  */
 import { isLoopback } from './is-loopback.ts'
 import type { NodeConfig } from './node-config.ts'
 import { unprovenHosts } from './unproven-hosts.ts'
 
-/** A setting that protects an address from unauthenticated access, as it is written in the config file. */
+/** A setting that protects an address, as it is written in the config file. */
 type Lock = '"tls": { "mode": "require" }' | '"tls": true in "http"' | '"access"'
 
 export interface OpenDoor {

@@ -48,8 +48,8 @@ export function readNodeConfig(file: string, options: ReadNodeConfigOptions = {}
 }
 
 /**
- * Reads the settings that all nodes of a cluster share. The file may leave out the node's id, which often comes from
- * the service's environment.
+ * Like `readNodeConfig`, for commands that concern the whole cluster. The node's id may be missing, because it is often
+ * set only in the environment of the node's process.
  * @throws ConfigError `config_unreadable`, `config_invalid`
  */
 export function readClusterConfig(

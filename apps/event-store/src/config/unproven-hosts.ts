@@ -2,7 +2,8 @@ import type { NodeConfig } from './node-config.ts'
 
 /**
  * Returns the hosts at which this node accepts peers without proof of identity. Any process that can reach one of these
- * hosts can pose as a member. With the NATS transport, the result is the hosts of the NATS servers.
+ * hosts can pose as a member. With the NATS transport, the result is the hosts of the NATS servers. With any transport
+ * other than TCP or NATS, the result is empty.
  */
 export function unprovenHosts({ id, peers, tls, transport }: Pick<NodeConfig, 'id' | 'peers' | 'tls' | 'transport'>): readonly string[] {
   const address = peers[id]?.address

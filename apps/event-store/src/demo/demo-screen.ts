@@ -27,7 +27,7 @@ export class DemoScreen {
     else this.#bars.all.log(text)
   }
 
-  /** Prints text unchanged. */
+  /** Ends the progress display, and prints the text without a time in front of it. */
   print(text: string): void {
     this.endProgress()
     this.#output.write(`${text}\n`)

@@ -1,5 +1,5 @@
 /**
- * The command `demo`. It starts a cluster, and concurrent clients append 20,000 real flights while a subscriber
+ * The command `demo`. It starts a cluster, and concurrent writers append 20,000 real flights while a subscriber
  * receives them. Meanwhile, the demo kills the leader with kill -9. The supervisor restarts the killed node, which
  * catches up. Then the demo compares the events of every node with the input, one by one. It uses the client to append
  * and to subscribe, and HTTP to read from each node.

@@ -30,7 +30,8 @@ export interface FlightEvent {
 
 /**
  * Returns the first `count` of 20,000 real flights, in the order of departure. They come from a file that the package
- * `vega-datasets` contains but does not export. The package is large, so it is not installed together with a server.
+ * `vega-datasets` contains but does not export. The package is large, so it is only a development dependency, and
+ * installing `synod` does not install it.
  * @throws DemoError if the package is not installed
  */
 export function loadFlights(count: number): Flight[] {

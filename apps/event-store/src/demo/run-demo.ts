@@ -150,7 +150,7 @@ interface DemoReport {
   readonly events: number
   readonly streams: number
   readonly appends: number
-  /** The number of appends that were sent again. */
+  /** How many times the client had to send an append again. */
   readonly retries: number
   /** How many times the subscriber has subscribed. */
   readonly subscriptions: number

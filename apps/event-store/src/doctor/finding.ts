@@ -1,7 +1,6 @@
 /**
- * Everything that `synod doctor` can find. An `error` needs attention now: appends fail, or one more failure would stop
- * the cluster or lose data. A `warning` needs attention soon. docs/troubleshooting.md explains each finding, and a test
- * compares that page with this list.
+ * Everything that `synod doctor` can find. An `error` needs attention now, and a `warning` needs it soon.
+ * docs/troubleshooting.md explains each finding, and a test compares that page with this list.
  */
 export const findingSeverities = {
   noQuorum: 'error',

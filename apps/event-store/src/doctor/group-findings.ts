@@ -13,7 +13,7 @@ export function hiddenGroupsNote({ caller }: ObservedCluster): string | undefine
   return `consumer groups that ${caller.name} may not use were not checked: to check all of them, the token needs the rights "groups" and "read" for all names`
 }
 
-/** Finds consumer groups that are making no progress. */
+/** Finds consumer groups that are behind and have no consumer, and groups that have parked events. */
 export function groupFindings({ groups, nodes }: ObservedCluster, site: Site): readonly Finding[] {
   // If no serving node answers the doctor, other findings already say so.
   if (groups === undefined) return nodes.some(({ state, checkup }) => state === 'serving' && checkup !== undefined) ? [unchecked(site)] : []

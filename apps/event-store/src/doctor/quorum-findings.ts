@@ -79,8 +79,8 @@ function noQuorum(nodes: readonly ObservedNode[], down: readonly ObservedNode[],
     return {
       ...common,
       meaning: `${needed} Too many of them have lost acknowledged writes at the same time, so they cannot recover those writes from the others.`,
-      // Tell just enough nodes to keep their history, so that they complete a quorum. The remaining nodes then recover
-      // their lost writes from that quorum.
+      // Tell only as many nodes to keep their history as are needed to complete a quorum. The remaining nodes then
+      // recover their lost writes from that quorum.
       steps: [...reconnect, ...site.keepHistory(setBack.slice(0, missing).map(({ id }) => id))],
     }
   return {
@@ -102,7 +102,7 @@ function noQuorum(nodes: readonly ObservedNode[], down: readonly ObservedNode[],
  */
 function withoutLost(nodes: readonly ObservedNode[], lost: readonly ObservedNode[], site: Site): readonly Step[] {
   const left = nodes.filter((node) => !lost.includes(node))
-  // Only nodes with a vote can end an epoch by force.
+  // Only nodes with a vote can end an epoch by force, so recovering nodes must first get their votes back.
   const setBack = left.filter(({ state }) => state === 'recovering')
   if (setBack.length > 0) return giveVotes(setBack, site)
   const [survivor] = left

@@ -10,7 +10,7 @@ interface Explained {
   readonly steps: (node: ObservedNode, site: Site, other: ObservedNode | undefined) => readonly Step[]
 }
 
-/** The finding for each state that a node may report. */
+/** The finding for each node state that indicates a problem. */
 const explained: Readonly<Record<string, Explained>> = {
   wiped: {
     name: 'storeLost',

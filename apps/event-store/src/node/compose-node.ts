@@ -1,6 +1,6 @@
 /**
- * Composes a node from the packages that its configuration names. Only this file and found-store.ts know that adapters
- * exist; everything else uses them through their ports.
+ * Composes a node from the packages that its configuration names. Only this file and found-store.ts load those
+ * packages; everything else uses them through their ports.
  */
 import { dirname, join, resolve } from 'node:path'
 import type { CertificateFiles } from '@synod/certificates'
@@ -60,8 +60,8 @@ export interface NodeCallbacks {
 }
 
 /**
- * Opens all components of a node. Rejects with a ConfigError, StoreError, LogError, TransportError or ReadSideError, in
- * which case nothing is left open.
+ * Opens all components of a node. Rejects with a ConfigError, StoreError, LogError, TransportError or ReadSideError, or
+ * with a ServerError if another process has locked the journal. If it rejects, nothing is left open.
  */
 export async function composeNode(config: NodeConfig, configFile: string, callbacks: NodeCallbacks): Promise<ComposedNode> {
   const { warn, onCommit } = callbacks

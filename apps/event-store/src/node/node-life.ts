@@ -23,8 +23,8 @@ const againMilliseconds = 50
 
 const servingMilliseconds = 2_000
 /**
- * States that may last a long time. In these states, a request fails immediately instead of waiting for the state to
- * change.
+ * States that may last a long time. In these states, a request to change the cluster fails immediately instead of
+ * waiting for the state to change.
  */
 const unable: ReadonlySet<NodeStatus['state']> = new Set(['learning', 'recovering', 'diverged', 'wiped', 'foreign', 'stopping', 'stopped'])
 
@@ -191,8 +191,8 @@ export class NodeLife implements NodeView {
   }
 
   /**
-   * Checks that a new voter is really taking part in the cluster. The voter may have lost its store before it was asked
-   * to join, and noticed the loss only afterwards.
+   * Throws if a new voter reports that it is neither serving nor catching up. The voter may have lost its store before
+   * it was asked to join, and noticed the loss only afterwards.
    */
   async #requireNewVoterServes(change: Change, { members }: ClusterConfiguration): Promise<void> {
     if (change.kind !== 'add' && change.kind !== 'replace') return
@@ -213,7 +213,7 @@ export class NodeLife implements NodeView {
 
   /**
    * The protocol mode to report while the node is not running the protocol. The mode is taken from the log's
-   * configuration, or from the config file if the store does not know this cluster.
+   * configuration, or from the config file if the log is not open or has no configuration.
    */
   #namedMode(): string {
     const configuration = this.#node?.log.configuration()

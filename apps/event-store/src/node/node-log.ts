@@ -1,7 +1,7 @@
 /**
  * The log that operators read: JSON lines on standard error. In addition to its message, each line has a stable `event`
- * name and stable fields. docs/operating.md lists them, and a test compares that page with the code. Requests are never
- * logged at `info`.
+ * name and stable fields. docs/operating.md lists them, and a test compares that page with the code. The only requests
+ * that are logged at `info` are those that need the `operate` right.
  */
 import type { Formats } from '@synod/log'
 import { SeldomWarning } from '@synod/transport'

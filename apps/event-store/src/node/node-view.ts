@@ -46,9 +46,8 @@ export interface NodeView {
    */
   onChange(listener: () => void): () => void
   /**
-   * Returns the store, restricted to this caller's rights. The node need not be serving, as long as it can answer from
-   * its store.
-   * @throws HttpError 503 with the reason if the node cannot answer from its store
+   * Returns the event store, restricted to this caller's rights. The node need not be serving.
+   * @throws HttpError 503 with the reason if the node is `starting`, `stopping`, `wiped` or `foreign`
    */
   store(caller: Caller): EventStore
   /**

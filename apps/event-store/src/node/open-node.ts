@@ -40,10 +40,7 @@ export interface NodeCounters {
   readonly peers: ReadonlyMap<NodeId, Counters>
   /** The counters of the event store's state machine and its read side. */
   readonly machine: Counters
-  /**
-   * The counters of the event store, including its ticks and reclaiming. Empty if the node takes no part in the
-   * cluster.
-   */
+  /** The counters of the event store, including its ticks and reclaiming. Empty if the node is `wiped` or `foreign`. */
   readonly events: Counters
 }
 

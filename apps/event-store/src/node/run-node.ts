@@ -59,7 +59,7 @@ const stopMillisecondsMax = 9_000
  */
 const stepDownMillisecondsMax = 1_500
 
-/** How often the node checks whether the authority of the cluster was replaced. */
+/** How often the node checks whether the cluster's certificate authority was replaced. */
 const trustMilliseconds = 2_000
 
 interface Stack {
@@ -89,8 +89,8 @@ export async function runNode(options: RunNodeOptions): Promise<number> {
   const stack: Stack = {}
   try {
     const opening = open(config, options, life, stack, log, ending)
-    // Opening may take a long time if the store has to be filled first. If the process is told to end in the meantime,
-    // ignore any later failure to open.
+    // Opening may take a long time if a snapshot has to be installed first. If the process is told to end in the
+    // meantime, ignore any later failure to open.
     opening.catch(() => undefined)
     await Promise.race([opening, ending.requested])
     await ending.requested

@@ -5,8 +5,8 @@ import dns from 'node:dns'
  * cancel one. If every connection attempt had its own lookup, the lookups for one unresponsive name would pile up. No
  * other name could then be resolved in time.
  *
- * A slow answer may arrive after its connection attempt has given up. Each answer is therefore cached for twice as long
- * as its lookup took, so that a later attempt can use it.
+ * A slow answer may arrive after its connection attempt has given up. A successful answer is therefore cached for twice
+ * as long as its lookup took, so that a later attempt can use it.
  *
  * This function replaces `dns.lookup` globally, because `fetch` and pg use the same lookup threads as the transport but
  * have no option for a custom lookup.

@@ -77,7 +77,7 @@ export class StatusWatch {
     this.#epoch = epoch
     if (isFirst) return
     this.#freshAt = this.#now()
-    // The new protocol elects its own leader, so start measuring the time without a leader again.
+    // Each epoch elects its own leader, so start measuring the time without a leader again.
     this.#leaderlessSince = undefined
     const how = mode === '' ? protocol : `${protocol} (${mode})`
     this.#options.log.event('epochBegan', { epoch, protocol, mode, formats }, `epoch ${epoch} has begun, with ${how}`)

@@ -1,6 +1,7 @@
 /**
  * The ports of a cluster that `start` runs. They are derived from `--port`, so they can be checked before anything
- * starts. There are at most 15 nodes. With the default of 2113:
+ * starts. (Postgres, and a NATS server for the transport, pick free ports instead.) There are at most 15 nodes. With
+ * the default of 2113:
  *
  *   2113…  clients
  *   2133   JetStream, if it orders the log

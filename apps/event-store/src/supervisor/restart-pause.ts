@@ -19,7 +19,7 @@ export class RestartPause {
     this.#options = options
   }
 
-  /** Returns how long the next pause will be. */
+  /** Sets the length of the next pause, and returns it in milliseconds. Call this once before each `wait`. */
   next(hasFailedSoon: boolean): number {
     const { millisecondsMin, millisecondsMax } = this.#options
     this.#milliseconds = hasFailedSoon ? Math.min(Math.max(this.#milliseconds * 2, millisecondsMin), millisecondsMax) : millisecondsMin

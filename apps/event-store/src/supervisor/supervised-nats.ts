@@ -13,10 +13,7 @@ export interface SupervisedNatsOptions {
   /** The server's folder, inside the data folder. */
   readonly folder: string
   readonly port: number
-  /**
-   * Whether to run JetStream, with its streams in the same folder. By default the server stores only its log and its
-   * process id.
-   */
+  /** Whether to run JetStream, which stores its streams in `folder`. Defaults to false. */
   readonly jetstream?: boolean
   readonly restarts: boolean
   readonly report: (message: string) => void

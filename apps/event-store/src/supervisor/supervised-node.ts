@@ -211,7 +211,7 @@ export class SupervisedNode {
 
 /**
  * Environment variables that are the same for every node, and are therefore passed on to all of them. The transport's
- * options may hold a secret.
+ * options come from the environment because they may hold a secret.
  */
 const sameForAll = new Set(['SYNOD_TRANSPORT_OPTIONS', 'SYNOD_TRACING_URL'])
 

@@ -1,8 +1,8 @@
 /**
  * The supervisor behind `start`. It runs the nodes of one data folder as separate processes, each with its own
  * Postgres. The order of the steps makes this safe: lock the folder, wait for processes left by a killed supervisor,
- * check the ports, found the stores while no node can run, and then run the nodes. If any step fails, everything that
- * was started is stopped.
+ * check the ports, found the stores while no node can run, and then run the nodes. If a step fails, the caller must
+ * call `stop`, which stops everything that was started.
  */
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -28,9 +28,9 @@ import { waitUntilReady } from './wait-until-ready.ts'
 
 export interface SupervisorOptions extends WantedCluster {
   readonly data: string
-  /** The host that the nodes listen on. Loopback by default. */
+  /** The host that the nodes listen on. */
   readonly host: string
-  /** The port of the first node. All other ports are derived from it (ports.ts). */
+  /** The first node's client port. The nodes' other ports are derived from it (ports.ts). */
   readonly port: number
   readonly transport: string
   /** Values for `http.origins` and `http.hosts` in the configuration of each node. */
@@ -199,7 +199,7 @@ export class Supervisor {
     return options
   }
 
-  /** Starts the JetStream server if it is needed and not running. @throws ServerError */
+  /** Starts the JetStream server if it is needed and not running. @throws StartError, ServerError */
   #runSequencer(file: ClusterFile): Promise<void> {
     const { data, port, restarts, report } = this.#options
     const { signal } = this.#stopping

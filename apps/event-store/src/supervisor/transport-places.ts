@@ -12,9 +12,9 @@ import { readNatsUrl, requireNats, SupervisedNats } from './supervised-nats.ts'
 
 export interface TransportPlaces {
   readonly options: Readonly<Record<string, unknown>>
-  /** Whether other machines can reach the transport. If so, the nodes have to authenticate each other. */
+  /** Whether other machines may be able to reach the transport. If so, the nodes should authenticate each other. */
   readonly isReachable: boolean
-  /** Whether the transport can use certificates. A third-party transport may be unable to. */
+  /** Whether the transport can use certificates. False for third-party transports, which may not support them. */
   readonly usesCertificates: boolean
   addressOf(id: string, httpPort: number): string
   /** Stops the server that was started for the transport, if any. Call it after the nodes have ended. */

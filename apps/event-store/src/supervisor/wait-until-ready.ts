@@ -22,7 +22,10 @@ export interface WaitUntilReadyOptions {
   readonly signal: AbortSignal
   /** Reports progress to the user. */
   readonly report: (message: string) => void
-  /** How often to report the nodes that are not ready, each with the reason that it gives. Defaults to 15,000. */
+  /**
+   * How often to report the nodes that are not ready, each with the reason that it gives. A node is reported again only
+   * if its state or its reason has changed. Defaults to 15,000.
+   */
   readonly slowMilliseconds?: number
 }
 
@@ -37,8 +40,8 @@ const learningMilliseconds = 3_000
 const unable: ReadonlySet<string> = new Set(['wiped', 'foreign', 'diverged'])
 
 /**
- * Resolves as soon as one of these is true: every node that can serve is serving, no process is left, or the signal has
- * aborted.
+ * Resolves when at least one node is serving, and every other node is either serving or unable to serve. Also resolves
+ * if no process is left, or if the signal aborts.
  */
 export async function waitUntilReady({ nodes, passes, signal, report, slowMilliseconds = 15_000 }: WaitUntilReadyOptions): Promise<void> {
   const quorum = Math.floor(nodes.length / 2) + 1

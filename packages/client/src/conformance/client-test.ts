@@ -7,8 +7,8 @@ interface ClientFixtures {
   readonly client: Client
   /**
    * A string that is unique to this test. Tests run concurrently against one store, so each test only uses stream names
-   * that begin with this string, and tags that contain it. The string has no `-`, so it is also the category of a
-   * stream such as `${own}-1`.
+   * that begin with this string, and only searches for tags that contain it. The string has no `-`, so it is also the
+   * category of a stream such as `${own}-1`.
    */
   readonly own: string
 }

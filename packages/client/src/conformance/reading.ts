@@ -58,7 +58,7 @@ export function readingConformance(test: ClientTest): void {
         stream: `${own}${data % 10 === 0 ? `-${data}` : 'other'}`,
         events: { type: data % 2 === 0 ? 'Even' : 'Odd', data, tags: data % 10 === 0 ? [own, `${own}${data}`] : [] },
       }))
-      // Count positions from this append, because other tests may append between the two.
+      // Count positions from this append, because other tests may append between the previous append and this one.
       const start = (await client.append({ writes })).position - 100n
       const read = async (filter: EventFilter, options: Omit<ReadAllOptions, 'filter'> = {}): Promise<unknown[]> =>
         (await all(client.readAll({ filter, ...options }))).map(({ data }) => data)

@@ -24,7 +24,7 @@ export interface FuzzOptions {
 export interface FuzzReport {
   readonly accepted: number
   readonly refused: number
-  /** The largest increase in memory use, including garbage. */
+  /** The largest increase in memory use, including garbage. It is measured once per `memoryEvery` inputs. */
   readonly grownBytesMax: number
 }
 
@@ -32,8 +32,8 @@ const memoryEvery = 2_048
 const hexBytesMax = 512
 
 /**
- * @throws Error if the decoder throws anything other than a refusal. The message contains the seed, and the number and
- * bytes of the failing input.
+ * @throws Error if the decoder throws anything other than a refusal. The message contains the seed, the number of the
+ * failing input, and its first `hexBytesMax` bytes.
  */
 export function fuzzDecoder({ samples, count, seed, decode, isRefusal = isMalformed, memory }: FuzzOptions): FuzzReport {
   for (const sample of samples) decode(sample)

@@ -156,7 +156,7 @@ class SimulatedSequencer implements Sequencer {
   readonly messageBytesMax: number
   readonly #stream: SimulatedStream
   readonly #self: NodeId
-  /** The node's scheduler. Its clock stops while the node is paused, so a paused node receives no messages. */
+  /** The node's scheduler. Its timers do not fire while the node is paused, so a paused node receives no messages. */
   readonly #scheduler: Scheduler
   #arrival = 0
   #closed = false

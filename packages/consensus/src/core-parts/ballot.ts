@@ -2,8 +2,8 @@ import { type ByteReader, type ByteWriter, checked, MalformedError, type NodeId,
 import type { Index } from '@synod/log'
 
 /**
- * Identifies a round. It contains the boot number, so that no ballot is ever used twice, even though a restarted node
- * could choose a round that it has already used and forgotten. Ballots are ordered by round, then node, then boot.
+ * Identifies a round. A restarted node may forget which round numbers it has used, and choose one of them again. The
+ * boot number ensures that the ballot is still unique. Ballots are ordered by `round`, then `node`, then `boot`.
  */
 export interface Ballot {
   readonly round: number

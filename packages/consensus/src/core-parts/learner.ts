@@ -122,7 +122,7 @@ export class Learner {
     this.fetch(state.target, state.fruitless > 0 ? undefined : state.peer)
   }
 
-  /** Fetches the missing slots up to `to` now, unless that is already in progress. */
+  /** Fetches the missing slots up to `to` now, unless a fetch for them was started within the last `heartbeatMs`. */
   fetch(to: Index, peer: NodeId | undefined): void {
     const state = this.#state
     const from = this.#window.decidedThrough + 1

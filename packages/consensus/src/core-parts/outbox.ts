@@ -142,7 +142,10 @@ export class Outbox<M> {
     else state.waiting.push({ token: state.lastToken, message })
   }
 
-  /** Sends a message that remains true, or does no harm, even if this node crashes and loses its last writes. */
+  /**
+   * Sends a message without waiting for the disk. The message must remain true, or do no harm, even if this node
+   * crashes and loses its last writes.
+   */
   send(to: readonly NodeId[], message: M): void {
     const away = to.filter((node) => node !== this.self)
     if (away.length > 0) this.#state.effects.push({ kind: 'send', to: away, message, reveals: 'nothing' })
@@ -150,8 +153,8 @@ export class Outbox<M> {
   }
 
   /**
-   * Sends a message to other nodes, by default to all of them. The message may be delayed briefly, so that it can share
-   * a network frame with the next message.
+   * Like `send`, but the message may be delayed briefly, so that it can share a network frame with the next message. By
+   * default, it goes to all other nodes.
    */
   sendSoon(message: M, to = this.others): void {
     if (to.length > 0) this.#state.effects.push({ kind: 'send', to, message, reveals: 'nothing', mayWait: true })

@@ -1,14 +1,14 @@
 /**
  * Linearizable reads without a write. A read is confirmed by a round of messages that was *sent after the read
- * arrived*. Reads that arrive during a round share the next one. Round numbers only increase until the node restarts,
- * so a late answer never confirms a newer read.
+ * arrived*. Reads that arrive during a round share the next one. Each round has a higher number than all earlier rounds
+ * of the same boot, so a late answer never confirms a newer read.
  */
 import type { Index } from '@synod/log'
 import type { NodeId } from '@synod/codec'
 
 /**
- * Where a read came from. It includes the boot number, because the requesting node no longer needs the answer if it has
- * restarted in the meantime.
+ * Where a read or an offer came from. An id is unique only within one boot. Without the boot number, a restarted node
+ * could mistake the answer to an old request for the answer to a new one.
  */
 export interface Origin {
   readonly node: NodeId

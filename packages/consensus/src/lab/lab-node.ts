@@ -50,7 +50,7 @@ export class LabNode<M> {
   #lastId = 0
   #decided = new Map<number, Uint8Array>()
   #tokens = new Map<number, number>()
-  /** The last index that was delivered in order since the node was last opened. */
+  /** The last index that was delivered in order. `open` resets it to `decidedThrough`. */
   delivered = 0
   /** All slots that were delivered, in this boot or an earlier one. */
   readonly #rowsDelivered = new Map<number, Uint8Array>()

@@ -68,7 +68,7 @@ export class Lab<M extends { readonly kind: string }, O extends Oracle<M> = Orac
     }
   }
 
-  /** Answers each fetch with entries from the peer that was asked. */
+  /** Answers each fetch with entries from the peer that was asked, or from the first other node if none was named. */
   serve(): void {
     for (const { by, from, to, peer } of this.fetches.splice(0)) {
       const [any] = [...this.nodes.keys()].filter((id) => id !== by)

@@ -133,8 +133,8 @@ function drawFaults<M>(world: World<M>, rates: Rates, isIsolated: boolean): void
 }
 
 /**
- * Checks that every node can get an offered entry decided and a read answered, and that all nodes reach the same index
- * (bugs 1 and 21 of known-bugs.test.ts).
+ * Checks that every running node can get an offered entry decided and a read answered, and that these nodes reach the
+ * same index (bugs 1 and 21 in packages/consensus-paxos/test/known-bugs.test.ts).
  */
 function goesOn<M>(world: World<M>, seed: number): void {
   for (const node of world.up) {

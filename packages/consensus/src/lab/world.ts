@@ -57,7 +57,7 @@ export interface Conditions {
   readonly writeMs: readonly [number, number]
   /** True if letters between the same two nodes keep their order. */
   readonly keepsOrder: boolean
-  /** The chance that a letter is lost. */
+  /** The chance that a message from a core is lost. `loss` and `duplicate` do not affect fetches or their replies. */
   readonly loss: number
   readonly duplicate: number
 }
@@ -265,7 +265,7 @@ export class World<M> {
     if (this.stalled.delete(id)) this.#write(this.node(id))
   }
 
-  /** Ends all faults and starts all nodes. */
+  /** Ends all faults except `drop`, and starts the nodes that are down. */
   heal(): void {
     this.conditions = calm
     this.cuts.clear()
@@ -275,7 +275,10 @@ export class World<M> {
     }
   }
 
-  /** Returns the whole state as text. Two worlds with the same text will behave in the same way. */
+  /**
+   * Returns the state as text. Two worlds with the same text will behave in the same way, provided that they also have
+   * the same options, `conditions` and `drop`.
+   */
   digest(): string {
     const events = this.#events.all.toSorted((left, right) => left.order - right.order)
     const state = { now: this.#now, random: this.#random, cuts: this.cuts, stalled: this.stalled, events }

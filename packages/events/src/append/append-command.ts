@@ -3,7 +3,7 @@
  *
  *   append = kind u8 · parts u8 (the sum of 1 checks, 2 condition, 4 visible, 8 key) · writes · each part, in this order
  *
- * An empty list is left out.
+ * If `checks` or `visible` is empty, that part is left out.
  *
  *   writes    = count u16 · [stream string · expected · events u32]…
  *   checks    = count u16 · [stream string · expected]…

@@ -7,7 +7,7 @@
  * 1. Was the idempotency key used before?
  * 2. Are the event ids in their streams already?
  * 3. Is a stream tombstoned?
- * 4. Was a subject forgotten in the meantime?
+ * 4. Was a subject forgotten after its data in this append was encrypted?
  * 5. Does the append refer to a position that this log has not reached?
  * 6. Does the condition have to be looked up again?
  * 7. Is an expected revision, a check or the condition violated? All violations are reported at once.

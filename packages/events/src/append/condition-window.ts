@@ -1,16 +1,18 @@
 /**
- * Holds the terms of the newest events, so that an append's condition can be checked against the events that were
- * appended after the condition was looked up. A term is represented by its mark, the first 32 bits of its hash. Every
- * node holds the same positions with the same marks, even after a restart, because the marks are also in the read side
- * (slot-index.ts). So a comparison has the same result on every node.
+ * Holds the terms of the newest events (hashes of their types and tags, see read-side/terms.ts), so that an append's
+ * condition can be checked against the events that were appended after the condition was looked up. A term is
+ * represented by its mark, the first 32 bits of its hash. Every node holds the same positions with the same marks, even
+ * after a restart, because the marks are also in the read side (slot-index.ts). So a comparison has the same result on
+ * every node.
  *
  * Two terms may have the same mark. This does no harm, because a match only means that the condition has to be looked
  * up again.
  *
  * A slot may hold a thousand conditions, so a check must not visit each event. Positions are therefore grouped in
- * blocks of 32, and a hash table says in which events of each block a mark occurs, as 32 bits. A check takes about one
- * step per block for each mark of the condition. Each process chooses its hash function at random, so that a client
- * cannot aim at one bucket. The choice does not affect the result of a check.
+ * blocks of 32, and a hash table has a 32-bit mask for each mark and block, which says which events of the block have
+ * that mark. A check takes about one step per block for each mark of the condition. Each process chooses its hash
+ * function at random, so that a client cannot choose tags that all land in one bucket. The choice does not affect the
+ * result of a check.
  */
 import type { Term } from '../read-side/terms.ts'
 
@@ -24,12 +26,15 @@ export function markOf(term: Term): number {
 }
 
 /**
- * The limit for the number of marks in a condition times the number of marks in the events that it is checked against.
- * A check takes about a 32nd as many steps at most, during which nothing else is applied. The limit affects verdicts,
- * so it must be the same on every node.
+ * The limit for the product of two numbers: the marks in a condition, and the marks in the events that it is checked
+ * against. Nothing else is applied during a check, and a check takes at most about `comparisonsMax / 32` steps. The
+ * limit affects verdicts, so it must be the same on every node.
  */
 const comparisonsMax = 2 ** 22
-/** The hash table need not grow: `comparisonsMax` leaves a check about 1,000 foreign marks to skip in its buckets. */
+/**
+ * The hash table need not grow. Because of `comparisonsMax`, a check has to skip at most about 1,000 unrelated marks in
+ * the buckets that it searches.
+ */
 const bucketBits = 12
 
 export class ConditionWindow {
@@ -41,7 +46,10 @@ export class ConditionWindow {
   #marks = new Uint32Array(1024)
   /** For each mark, the low 32 bits of its event's position. */
   #positions = new Uint32Array(1024)
-  /** For each mark, the events of its block that have the same mark, up to its own event. Each event is one bit. */
+  /**
+   * For each mark, a mask with one bit per event of the block. The bits are set for the mark's own event, and for
+   * earlier events that have the same mark.
+   */
   #bits = new Uint32Array(1024)
   /** For each mark, where the next older mark of its bucket is. A bucket lists a mark only once per block. */
   #older = new Float64Array(1024)
@@ -87,7 +95,8 @@ export class ConditionWindow {
     this.#bits[place] = 1 << (position & 31)
     this.#older[place] = this.#newest[bucket]!
     this.#newest[bucket] = added
-    // If the block already has this mark, the new one takes over its bits and removes it from the bucket.
+    // If the block already has this mark, copy the older entry's bits to the new entry, and remove the older entry from
+    // the bucket.
     const blockStart = this.#startOf(Math.max(this.#first, position - (position & 31)))
     for (let newer = place; this.#older[newer]! >= blockStart;) {
       const older = this.#older[newer]! & mask
@@ -178,7 +187,10 @@ export class ConditionWindow {
   }
 }
 
-/** Returns the block of a position, counted from the block that begins at `base`. Only their low 32 bits matter. */
+/**
+ * Returns the block of a position, counted from the block that begins at `base`. Only the low 32 bits of `position` and
+ * `base` matter.
+ */
 function blockOf(position: number, base: number): number {
   return ((position | 0) - base) >>> 5
 }

@@ -13,7 +13,7 @@ export interface Condition {
   readonly after: number
   /** The items of the condition's query. There is at least one. */
   readonly items: readonly Required<QueryItem>[]
-  /** The lookup has covered all events up to this position. 0 if the condition has not been looked up yet. */
+  /** The last position of the range that the lookup searched. 0 if the condition has not been looked up yet. */
   readonly through: number
   /**
    * The newest event that matched and was visible. `tooBroad` if the lookup hit its limit first, without finding a

@@ -9,8 +9,8 @@ export type SampleSlot = readonly number[]
 
 /**
  * Builds flushes from a short notation and remembers their contents, so it also serves as the simplest possible model
- * of a read side. Offsets, lengths and indexes are derived from positions, so that every row differs. All events share
- * a category, and some have a type or a tag, depending on their position.
+ * of a read side. Offsets and lengths are derived from positions, and a slot's index from its number, so that every row
+ * differs. All events share a category, and some have a type or a tag, depending on their position.
  */
 export class SampleFlushes {
   mark: ReadSideMark = { slot: 0, position: 0, streams: 0 }

@@ -1,7 +1,7 @@
 /**
- * The consumers of a group share one subscription. The assignment of partitions to consumers, the progress of each
- * partition and the parked events are replicated. Keys (a stream or a tag) are spread over partitions. Events with the
- * same key are delivered in order.
+ * The consumers of a group share one subscription. Each event has a key: its stream, or one of its tags. Events with
+ * the same key are delivered in order. The keys are spread over partitions, and each partition is assigned to one
+ * consumer. This assignment, the progress of each partition and the parked events are replicated.
  */
 import type { GroupDefinition, GroupNotice, GroupStatus, ParkedEvent as ParkedEventOf, Rejection } from '@synod/event-record'
 import type { Consistency, RecordedEvent } from '../event-store.ts'
@@ -36,8 +36,9 @@ export interface ConsumeOptions {
 
 export interface GroupConsumer {
   /**
-   * Returns the consumer's messages. May only be called once. The iteration ends when the signal aborts, the store
-   * closes (`unavailable`) or the group is deleted (`group_not_found`).
+   * Returns the consumer's messages. May only be called once. The iteration ends when the signal aborts. It throws an
+   * EventStoreError if the store closes or this node can no longer serve the group (`unavailable`), if the group does
+   * not exist or is deleted (`group_not_found`), or if the group or this node has too many consumers (`busy`).
    */
   messages(): AsyncIterable<GroupMessage>
   /**

@@ -9,7 +9,7 @@ import { kindWriter } from '../machine/command-kinds.ts'
 import { definitionShape, type DefinitionParts } from './group-definition.ts'
 import { groupFormat, isGroupName } from './group-format.ts'
 
-/** An event that was neither acknowledged nor skipped. */
+/** An event that its consumer rejected or did not answer, or that has to be parked without being delivered. */
 export interface Failure {
   readonly position: number
   /** How many attempts there were, including this one; 0 if no handler was ever started for the event. */
@@ -37,8 +37,8 @@ export interface PartitionReport {
    */
   readonly through: number
   /**
-   * The positions of events that were acknowledged, skipped or hidden. All such events after `through` are listed. An
-   * event at or before `through` is listed only if it was replayed, had failed or was parked.
+   * The positions of events that were acknowledged, skipped or hidden since the last report. All such events after
+   * `through` are listed. An event at or before `through` is listed only if it was replayed, had failed or was parked.
    */
   readonly settled: readonly number[]
   readonly failures: readonly Failure[]
@@ -82,7 +82,10 @@ export type GroupVerdict =
   /** The group exists, but the fixed part of its definition is different. */
   | { readonly result: 'exists' }
   | { readonly result: 'full'; readonly what: 'groups' | 'consumers' }
-  /** Nothing was changed, because the command is for another generation, or from a member that has left. */
+  /**
+   * Nothing was changed, for one of these reasons: a `settle` is for another generation, a `heartbeat` or `expire` is
+   * for an instance without members, or an `expire` does not name the instance's last heartbeat.
+   */
   | { readonly result: 'stale'; readonly generation: number }
   /** The reports were applied, except for the partitions in `refused`, which are unchanged. */
   | { readonly result: 'settled'; readonly generation: number; readonly refused: readonly number[] }

@@ -55,7 +55,7 @@ export class GroupDispatcher implements EventSource {
   readonly #consumers = new Set<LocalConsumer>()
   readonly #scan: GroupScan
   readonly #deadlines: DeliveryDeadlines
-  /** The current generation. Undefined until the first consumer has become a member. */
+  /** The local state of the current generation. Undefined until the first consumer has become a member. */
   #local: LocalGroup | undefined
   /** Proposes the next command. Must be called whenever there may be something to propose. */
   readonly #pump: () => void
@@ -309,8 +309,8 @@ export class GroupDispatcher implements EventSource {
   }
 
   /**
-   * Ends the consumers that have missed their deadline for joining, even if their joins are still queued behind other
-   * commands.
+   * Called whenever a proposal fails. Ends the consumers that have missed their deadline for joining, even if their
+   * joins are still queued behind other commands.
    */
   #giveUp(error: EventStoreError): void {
     const now = this.#options.scheduler.now()

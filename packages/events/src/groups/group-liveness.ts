@@ -108,8 +108,8 @@ export class GroupLiveness {
       const isSilent = heard?.seen === seen && now - heard.at >= limits.groupMemberSilenceMs
       if (isSilent || wasThisNode) {
         this.#heard.set(instance, { seen, at: now })
-        // If the proposal gets no answer, this node repeats it after another `groupMemberSilenceMs`. The other nodes
-        // also propose to expire the instance.
+        // If the proposal fails, this node repeats it: at the next check for its own earlier instance, and otherwise
+        // after another `groupMemberSilenceMs`. The other nodes also propose to expire the instance.
         void propose({ kind: 'expire', instance, seen }).catch(() => {})
       }
     }

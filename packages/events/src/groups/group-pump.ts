@@ -16,7 +16,7 @@ export interface GroupPumpOptions {
   readonly propose: (command: GroupCommand) => Promise<GroupVerdict>
   /** Returns the next command, or undefined if there is nothing to propose. */
   readonly next: () => Step | undefined
-  /** Called if the outcome of any command is unknown, after the command's own callback. */
+  /** Called whenever `propose` rejects, after the step's own `onUnknown`. */
   readonly onUnknown: (error: EventStoreError) => void
 }
 

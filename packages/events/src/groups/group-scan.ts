@@ -146,7 +146,8 @@ export class GroupScan {
       const key = keys[at]!
       const feed = reading.get(key.spread % partitions)
       if (feed === undefined || event.position < feed.next) continue
-      // `passed` may settle failed events that have become hidden. That frees room, so it must come before `hasRoom`.
+      // Call `passed` before `hasRoom`. It may settle failed events that have become hidden, and `hasRoom` has to count
+      // those towards `settledAboveMax`.
       feed.passed(event.position - 1)
       if (feed.hasRoom(share)) {
         feed.take(event, key.name)

@@ -34,7 +34,7 @@ export interface EventSource {
 export class LocalConsumer {
   readonly name: string
   /**
-   * The consumer's member number. It changes if the consumer has to join again. 0 if the consumer is not a member yet.
+   * The consumer's member number, or 0 until its join is proposed. It changes if the consumer has to join again.
    */
   number = 0
   state: 'joining' | 'member' | 'leaving' = 'joining'

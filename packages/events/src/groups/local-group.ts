@@ -25,8 +25,8 @@ export interface LocalPartition {
  */
 const groupHeldEventsMax = 4096
 /**
- * The maximum total size of the events held on this node, across all groups. Regardless of this limit, a partition may
- * always hold one event.
+ * The limit on the total size of the events held on this node, across all groups. A partition's share of it is checked
+ * before each event is added, so the last event can exceed the share.
  */
 const groupHeldBytesMax = 64 * 1024 * 1024
 

@@ -76,7 +76,7 @@ export class Parking {
     return isRefused
   }
 
-  /** Moves a failure from the next report to `waiting` if an earlier event with the same key is waiting. */
+  /** Moves a failure from `unreported` to `waiting` if an earlier event with the same key is waiting for room. */
   holdBack(unreported: Map<number, Failure>): void {
     const waiting = Map.groupBy(this.waiting.values(), ({ key }) => key)
     for (const [position, failure] of unreported) {

@@ -92,8 +92,9 @@ export class PartitionFeed {
     this.number = number
     this.#group = group
     this.next = this.view.settled + 1
-    // Skip the events directly after `settled` that are already in `above`, for example because the last report parked
-    // them. If `above` is full, the feed cannot read any events until it reports a position beyond these.
+    // Skip the events directly after `settled` that were settled individually (`above`), for example because the last
+    // report parked them. Without this, a full `above` would block the feed forever: the feed has no room to read past
+    // these events, and they only leave `above` when it reports a position beyond them.
     while (this.view.above.has(this.next)) this.next++
     this.#reopened = [...this.view.reopened.keys()]
     this.#replayed = new Set(this.#reopened)

@@ -1,8 +1,9 @@
 /**
- * Decides which partition an event belongs to. An event's key is its first tag with the group's prefix or, if there is
- * no such tag, its stream. The partition is the first four bytes of SHA-256(key), big-endian, modulo the number of
- * partitions. The next eight bytes of the hash, in hexadecimal, are the name of the key in the replicated state. These
- * rules must never change, because parked events and the progress of partitions depend on them.
+ * Decides which partition an event belongs to. An event's key is its first tag that begins with the group's
+ * `tagPrefix`. If there is no such tag, or the group is partitioned by stream, the key is the event's stream. The
+ * partition is the first four bytes of SHA-256(key), big-endian, modulo the number of partitions. The next eight bytes
+ * of the hash, in hexadecimal, are the name of the key in the replicated state. These rules must never change, because
+ * parked events and the progress of partitions depend on them.
  */
 import { createHash } from 'node:crypto'
 import { decodeRecordBody } from '@synod/event-record'

@@ -206,7 +206,7 @@ export class StoreGroups implements ConsumerGroups {
     }
   }
 
-  /** Returns the counters. Their names are used as metric labels. */
+  /** The node's metrics look up these counters by name (held-metrics.ts). */
   counters(): Readonly<Record<string, number>> {
     let groups = 0
     for (const _group of this.#index.groups.all()) groups++

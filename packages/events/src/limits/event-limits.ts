@@ -31,8 +31,9 @@ export interface EventLimits {
   readonly pageBytesMax: number
   /**
    * Limits the work for one page of a filtered read, or for the lookup of a condition. The work stops after this many
-   * steps. A lookup in a term's postings is one step. Fetching a term's postings from the read side counts as 32 steps.
-   * If the filter only has prefixes of stream names, each scanned position is one step.
+   * steps. Each type, tag and category has a list of the positions of its events (its postings). A lookup in such a
+   * list is one step, and a fetch of a list from the read side counts as 32 steps. If the filter only has prefixes of
+   * stream names, each scanned position is one step.
    */
   readonly scanEventsMax: number
   /**
@@ -41,8 +42,8 @@ export interface EventLimits {
    */
   readonly waitingReadsMax: number
   /**
-   * The largest page that is held for a subscriber, in events and in bytes. A slow subscriber takes no more memory than
-   * two such pages. If memory is short, the subscriber's pages are dropped, and read again later.
+   * The largest page that is held for a subscriber, in events and in bytes. A larger event gets a page of its own. A
+   * slow subscriber holds at most two pages. If memory is short, its pages are dropped, and read again later.
    */
   readonly subscriptionPageEventsMax: number
   readonly subscriptionPageBytesMax: number
@@ -59,8 +60,8 @@ export interface EventLimits {
   /** A subscription sends a checkpoint at least this often, provided that its position has advanced. */
   readonly checkpointIntervalMs: number
   /**
-   * A subscription also sends a checkpoint after it has delivered or skipped this many events. While its filter skips
-   * every event, it sends at most eight such checkpoints per `checkpointIntervalMs`.
+   * A subscription also sends a checkpoint after it has delivered or skipped this many events. While it is waiting for
+   * a matching event, it sends at most eight such checkpoints per `checkpointIntervalMs`.
    */
   readonly checkpointEventsMax: number
   /**

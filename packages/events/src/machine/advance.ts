@@ -32,8 +32,8 @@ export interface Interest {
 /** Tells a reader whether an event that it is waiting for has been applied since the ticket was taken. */
 export interface Ticket {
   /**
-   * The position at which the ticket fired, or undefined if it has not fired yet. No event has matched between the time
-   * when the ticket was taken and this position.
+   * The position of the event that fired the ticket, or undefined if it has not fired yet. Of the events applied since
+   * the ticket was taken, none before this position matches.
    */
   readonly position: number | undefined
   /** Releases the ticket. Must always be called, whether or not the ticket has fired. */
@@ -45,7 +45,8 @@ type Group = Set<Waiting>
 const noKeys: readonly string[] = []
 /**
  * Limits how often a filter is moved to other keys. Each move costs the filter's number of terms (types, tags, prefixes
- * and categories). When the total cost reaches this limit, the ticket fires early.
+ * and categories). Once the total cost has reached this limit, the next event that has one of the filter's keys fires
+ * the ticket, even if that event does not pass the filter.
  */
 const movedTermsMax = 128
 
@@ -94,7 +95,7 @@ export class Advance {
 
   /**
    * Creates a ticket. If it fires, `onFired` is called once, in a later turn of the event loop, unless the ticket has
-   * been cancelled by then.
+   * been cancelled by then. `onFired` is also called if the stream of interest is tombstoned (`onTombstoned`).
    */
   ticket(interest: Interest, onFired: () => void): Ticket {
     const waiting = new Waiting(interest, onFired, this.#leaving)

@@ -1,7 +1,8 @@
 /**
  * A part of the state machine. It consists of the commands of one kind, the state that they change, and the rules for
- * changing it. The only things that parts share are the `StreamTable` and the `SlotBuilder`. As in the machine as a
- * whole, a verdict depends only on the commands that were applied before it, in log order.
+ * changing it. All parts hand their changes to the same `SlotBuilder`. A part may use the state of another: for
+ * example, an append asks the retention part which events are hidden. As in the machine as a whole, a verdict depends
+ * only on the commands that were applied before it, in log order.
  */
 import type { ByteReader } from '@synod/codec'
 import type { CommandAt, Envelope } from '@synod/log'

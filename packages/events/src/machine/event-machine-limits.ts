@@ -23,8 +23,8 @@ export interface EventMachineLimits {
    */
   readonly knownStreamsMax: number
   /**
-   * How many streams are cached in addition to those that have events in the tail. The cache may temporarily hold twice
-   * as many. The least recently used streams are dropped.
+   * How many streams are cached in addition to those that have events in the tail. The cache has two generations of
+   * this size (stream-table.ts), so it may hold about twice as many. The least recently used streams are dropped.
    */
   readonly streamCacheMax: number
   /**
@@ -33,9 +33,10 @@ export interface EventMachineLimits {
    */
   readonly tailBytesMax: number
   /**
-   * The maximum number of events that may be applied but not flushed yet. An event with more than two new terms counts
-   * as more than one event (flusher.ts). Above three quarters of the limit, new commands are refused as `busy`. At the
-   * limit, applying further commands has to wait for a flush.
+   * The maximum number of events that may be applied but not flushed yet. Idempotency keys and cells count as events
+   * too, and an event with many new terms counts as several (`rowsOf` in flusher.ts). Above three quarters of the
+   * limit, new commands are refused as `busy`. At the limit, the next batch of commands has to wait for a flush. A
+   * single batch can exceed the limit.
    */
   readonly unflushedEventsMax: number
   /**

@@ -55,8 +55,8 @@ export interface EventMachineOptions {
    */
   readonly drawBytes?: ((length: number) => Bytes) | undefined
   /**
-   * Called when the read side has failed, or when keys cannot be saved. The node must stop. After a failure of the read
-   * side, nothing more is flushed, and `prefetch` rejects with the same error.
+   * Called when the read side or the store for `keys` has failed. The node must then stop. This may be called more than
+   * once. After a failure of the read side, nothing more is flushed, and `prefetch` rejects with the same error.
    */
   readonly onFailure?: (error: Error) => void
 }
@@ -77,7 +77,7 @@ export interface EventIndex {
 }
 
 export interface EventMachine extends Required<StateMachine<Verdict>> {
-  /** Used by `openEventStore` in this package. */
+  /** Used by `openEventStore` and `startReclaiming` in this package. */
   readonly index: EventIndex
   /** The results of ticks: retention time, and how far all voters have flushed. */
   readonly ticks: RetentionProgress
@@ -85,9 +85,12 @@ export interface EventMachine extends Required<StateMachine<Verdict>> {
   readonly retention: RetentionNeeds
   /** The last applied position. */
   position(): number
-  /** Returns the machine's counters. Their names become metric labels. */
+  /**
+   * Returns the machine's counters. The node's metrics look some of them up by name, and use the names of the others as
+   * labels.
+   */
   counters(): Readonly<Record<string, number>>
-  /** Flushes everything that has been applied so far. Tests and a clean shutdown need this. */
+  /** Flushes everything that has been applied so far. */
   flush(): Promise<void>
 }
 

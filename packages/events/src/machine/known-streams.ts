@@ -1,6 +1,6 @@
 /**
- * Remembers the newest streams and their last revisions in a compact form. As a result, an append needs no lookup in
- * the read side, even if its stream is new or has not been used for a while.
+ * Remembers the newest streams and their last revisions in a compact form. As a result, an append usually needs no
+ * lookup in the read side, even if its stream is new or has not been used for a while.
  *
  * A stream is found by a hash of its name: 16 bytes of SHA-256. Each process uses its own random salt, so an attacker
  * cannot search for two names with the same hash.

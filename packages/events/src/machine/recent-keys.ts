@@ -172,8 +172,8 @@ export class RecentKeys {
 
   /**
    * Multiplies each 16-bit part of the key and of the stream's number by a separate random factor. The factors must be
-   * random because clients choose event ids. With fixed factors, a client could make the ids collide regardless of the
-   * seed.
+   * random because clients choose event ids. With fixed factors, a client could choose ids that all collide, which
+   * would make lookups slow.
    */
   #hash(words: Uint32Array, from: number, stream: number): number {
     const factors = this.#factors

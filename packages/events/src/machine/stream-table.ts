@@ -75,7 +75,7 @@ export class StreamTable {
   /**
    * Fills `#known` with the names of the streams that existed before the node started, newest first. This method can
    * safely run in the background: unknown streams are loaded on demand, so it does not affect the result of any
-   * command. It ends early if the read side is closed or fails.
+   * command. It rejects if the read side is closed or fails.
    */
   async learnNames(): Promise<void> {
     for (let last = this.#count; last > 0; last -= namesMax) {
@@ -96,7 +96,7 @@ export class StreamTable {
     }
   }
 
-  /** Returns the stream if it has events in the tail, or if it is cached. */
+  /** Returns the stream if it has events in the tail, is cached, or has an unflushed change of its retention. */
   get(name: string): StreamState | undefined {
     const state = this.#hot.get(name) ?? this.#young.get(name)
     if (state !== undefined) return state

@@ -23,8 +23,8 @@ export class Tail {
   readonly #streams: StreamTable
   readonly #bytesMax: number
   /**
-   * The slots in the tail, in ascending order and without gaps. They begin at the array index `#start`. Earlier
-   * elements are cleared, so that evicted slots do not stay in memory.
+   * The slots in the tail, in ascending order. Slots without events are left out. The slots begin at the array index
+   * `#start`. Earlier elements are cleared, so that evicted slots do not stay in memory.
    */
   #records: (SlotRecord | undefined)[] = []
   #start = 0

@@ -29,7 +29,8 @@ export type AppendVerdict =
     }
   /**
    * An event's id already exists in its stream, but the request is not a retry: other events of the request are not in
-   * the store, or are stored in a different order.
+   * the store, or are stored in a different order. This is also the verdict if the request uses an id twice for one
+   * stream.
    */
   | { readonly kind: 'eventIdConflict'; readonly id: Bytes }
   /** The lookup of the condition reached its limit before it had found a match or considered all events. */

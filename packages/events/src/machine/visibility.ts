@@ -19,7 +19,10 @@ export function isShown(hidden: Hidden | undefined, revision: number, position: 
 }
 
 export interface Visibility {
-  /** True if no stream has any hidden events. Callers can then skip the check for each event. */
+  /**
+   * True until the retention of any stream is changed for the first time. While it is true, no event is hidden, so
+   * callers can skip the check for each event.
+   */
   readonly hidesNothing: boolean
   hiddenIn(stream: StreamState): Hidden
   /**

@@ -20,8 +20,8 @@ const kindNumbers: Readonly<Record<TermKind, number>> = { type: 0, category: 1, 
 const bases = [0x811c_9dc5, 0x2f0b_4c47, 0x4c95_7f2d]
 
 /**
- * The postings of one term that have been applied but not flushed. When all of them have been flushed, the object is
- * kept and reused for the term's later postings.
+ * The postings of one term that have been applied but not flushed. When all of them have been flushed, the object may
+ * stay in a cache, and is then reused for the term's later postings.
  */
 export class RecentTerm {
   readonly term: Term

@@ -17,7 +17,7 @@ import type { StreamState } from '../machine/stream-state.ts'
 import { termOf, termOfBytes, type Term, type TermKind } from './terms.ts'
 
 const none: readonly number[] = []
-/** The maximum number of questions that the read side answers in one call. */
+/** The maximum number of questions (`PostingsQuestion`) that the read side answers in one call. */
 const questionsMax = 1024
 /**
  * The maximum number of concurrent calls to the read side. Further questions wait and are batched into the next call.

@@ -218,7 +218,10 @@ export interface ReadSide {
    * storage.
    */
   slotsIn(page: Bytes): readonly SlotRow[]
-  /** Returns the read side's counters. Their names become metric labels. */
+  /**
+   * Returns the read side's counters. The node's metrics look some of them up by name, and use the names of the others
+   * as labels.
+   */
   counters(): Readonly<Record<string, number>>
   /** Closes the read side, but lets a running flush finish. Idempotent. */
   close(): Promise<void>

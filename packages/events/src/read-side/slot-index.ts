@@ -1,8 +1,8 @@
 /**
  * The content of a slot's row in the read side. For each event, it holds the stream, the revision, the location in the
- * slot's entry, the id, and the marks of the event's terms. A mark is a 32-bit hash of a term (condition-window.ts).
- * When a node starts, it loads ids and marks from these rows. Reads of all events use them too. A row takes about 25
- * bytes per event, and 4 more for each tag.
+ * slot's entry, the id, and the marks of the event's type and tags. A mark is a 32-bit hash of a term
+ * (condition-window.ts). When a node starts, it loads ids and marks from these rows. Reads across all streams use the
+ * rows to locate events. A row takes about 25 bytes per event, and 4 more for each tag.
  *
  *   index = version u8 (1) · run… · marks of each event, in order · crc32 u32
  *   run   = stream varint · first revision varint · events varint · event…

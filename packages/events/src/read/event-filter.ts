@@ -1,6 +1,7 @@
 /**
  * Validates and simplifies a reader's filter. After that it is applied in two ways: to single events in memory
- * (`streamMatches` and `contentMatches`), and to the indexes over all events (filtered-positions.ts).
+ * (`streamMatches` and `contentMatches` in @synod/event-record), and to the indexes over all events
+ * (filtered-positions.ts).
  */
 import { unlessMalformed, type Bytes } from '@synod/codec'
 import { decodeRecordBody, type TypeAndTags } from '@synod/event-record'

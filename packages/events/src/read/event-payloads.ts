@@ -25,7 +25,8 @@ export interface Found extends EventPlace {
 type SlicedLog = Pick<OrderedLog<unknown>, 'slices'>
 
 /**
- * Returns the events with their records, in the order given. The result is synchronous if all of them came from memory.
+ * Returns the events with their records, in the order given. Events whose records were reclaimed are left out. The
+ * result is synchronous if all events came from memory.
  */
 export function withRecords(log: SlicedLog, found: readonly Found[]): RecordedEvent[] | Promise<RecordedEvent[]> {
   const records = found.map(({ record }) => record)

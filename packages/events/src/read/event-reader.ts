@@ -38,7 +38,7 @@ export interface ScanPage extends Page {
    * empty. With a filter, the limit applies to the steps of the scan (filtered-positions.ts) instead of its positions.
    */
   readonly scanMax: number
-  /** Aborts the scan. The signal is checked between steps. */
+  /** Aborts the scan. The signal is checked after each chunk of positions. */
   readonly signal?: AbortSignal | undefined
 }
 
@@ -51,7 +51,7 @@ export interface Scanned {
   readonly next: number
 }
 
-/** The maximum number of positions that are scanned in one step. */
+/** The maximum number of positions that `all` reads in one chunk. */
 const chunkEvents = 4096
 
 export class EventReader {

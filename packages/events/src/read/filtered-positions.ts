@@ -1,12 +1,13 @@
 /**
- * Finds the positions that pass a filter's types, tags and categories, in order. The number of steps is limited, and
- * the scan regularly yields to other work. The caller learns how far the scan got, whether or not it found anything.
+ * Finds the positions that pass a filter's types, tags and categories, in order. The work is counted in steps: a step
+ * is one seek in one list of postings (postings-scan.ts). The number of steps is limited, and the scan regularly yields
+ * to other work. The caller learns how far the scan got, whether or not it found anything.
  */
 import type { Scheduler } from '@synod/scheduler'
 import type { EventFilter } from '../event-store.ts'
 import { missing, seekOf, TermLists, type PostingsSource, type Reached, type ScanRange, type Seek } from './postings-scan.ts'
 
-/** A fetch from the read side counts as this many steps. */
+/** A fetch counts as this many steps for each list whose postings it loads. */
 const fetchSteps = 32
 /** The number of steps after which the scan yields to other work. */
 const turnSteps = 2048

@@ -178,7 +178,7 @@ export class HeldPage {
   /** Called when the reader has finished processing the events that it took, but is not yet taking more. */
   finishTaken(): void {
     this.#inHand = []
-    // The page's events share memory, so the whole page counts against the budget until none of its events are left.
+    // The page's events share memory, so the whole page counts against the budget until it is dropped or released.
     if (this.#events.length > 0) return
     this.#onChange(-this.#bytes)
     this.#bytes = 0

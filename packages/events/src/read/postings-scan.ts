@@ -159,8 +159,8 @@ class TermList implements Seek {
     }
     this.#at = leap(this.#keys, this.#at, key)
     const at = this.#keys[this.#at]
-    // If the run has no further key, the scan has no further match. Only a run that extends to the end of the scan
-    // covers a range beyond its last key.
+    // If the run has no key at or after `key`, neither has the rest of the list. This is because `key` is at most
+    // `#last`, and `#last` is only above the run's last key if the run extends to the end of the scan.
     return at === undefined ? nowhere : { at, isHit: true }
   }
 

@@ -23,7 +23,8 @@ import { compareNames, streamNames } from './stream-names.ts'
  */
 const walkStepsMax = 65_536
 /**
- * The maximum number of streams to look at for one page when listing by name. Many of them may have no visible events.
+ * When listing by name, no further names are fetched for a page once this many streams have been looked at. The page
+ * may not be full by then, because many streams may have no visible events.
  */
 const namesMax = 4096
 /** The minimum number of names that are fetched at a time. */
@@ -128,8 +129,9 @@ export class StreamList {
 
   /**
    * Leaves out the streams without visible events. The oldest events are hidden first, so it is enough to look at a
-   * stream's last event. The check uses the stream's current revision, not the revision in `found`, because a later
-   * append may have caused the event in `found` to be hidden.
+   * stream's last event. The check uses the stream's current revision, not the revision in `found`. A later append may
+   * have hidden the event in `found` (`maxCount`), but the stream then has a newer visible event and must still be
+   * listed.
    */
   async #visible(found: readonly Found[]): Promise<readonly Found[]> {
     const { streams, visibility } = this.#index

@@ -218,7 +218,8 @@ async function entryIn(folder: BackupFolder, manifest: Manifest, slot: Slot): Pr
 
 /**
  * Whether two backups have different entries in the last slot that both contain. This detects slots that were reused
- * after the nodes were set back to older copies. If the nodes kept their chain of epochs, nothing else reveals it.
+ * after the nodes were set back to older copies of their data. `isOneHistory` misses that case if the chain of epochs
+ * stayed the same.
  */
 async function endDifferently(folder: BackupFolder, one: Manifest, other: Manifest): Promise<boolean> {
   const slot = Math.min(one.slot, other.slot)

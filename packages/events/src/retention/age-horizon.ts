@@ -1,15 +1,15 @@
 /**
- * Finds the last position that existed at a given retention time, which is needed to enforce `maxAge`. A tick (time,
- * position) says that all events up to that position existed at that time. The age of an event is counted from the
- * first tick that included it, so the event may stay visible one tick longer than `maxAge`.
+ * Finds the last position that existed at a given retention time, which is needed to enforce `maxAge`. In this file, a
+ * tick is a pair (time, position). It says that all events up to that position existed at that time. The age of an
+ * event is counted from the first tick that included it, so the event may stay visible one tick longer than `maxAge`.
  *
  * The list of ticks covers years in bounded memory, because its resolution gets coarser in proportion to age (as in
  * exponential histograms: Datar, Gionis, Indyk, Motwani, "Maintaining Stream Statistics over Sliding Windows", 2002).
- * Level n holds one tick for each bucket of 2^n seconds. When a tick is more than `bucketsMax` buckets old, it moves to
- * the next level. If its bucket on that level already has a tick, the two are merged, keeping the earlier time and the
- * later position. So the position found for a given time can only increase: an event may be hidden early, by less than
- * a thousandth of its age, but it never comes back. The list only depends on the ticks and their order, so it is the
- * same on every node.
+ * Level n holds at most one tick for each bucket of 2^n seconds. When a tick is more than `bucketsMax` buckets old, it
+ * moves to the next level. If its bucket on that level already has a tick, the two are merged, keeping the earlier time
+ * and the later position. So the position found for a given time can only increase: an event may be hidden early, by
+ * less than a thousandth of its age, but it never comes back. The list only depends on the ticks and their order, so it
+ * is the same on every node.
  */
 import { firstWhere } from '@synod/codec'
 
@@ -55,7 +55,7 @@ export class AgeHorizon {
     return this.#levels[0]?.at(-1) ?? { time: 0, position: 0 }
   }
 
-  /** Adds a tick, unless it carries no new information. Times and positions must ascend from call to call. */
+  /** Adds a tick, unless it carries no new information. Times and positions must not decrease from call to call. */
   add(time: number, position: number): void {
     const { last } = this
     if (position <= last.position || bucket(time, 0) <= bucket(last.time, 0)) return

@@ -8,7 +8,7 @@
  * event cannot be undone, wall clocks are only trusted under these rules:
  * - A restarted node makes a *claim* of missed time: the amount that its wall clock gained on retention time while the
  *   node was down. Setting the clock forward while the process runs adds nothing to the claim, and setting it back
- *   withdraws the claim.
+ *   reduces the claim.
  * - If a node ran all the time and has measured no missed time, all claims are dropped.
  * - If a majority of the voters makes a claim, the claim is accepted once their processes have run for a day. This
  *   trial period gives operators time to correct wrong clocks. If a node restarts, its one-day wait starts over,
@@ -72,8 +72,9 @@ interface Witness {
   readonly aheadMin: number
   readonly aheadMax: number
   /**
-   * How far the wall clock was ahead of `time` before the node was restarted. Undefined if this process was already
-   * running before the moment stored in `#absence`. Such a process cannot claim any missed time.
+   * How far the wall clock was ahead of `time` before the node was restarted. Undefined if this process cannot claim
+   * any missed time: either no claims are pending, or the process was already running before the moment stored in
+   * `#absence`.
    */
   readonly aheadBefore: number | undefined
 }

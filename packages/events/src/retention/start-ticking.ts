@@ -16,8 +16,8 @@ import { encodeTick } from './tick-command.ts'
 
 const secondMs = 1000
 /**
- * The longest interval between two ticks while there is something to report. If no stream has a `maxAge`, ticks are
- * needed only for reclaiming, and are always at least this far apart.
+ * If some stream has a `maxAge`, this is the longest interval between two ticks. Otherwise it is the shortest interval,
+ * because ticks are then needed only for reclaiming.
  */
 const minuteMs = 60_000
 /** How long to wait for the answer to a tick. */

@@ -21,8 +21,8 @@ import { agreed, MissedTime, readMoment, writeMoment, type Missed, type Moment }
 import type { Tick } from './tick-command.ts'
 
 /**
- * The very first tick counts as this much elapsed time. This makes retention time advance at once, so the events that
- * already exist get a `Moment` and begin to age.
+ * While retention time is still 0, each voter's first tick counts as this much elapsed time. So retention time advances
+ * as soon as a majority has ticked once, and the events that already exist begin to age.
  */
 const firstStepMs = 1000
 

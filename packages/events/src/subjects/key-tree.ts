@@ -1,7 +1,7 @@
 /**
  * The keys of all subjects. They are derived from a single secret, the root of a binary tree of 64 levels. The secrets
- * of a node's two children are computed by hashing the node's own secret, and a leaf is the key of one subject. To
- * forget a subject, all secrets on the path from the root to its leaf are deleted, and the siblings of the nodes on
+ * of a tree node's two children are computed by hashing that node's own secret, and a leaf is the key of one subject.
+ * To forget a subject, all secrets on the path from the root to its leaf are deleted, and the siblings of the nodes on
  * that path are kept. All other keys can still be computed from these siblings. MLS deletes keys in the same way (RFC
  * 9420, section 9).
  *

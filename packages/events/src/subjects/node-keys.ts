@@ -96,9 +96,9 @@ export class NodeKeys {
   #peers: MachinePeers | undefined
   #isLoaded = false
   /**
-   * True once all peers have said that they lack the tree too. It stays true even if a peer stops answering. A peer
-   * answers no questions while it waits for a snapshot, and this node, lacking the keys, provides a snapshot only while
-   * this flag is true (`pages`).
+   * True once all peers have said that they lack the tree too. Without the keys, this node provides a snapshot only
+   * while this flag is true (`pages`). The flag stays true even if a peer stops answering, because a peer answers no
+   * questions while it waits for a snapshot. Otherwise, the two nodes would wait for each other.
    */
   #isLost = false
   readonly #closed = Promise.withResolvers<void>()

@@ -38,7 +38,8 @@ export interface ForgottenData {
 export interface Subjects {
   /**
    * Destroys the key of a subject. From now on, every read shows its events without their data. Later events get a new
-   * key. Does nothing if the subject has no events, or has had no new events since it was last forgotten.
+   * key. Does nothing if the subject has had no new events since it was last forgotten. A subject that never had events
+   * is recorded as forgotten like any other.
    */
   forget(subject: string, options?: ChangeOptions): Promise<ForgottenData>
 }
@@ -61,7 +62,7 @@ export class StoreSubjects implements Subjects {
 
   /**
    * Returns the records with their personal data encrypted, ready for the log. Call it only if at least one of the
-   * events has a subject.
+   * events has a subject, because it creates the cluster's keys if there are none yet.
    */
   async seal(records: readonly Bytes[], options: ChangeOptions): Promise<readonly Bytes[]> {
     if (!this.#parts.machine.index.subjects.hasKeys) await (this.#founding ??= this.#found().finally(() => (this.#founding = undefined)))

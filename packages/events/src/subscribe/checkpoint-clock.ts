@@ -1,5 +1,5 @@
 /**
- * Decides when subscriptions send a checkpoint. One timer serves all of them: it fires 32 times per interval and checks
+ * Tells subscriptions when a checkpoint is due. One timer serves all of them: it fires 32 times per interval and checks
  * which subscriptions are due. This takes a comparison or two per subscription, so even ten thousand idle subscriptions
  * cost next to nothing. The first checkpoints are spread over an interval. Otherwise, subscriptions that began together
  * would always send their checkpoints in the same turn of the event loop.
@@ -8,8 +8,8 @@ import type { Scheduler } from '@synod/scheduler'
 
 const roundsPerInterval = 32
 /**
- * A checkpoint is sent early if many events have been appended since the last checkpoint. This is the maximum number of
- * such early checkpoints per interval.
+ * The clock asks for a checkpoint early if many events have been appended since the last one. It does so at most this
+ * many times per interval. A subscription that is busy reading also sends checkpoints without being asked.
  */
 const countedPerInterval = 8
 
@@ -48,7 +48,7 @@ export class CheckpointClock {
     this.#eventsMax = limits.checkpointEventsMax
   }
 
-  /** Sends checkpoints for this subscription until the returned function is called. */
+  /** Asks this subscription for checkpoints until the returned function is called. */
   enter(subscription: Checkpointed): () => void {
     const now = this.#scheduler.now()
     const share = ((this.#entered++ % roundsPerInterval) + 1) / roundsPerInterval

@@ -9,7 +9,7 @@ import type { StoreParts } from '../store-parts.ts'
 import { readFailure } from '../read/store-reads.ts'
 import { Subscription, type SubscriptionParts, type SubscriptionRange } from './subscription.ts'
 
-/** The default `room` function. A reader that does not say how much it can take gets one event at a time. */
+/** The default `room` function. It reports room for one byte, so the reader gets one event at a time. */
 const oneEvent = (): number => 1
 
 export class StoreSubscriptions {

@@ -1,9 +1,9 @@
 /**
  * A subscription reads pages from its cursor to the end, and then waits for new events. Past and new events are read in
- * the same way, so there is no switch-over at which events could be lost. A page is read from memory if the tail
- * (tail.ts) contains the page's first event, and otherwise from storage. The next page from storage is read ahead
- * (page-ahead.ts). So a slow reader holds at most two pages in memory. Even these are dropped if the pages of all
- * subscriptions take too much memory (PageBudget).
+ * the same way, so there is no switch-over at which events could be lost. Pages of recent events are read from memory
+ * (tail.ts), and older pages from storage. The next page from storage is read ahead (page-ahead.ts). So a slow reader
+ * holds at most two pages in memory. Even these are dropped if the pages of all subscriptions take too much memory
+ * (PageBudget).
  *
  * A subscription works in rounds: find the current end; read pages up to there and deliver them; send the notices that
  * are due (`caughtUp`, `checkpoint`); wait. Before it looks for the end, it takes a ticket, which fires when an event
@@ -38,8 +38,8 @@ export interface SubscriptionRange {
   /** The first revision or position to deliver. It either exists already, or is the next one to be appended. */
   readonly from: number
   /**
-   * When the subscription begins, it treats all events up to this position as already considered. This node has applied
-   * all of these events.
+   * The subscription has nothing to deliver up to this position, so its first checkpoint is at least this high. This
+   * node has applied all events up to this position.
    */
   readonly considered: number
 }
@@ -91,7 +91,7 @@ export class Subscription implements Checkpointed {
   /** The pending call of the reader's `room` function. Undefined if there is none. */
   #asked: Promise<number> | undefined
   readonly #outbox: SubscriptionMessage[] = []
-  /** The first revision or position that was neither delivered nor skipped. */
+  /** The cursor: the first revision or position that was neither delivered nor skipped. */
   #next: number
   /** The last position that the subscription has considered. Every event up to here was either delivered or skipped. */
   #considered: number
@@ -351,7 +351,7 @@ export class Subscription implements Checkpointed {
     this.#outbox.push({ kind: 'checkpoint', position: this.#considered })
   }
 
-  /** Waits until an event for this subscription is applied, or until a checkpoint is due. */
+  /** Waits until an event for this subscription is applied, a checkpoint is due, or the first target can be chosen. */
   async #wait(): Promise<void> {
     if (!this.#hasFired && !this.#mustChooseFirst && !(this.#isIdle && this.#isCheckpointDue)) {
       const { promise, resolve } = Promise.withResolvers<void>()

@@ -9,7 +9,7 @@ export interface Damage {
   readonly kind: 'none' | 'torn' | 'short' | 'doubled' | 'missing' | 'damaged'
   /**
    * `file` selects one of the files, and `place` selects an offset in that file. Both are numbers from 0 (the
-   * beginning) to 1 (the end).
+   * beginning) to 1 (the end). For `torn`, `file` is ignored, and `place` selects an offset in the last record.
    */
   readonly file: number
   readonly place: number

@@ -51,8 +51,8 @@ export class BackupFolder {
   /** Rejects with a SnapshotError: `damaged` if the file has changed, or `unknown_version`. */
   async manifest({ file, name }: Backup): Promise<Manifest> {
     const bytes = await readFile(join(this.path, file))
-    // The error advises moving the file away, because it also affects other backups: restoring to an earlier moment and
-    // deleting old backups both read other manifests.
+    // The error advises moving the file away, because a damaged manifest also affects other backups: restoring to an
+    // earlier moment and deleting old backups both read other manifests.
     if (nameOf(bytes) !== name) throw damaged(file, 'move it out of the folder, and use the other backups')
     return decodeManifest(bytes)
   }
@@ -74,7 +74,9 @@ export class BackupFolder {
     return bytes
   }
 
-  /** Reads a page. If its content has changed, or the disk cannot read it, deletes its file and returns true. */
+  /**
+   * Reads a page. If the page is missing, has changed or cannot be read from disk, deletes its file and returns true.
+   */
   async removeIfDamaged(digest: PageDigest): Promise<boolean> {
     try {
       await this.page(digest)

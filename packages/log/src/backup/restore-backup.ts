@@ -54,7 +54,7 @@ export async function restoreBackup({ folder, point, genesis, store, machine, si
   const restored = new RestoredSnapshot(folder, point, genesis)
   const mark = hexToBytes(restored.name)
   // Refuse a store that contains part of a different restore. An installation skips the slots that the store already
-  // has, but two restores differ in their slots from the earlier of their two seals onwards.
+  // has, so the other restore's seal could remain in the log, or this restore's seal could be skipped.
   if (begun !== undefined && !bytesEqual(begun, mark))
     throw new StoreError(
       'already_founded',

@@ -10,7 +10,7 @@ export interface BackupProgress {
   readonly pages: number
   /** How many of the backup's pages are in the folder. */
   readonly pagesStored: number
-  /** The number of bytes that were fetched for this backup. */
+  /** The number of bytes that were fetched. The count restarts if the backup begins again with another snapshot. */
   readonly bytes: number
 }
 
@@ -45,9 +45,9 @@ interface WantedPage {
 const preparingMs = 250
 const restFactor = 2
 /**
- * The maximum number of attempts at a backup. Each attempt reads one snapshot from the node. A node drops its snapshot
- * if it restarts, or if a page is reclaimed. In that case, the backup begins again with the node's next snapshot, which
- * has mostly the same pages.
+ * The maximum number of attempts at a backup. Each attempt reads one snapshot from the node. A node may drop its
+ * snapshot, for example if it restarts or if no page is requested for a long time. In that case, the backup begins
+ * again with the node's next snapshot, which has mostly the same pages.
  */
 const attemptsMax = 5
 

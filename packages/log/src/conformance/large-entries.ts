@@ -1,7 +1,7 @@
 /**
  * Cases with large entries on slow disks and slow links. These make a cluster slow, but must not stop it. In the first
  * two cases, all nodes are equally slow, so the leader must not change. In the other cases, one node fails, and the
- * cluster must recover nearly as fast as without large entries.
+ * cluster must continue without it.
  */
 import { type Bytes, bytesEqual, type NodeId } from '@synod/codec'
 import { pause } from '@synod/scheduler'

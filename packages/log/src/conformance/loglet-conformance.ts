@@ -180,8 +180,8 @@ export function logletConformance({ create, sizes = [1, 3, 5] }: LogletConforman
     })
 
     /**
-     * Cases for loglets that need a quorum of the nodes. They do not apply to an external sequencer, with which nodes
-     * may continue even if they cannot reach each other.
+     * Cases for loglets that need a quorum of the nodes. They do not apply to a loglet with `external` durability,
+     * whose nodes may continue even if they cannot reach each other.
      */
     const quorumCases = (): void => {
       it('decides nothing without a quorum, and continues when there is one again', async () => {

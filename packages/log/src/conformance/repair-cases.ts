@@ -35,8 +35,8 @@ async function lost(store: LogStore): Promise<Index[]> {
 }
 
 /**
- * Repairs all missing or damaged slots in two calls: first one slot, and then the rest. The first call may leave other
- * damaged slots missing, so the second call looks for them again.
+ * Repairs all missing or damaged slots in two calls: first one slot, and then the rest. This tests that the rest can
+ * still be repaired if the first call has turned them from damaged into missing (see `LogStore.repair`).
  */
 async function repairAll(store: LogStore): Promise<void> {
   const [first] = await lost(store)

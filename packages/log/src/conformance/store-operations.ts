@@ -1,6 +1,6 @@
 /**
- * Helpers for the test cases of the LogStore suite. They build the operations to write, and convert results into a form
- * that can be compared.
+ * Helpers for the test cases of the LogStore suite. They build the operations to write, and the slots that a store is
+ * expected to return.
  */
 import type { Bytes } from '@synod/codec'
 import type { Genesis } from '../members/configuration.ts'

@@ -27,8 +27,8 @@ interface ApplierOptions<O> {
   readonly hashes: RecentHashes
   /**
    * Called after an entry with commands has been applied. Not called for slots that the machine had already flushed
-   * before the node started. `outputs` contains the machine's answer to each command. It is undefined if the entry is a
-   * duplicate that has already been executed.
+   * before the node started. `outputs` contains the machine's answer to each command. It is undefined if the entry was
+   * not executed, for example because it is a duplicate.
    */
   readonly onApplied: (id: EntryId, slot: Slot, outputs: readonly O[] | undefined) => void
   /** Called when everything up to this slot has been applied. */
@@ -171,7 +171,10 @@ export class Applier<O> {
     this.#options.onApplied(id, slot, outputs)
   }
 
-  /** Adds the entry to the table of executed entries. Returns whether the machine has to execute it. */
+  /**
+   * Returns whether the machine has to execute the entry, and updates the table of executed entries. A seal that ends
+   * an epoch empties the table.
+   */
   #judge(slot: Slot, entry: Entry): boolean {
     const { epochs } = this.#options
     const { executed } = this.#state

@@ -22,9 +22,7 @@ export class LogState {
     return writer.finish()
   }
 
-  /**
-   * Throws a MalformedError if the bytes are invalid, or a LogError if they were saved by a build with another version.
-   */
+  /** Throws a MalformedError if the bytes are invalid, or a LogError if they have another format version. */
   static decode(bytes: Bytes): LogState {
     const state = new LogState()
     const reader = new ByteReader(bytes)

@@ -1,7 +1,7 @@
 /**
- * The commands that this node has proposed. All commands of one turn of the event loop become one entry. This node
- * keeps offering the entry until the entry is applied here, or until all callers have given up. The entry keeps the
- * same id, so it is executed at most once, no matter how often it is offered (executed-entries.ts).
+ * The commands that this node has proposed. The commands of one turn of the event loop normally become one entry. This
+ * node keeps offering the entry until the entry is applied here, or until all callers have given up. The entry keeps
+ * the same id, so it is executed at most once, no matter how often it is offered (executed-entries.ts).
  */
 import type { Bytes } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
@@ -102,8 +102,8 @@ export class Proposals<O> {
   }
 
   /**
-   * Must be called for every entry that this node applies, even if another node proposed it. `outputs` is undefined if
-   * the entry was not executed.
+   * Settles the commands of an entry that this node has applied. Ignores entries that another process proposed.
+   * `outputs` is undefined if the entry was not executed.
    */
   onApplied({ node, boot, nonce, number }: EntryId, slot: Slot, outputs: readonly O[] | undefined): void {
     const proposer = this.#proposer

@@ -26,7 +26,7 @@ interface Read {
 }
 
 const retryMs = 25
-/** The maximum number of waiting reads. Further reads are refused as `busy`. */
+/** The maximum number of reads that wait for a barrier. Further reads are refused as `busy`. */
 const readsMax = 16_384
 
 interface ReadsOptions {

@@ -41,7 +41,7 @@ export const epochRecordShape = record<EpochRecord>({
 })
 const recordsShape = list(epochRecordShape, 64)
 const version = 1
-/** The maximum number of epochs in a chain. This is enough for a change every minute for a year. */
+/** The maximum number of epochs in a chain. This is enough for a change every minute for almost a year. */
 const epochsMax = 524_288
 
 export class EpochChain {
@@ -149,9 +149,9 @@ export class EpochChain {
   }
 
   /**
-   * Returns the last slot of a branch: a node on that branch cannot have applied a later slot unless its history
-   * differs. Returns Infinity for the current branch. Returns undefined if the branch is not in this chain, or if its
-   * epoch was ended by force, which may have discarded slots.
+   * Returns the last slot of the epoch that has this `branch`. A node that is still in that epoch cannot have applied a
+   * later slot, unless its history differs. Returns Infinity for the current epoch. Returns undefined if this chain has
+   * no such epoch, or if the epoch was ended by force, which may have discarded slots.
    */
   endOfBranch(branch: Bytes): Slot | undefined {
     const at = this.#records.findLastIndex((each) => bytesEqual(each.branch, branch))

@@ -178,8 +178,8 @@ export class Epochs {
     const decided = base + storedEpoch(recovered, configuration.epoch).decidedThrough
     // The store may contain a seal that is missing from its chain, and void entries after that seal.
     const stored = (await this.#sealStored(Math.max(saved, base) + 1, Math.min(decided, flushed))) ?? decided
-    // Stop fetching at the seal that gives this node its vote, because that seal is newer than anything that the
-    // machine has flushed.
+    // Also stop at the seal that gives this node its vote. That seal is newer than anything that the machine has
+    // flushed. So if the seal's slot is below `flushed`, the machine's state was built from another log.
     const isDone = (slot: Slot): boolean => slot >= flushed || (this.#chain.current.base > base && this.#hasVote(this.#chain.current))
     if (isDone(stored)) return stored
     let filled = (this.#filled = stored)
@@ -203,7 +203,10 @@ export class Epochs {
     }
   }
 
-  /** Yields decided slots in order, each once, until `close` is called. A seal is always the last slot of its batch. */
+  /**
+   * Yields decided slots in order, each once, until `close` is called. A seal that ends an epoch is always the last
+   * slot of its batch.
+   */
   async *decided(from: Slot): AsyncIterable<readonly SlotEntry[]> {
     let next = from
     for await (const batch of this.stored(next, this.#chain.current.base)) {
@@ -312,7 +315,10 @@ export class Epochs {
     return bytesEqual(digestVotes(await storedHeaders(store, epoch, from), survivors, members), digest)
   }
 
-  /** Closes the previous epoch's loglet, and opens the current epoch's loglet. */
+  /**
+   * Closes the running loglet, and opens the chain's current epoch. After a seal, that is the next epoch. If a peer has
+   * proved that the running epoch has ended, the same epoch is reopened, so that its remaining slots can be fetched.
+   */
   async #openNext(): Promise<void> {
     const { record, loglet, isFollowed } = this.running
     await loglet.close()
@@ -323,7 +329,8 @@ export class Epochs {
         `${this.#options.self} has voted since epoch ${record.configuration.epoch} was ended by force: it will restart, and stay in that epoch`,
       )
     this.#options.router.close(record.configuration.epoch)
-    // The new epoch is only just beginning, so the machine cannot have flushed any of its slots.
+    // The flushed slot only matters if this node takes part in the epoch. In that case, the epoch is new, so the
+    // machine cannot have flushed any of its slots.
     await this.open(0)
   }
 

@@ -19,7 +19,7 @@ interface FollowedLogletOptions extends AskedEpoch {
   readonly scheduler: Scheduler
   /** Tells an operator why this node takes no part in the epoch. */
   readonly why: string
-  /** Called if the epoch turns out to have ended before a slot that this node has applied. */
+  /** Called if this node has applied slots that were discarded when the epoch was ended by force. */
   readonly onGivenUp: () => void
   /**
    * Present if this node has stopped voting because `peer` has proved that the epoch has ended. `onSilent` is called if

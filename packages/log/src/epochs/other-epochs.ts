@@ -30,7 +30,10 @@ interface OtherEpochsOptions {
   readonly part: () => { readonly hasVote: boolean; readonly isAvailable: boolean }
   /** False if this node has not compared histories with the peer yet, or if they differ (history-comparison.ts). */
   readonly accepts: (peer: NodeId) => boolean
-  /** False if this node has voted since its votes were collected to end the epoch by force (taken-votes.ts). */
+  /**
+   * False if this node's votes were not collected when the epoch was ended by force, or if it has voted since then
+   * (taken-votes.ts).
+   */
   readonly isTakenOver: (taken: TakenVotes) => Promise<boolean>
   /** Called when a member in a later epoch has proved that this node's current epoch has ended. */
   readonly onOver: (peer: NodeId, seal: ShownSeal) => void
@@ -41,8 +44,8 @@ interface OtherEpochsOptions {
 export interface Split {
   readonly members: readonly NodeId[]
   /**
-   * True if this node's side of the split ended the epoch by force, but `members` are still in that epoch and can
-   * accept commands. In that case, this node's side stops accepting commands.
+   * True if this node's side of the split ended an epoch by force, but one of `members` can still accept commands and
+   * has not ended a later epoch by force. In that case, this node's side stops accepting commands.
    */
   readonly isOurs: boolean
 }

@@ -67,8 +67,8 @@ export class ForcedEnd {
 
   /**
    * Ends the epoch by force if necessary. Resolves with the configuration of the running epoch once that epoch has a
-   * working quorum. Rejects with a LogError. If the error's code is `refused`, the message names the node that prevents
-   * the change.
+   * working quorum. Rejects with a LogError. If the error's code is `refused`, the message says what prevents the
+   * change.
    */
   async apply({ without = [], to }: Force, signal: AbortSignal | undefined): Promise<Configuration> {
     const { self, epochs, scheduler, read, isUnavailable } = this.#options

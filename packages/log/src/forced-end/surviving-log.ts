@@ -1,7 +1,7 @@
 /**
  * Finds the slots that survive when an epoch is ended by force. The survivors are the voters that remain. The result
- * begins with the slots that at least one survivor knows to be decided. After them come the slots that may have been
- * chosen, collected from all survivors. As a result, every survivor computes the same result.
+ * begins with the slots that at least one survivor has applied. After them come the slots that may have been chosen,
+ * collected from all survivors. So it does not matter which survivor computes the result.
  */
 import { bytesEqual, record, u53, unlessMalformed, type Bytes, type NodeId, decode, encode } from '@synod/codec'
 import { nextHash } from '../history/chain-hash.ts'
@@ -47,7 +47,8 @@ const pageBytesMax = 2 * 1024 * 1024
 
 /**
  * Collects the surviving slots from the survivors' stores. Rejects with a LogError: `refused` if two survivors have
- * applied different entries, `unavailable` if a survivor stops answering.
+ * applied different entries, `unavailable` if a survivor stops answering or has voted again, or if the entries exceed
+ * `bytesMax`.
  */
 export async function readSurvivingLog(options: SurvivingLogOptions): Promise<SurvivingLog> {
   const { self, record: epochRecord, rules, states } = options

@@ -13,7 +13,10 @@ export type StoredHeader = Omit<StoredSlot, 'entry'>
 export interface Survivors {
   /** All voters of the epoch, including those that are lost. */
   readonly voters: readonly NodeId[]
-  /** The last index that a survivor knows to be decided, and its header. Index 0 has no header. */
+  /**
+   * The last index that any survivor has applied, and its header. Everything up to this index is decided. Index 0 has
+   * no header.
+   */
   readonly decided: { readonly index: Index; readonly header?: Bytes }
   /** The slots in the store of each survivor, starting at the decided index, in ascending order. */
   readonly stored: ReadonlyMap<NodeId, readonly StoredHeader[]>

@@ -3,8 +3,8 @@
  * a slot, their logs are equal up to that slot. The hash does not contain ballots or terms, because nodes may have
  * stored the same entry with different ones.
  *
- * There is one hash per slot. Computing a hash for each event would cost more than applying the event.
- * docs/decisions/0020-one-hash-a-slot.md explains how it would still be possible to redact an event.
+ * There is one hash per slot. Computing a hash for each event would cost more than any other part of applying the
+ * event. docs/decisions/0020-one-hash-a-slot.md explains how it would still be possible to redact an event.
  */
 import { hash } from 'node:crypto'
 import { ByteWriter, type Bytes } from '@synod/codec'

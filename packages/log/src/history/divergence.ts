@@ -1,14 +1,14 @@
 /**
- * Records that this node's entries differ from those of the majority of its cluster. Such a node takes no part in the
- * cluster until its store is emptied, or an operator has confirmed that the node's history is the right one. The node's
- * entries can still be read, so that the histories can be compared.
+ * Records that this node's entries differ from another member's, and that no majority of the voters shares them. Such a
+ * node takes no part in the cluster until its store is emptied, or an operator has confirmed that the node's history is
+ * the right one. The node's entries can still be read, so that the histories can be compared.
  */
 import type { LogStore, Recovered } from '../log-store.ts'
 import { logValue, writeLogValue } from '../store/log-values.ts'
 
 /**
- * The key under which the store saves a description of how this node's history differs from the majority's. An empty
- * value means that an operator has confirmed that this node's history is the right one.
+ * The key under which the store saves a description of how this node's history differs. An empty value means that an
+ * operator has confirmed that this node's history is the right one.
  */
 const divergedKey = 'diverged'
 

@@ -82,7 +82,7 @@ interface Member {
   isSame: boolean | undefined
   /** The last slot up to which the histories were found to be equal. */
   sameThrough: Slot
-  /** The first slot at which the histories were found to differ. */
+  /** The lowest slot at which a comparison found a difference. The histories may have diverged before this slot. */
   differsAt: Slot
   /**
    * The slot and hash that the member has reported. They are kept here for a later comparison if this node has not
@@ -186,7 +186,8 @@ export class HistoryComparison {
     // A node that takes no part in its epoch does not wait for missing slots. It fetches those slots from its peers,
     // and may have to compare histories with the peers before it can do so.
     if (epochs.running.isFollowed) return state.slot < flushed && epochs.filled === undefined
-    // The current epoch is looked up each time, because the decided slots may include a seal and void entries after it.
+    // Look up the current epoch on every call. An epoch's decided slots may include a seal with void entries after it.
+    // Those entries are never applied, so once the epoch has ended, this node must stop waiting for them.
     const { base, configuration } = epochs.chain.current
     const decided = base + storedEpoch(recovered, configuration.epoch).decidedThrough
     return state.slot < Math.max(flushed, Math.min(decided, flushed + unflushedSlotsMax))

@@ -13,11 +13,11 @@ export interface Voter {
   /** 32 hexadecimal digits, generated when this incarnation began. */
   readonly incarnation: string
   /**
-   * The node's address, in the form that its transport uses. Absent for founding members, whose addresses are in every
-   * config file.
+   * The node's address, in the form that its transport uses. Absent for a founding member, whose address is in every
+   * config file, unless the address was changed later.
    */
   readonly address?: string
-  /** The URL for clients. Like `address`, it is absent for founding members. */
+  /** The URL for clients. Absent in the same cases as `address`. */
   readonly url?: string
 }
 

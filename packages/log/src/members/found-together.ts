@@ -1,12 +1,12 @@
 /**
  * Founds a new cluster automatically if the stores of all its members are empty. The member whose name sorts first asks
  * each of the others for the incarnation of its empty store. Once all of them answer in the same round of requests, the
- * first member builds the cluster's founding record. It sends the record to the other members so that they join, and
- * finally writes the record into its own store.
+ * first member builds the cluster's first configuration. It sends the configuration to the other members, which join by
+ * writing their genesis records. It writes its own genesis record last.
  *
  * Only a node with an empty store answers the request for its incarnation, so no new cluster is founded while any
  * member still has the store of an earlier cluster. A member that has lost its store can never regain its vote through
- * founding, because the founding record names the incarnation of the lost store.
+ * founding, because the first configuration names the incarnation of the lost store.
  */
 import { decode, encode, hex, list, record, unlessMalformed, type Bytes, type NodeId } from '@synod/codec'
 import { pause, type Scheduler } from '@synod/scheduler'

@@ -13,19 +13,26 @@ import { text } from '../shapes.ts'
 interface PresentIncarnation {
   /** The genesis record, but with the current incarnation. */
   readonly genesis: Genesis
-  /** Why the store was set back and had to begin a new incarnation. Absent if it is still in its first incarnation. */
+  /**
+   * Why the store was set back and had to begin a new incarnation. Absent if it is still in its first incarnation, or
+   * if an operator has vouched for the store at this start (`keepsHistory`).
+   */
   readonly setBack?: string
 }
 
-/** All incarnations of the same store begin with the same digits. */
+/** The number of leading hexadecimal digits that all incarnations of the same store share. */
 const storeDigits = 16
-/** The key of the current incarnation. It has no value while the store is in its first incarnation. */
+/**
+ * The key under which the store saves its current incarnation. The key has no value while the store is in its first
+ * incarnation.
+ */
 const incarnationKey = 'life'
 const savedShape = record<{ readonly incarnation: string; readonly why: string }>({ incarnation: hex(16), why: text })
 
 /**
  * Resolves with the current incarnation once it is durable. A store that was set back begins a new incarnation, which
- * `draw` generates. However, if an operator has vouched for the store, it continues in the incarnation `trusted`.
+ * `draw` generates. However, if an operator has vouched for the store (the option `keepsHistory`), the store continues
+ * in the incarnation `trusted`.
  */
 export async function presentIncarnation(
   self: NodeId,

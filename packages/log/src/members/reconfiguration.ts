@@ -252,9 +252,9 @@ export class Reconfiguration {
           said = `${node} is ${behind} slots behind`
           continue
         }
-        // Confirm that the node has restarted by asking it for entries, because only a node that has opened its log
-        // answers that request. Without this check, a short log would let the node count as caught up before its
-        // restart, even though it may never come back.
+        // A node with an empty store restarts after it has answered `join`. To confirm that it is back, ask it for
+        // entries: only a node that has opened its log answers that request. Without this check, a short log would let
+        // the node count as caught up before its restart, even though it may never come back.
         const { branch } = epochs.chain.first
         if (learner.applied === 0) await exchange.ask(node, 'entries', encodeEntriesQuestion({ epoch: 1, branch }, 1), answerMs)
         return { ...former, ...place, node, incarnation: learner.incarnation }
@@ -335,10 +335,7 @@ export function encodeJoined(joined: Joined): Bytes {
   return encode(joinedShape, joined)
 }
 
-/**
- * Answers requests for this node to join a cluster. If the request is for a cluster other than the one that this node
- * belongs to, it is refused.
- */
+/** Answers requests for this node to join a cluster. Refuses a request if this node belongs to a different cluster. */
 export function answerJoin(exchange: LogExchange, { incarnation, configuration }: Genesis, formats: Formats, applied: () => Slot): void {
   const founding = encode(configurationShape, configuration)
   exchange.answer('join', (_, question) => {

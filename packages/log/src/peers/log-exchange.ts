@@ -39,7 +39,10 @@ const topics = {
 } as const
 export type Topic = keyof typeof topics
 
-/** Answers a peer's question. If it returns undefined, no answer is sent, and the peer asks again. */
+/**
+ * Answers a peer's question. If it returns undefined, no answer is sent, and the peer may ask again. If it throws, the
+ * peer gets a refusal with the error's message.
+ */
 type Answerer = (from: NodeId, body: Bytes) => Promise<Bytes | undefined> | Bytes | undefined
 
 interface Question {
@@ -58,7 +61,7 @@ interface Question {
   cancelTimeout?: () => void
 }
 
-/** The error of a question to a peer that is running, but has not finished its answer in time. */
+/** The error with which `ask` rejects if the peer is running, but has not finished its answer in time. */
 export class SlowPeerError extends LogError {}
 
 /** How long to wait for a peer that neither answers nor sends a notice, in milliseconds. */
@@ -72,7 +75,8 @@ const answerMsMax = 60_000
 const noticeMs = answerMs / 4
 /**
  * How long notices can keep a question open at first. The time is short, because the peer's disk may be stuck, and
- * another peer may have the answer. It doubles whenever it was too short, up to `answerMsMax`.
+ * another peer may have the answer. Whenever a question needs longer, the time doubles for that peer and topic, up to
+ * `answerMsMax`.
  */
 const firstWorkMs = 4000
 /**
@@ -129,7 +133,8 @@ export class LogExchange {
 
   /**
    * Sends a question to a peer, and resolves with the answer. Rejects with a LogError: `unavailable` if the peer is
-   * silent for `forMs` or works for too long (SlowPeerError), or `refused` with the reason that the other node gives.
+   * silent for `forMs` or works for too long (SlowPeerError), `refused` with the reason that the peer gives, or
+   * `closed`.
    */
   ask(peer: NodeId, topic: Topic, body: Bytes, forMs: number): Promise<Bytes> {
     if (this.#closed) return Promise.reject(LogError.closed())

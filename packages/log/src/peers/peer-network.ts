@@ -155,7 +155,7 @@ export class PeerNetwork {
 
   /**
    * Sends a message without waiting. It may be lost. If `body` is a list of byte arrays, they are concatenated. Throws
-   * a LogError if the node has never been a peer.
+   * a LogError if the node has never been a peer, or if the message needs more than `partsMax` frames.
    */
   send(to: NodeId, channel: number, body: Bytes | readonly Bytes[]): void {
     const peer = this.#peers.get(to)
@@ -334,9 +334,9 @@ export class PeerNetwork {
   }
 
   /**
-   * Warns the operator that two processes both claim to be the same peer. Only frames from the first process are
-   * accepted. This node does not tell either process to stop: frames can be forged, so a forged frame could then shut
-   * down a member.
+   * Warns the operator that two processes both claim to be the same peer. Except in epoch 0, only frames from the first
+   * process are accepted. This node does not tell either process to stop: frames can be forged, so a forged frame could
+   * then shut down a member.
    */
   #reportCopy(from: NodeId, peer: Peer): void {
     if (peer.isCopyReported) return

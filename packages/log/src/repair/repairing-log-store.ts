@@ -71,7 +71,10 @@ export class RepairingLogStore implements LogStore {
   chain: () => EpochChain
   /** Returns the last slot that may be reclaimed (`LogSpace`), or 0 until the log is running. */
   reclaimableThrough: () => Slot = () => 0
-  /** Is called when the peers' kept parts of a piece have been fetched, just before they replace this node's own. */
+  /**
+   * Called when the kept parts of a damaged piece have been fetched from the peers, just before they replace this
+   * node's copy of the piece.
+   */
   onReplacing = (): void => {}
 
   constructor(options: RepairingLogStoreOptions) {

@@ -27,7 +27,7 @@ const scrubbedKey = 'scrubbed'
 /** The scrub begins this long after the node starts, so that it does not compete with the work of starting up. */
 const firstPauseMs = 10_000
 const pauseMsMin = 100
-/** The minimum time between the starts of two passes. */
+/** The minimum time between the starts of two passes, unless the node restarts in between. */
 const passMsMin = 24 * 3600 * 1000
 /** The approximate size of one read. Larger reads would slow down appends. */
 const readBytes = 128 * 1024
@@ -103,8 +103,8 @@ export class Scrub {
     this.#slots = Math.max(1, Math.min(readSlotsMax, Math.round((this.#slots * readBytes) / Math.max(bytes, readBytes / 4))))
     this.#unsavedBytes += bytes
     if (this.#unsavedBytes >= saveBytes) await this.#save()
-    // Pause for at least `pauseMsMin`, but never longer than after a full-sized read. A longer pause would keep the
-    // scrub below `bytesPerSecond`.
+    // Pause in proportion to the bytes read. The minimum pause is `pauseMsMin`, or the pause for `readBytes` bytes if
+    // that is shorter. A higher minimum would keep the scrub below `bytesPerSecond`.
     const msPerByte = 1000 / bytesPerSecond
     return Math.max(Math.min(pauseMsMin, readBytes * msPerByte), bytes * msPerByte)
   }

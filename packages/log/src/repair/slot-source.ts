@@ -104,7 +104,8 @@ export class SlotSource {
 
   /**
    * Keeps asking all peers until one of them has the slots, for at most `patienceMs`. If a peer answers that it has
-   * reclaimed a slot, the search continues, because another peer may still have the slot.
+   * reclaimed a slot, the search continues, because another peer may still have the slot. The search ends early if all
+   * peers give such an answer in the same round.
    */
   async #ask<T>(
     topic: Topic,

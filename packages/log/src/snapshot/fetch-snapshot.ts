@@ -11,14 +11,15 @@ import type { CompleteOptions } from '../virtual-log-options.ts'
 /** How long to wait for a page to start arriving. The peer may first have to read several megabytes. */
 const pageMs = 5_000
 /**
- * A node stops asking for a snapshot after this many failed requests, because its peers may be unable to create one.
- * The limit applies only if the node can catch up from the log instead.
+ * A node stops asking for a snapshot after more than this many failed requests without progress, because its peers may
+ * be unable to create one. The limit applies only if the node can catch up from the log instead.
  */
 const optionalFailuresMax = 5
 
 /**
- * Installs a snapshot in two cases: the store is empty and the node has no vote, or an earlier installation was
- * interrupted. Runs before the machine and the log are opened. Resolves with the new content of the store.
+ * Installs a snapshot in three cases: the store is empty and the node has no vote, the node found before its restart
+ * that it needs a snapshot (`installAtNextStart`), or an earlier installation was interrupted. Runs before the machine
+ * and the log are opened. Resolves with the new content of the store.
  */
 export async function fetchSnapshot<O>(
   { store, machine, scheduler, signal, onInstall }: CompleteOptions<O>,

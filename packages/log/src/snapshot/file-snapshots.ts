@@ -11,8 +11,9 @@ import type { MachineRestoration, MachineSnapshots } from './machine-snapshots.t
 
 export interface FileSnapshotsOptions {
   /**
-   * The file with the state. Copies and incomplete restorations are kept next to it. Anything that a crash leaves
-   * behind is removed when the next copy or restoration begins.
+   * The file with the state. Copies and incomplete restorations are kept next to it. If a crash leaves a copy behind,
+   * the next copy removes it. An incomplete restoration is continued if the same snapshot is restored next, and removed
+   * if another one is.
    */
   readonly file: string
   /**

@@ -55,8 +55,8 @@ export interface InstallSnapshotOptions {
 }
 
 /**
- * Whether an installation has begun on this store and is not complete. If so, neither the machine nor a loglet may be
- * opened.
+ * Whether an installation was requested (`installAtNextStart`) or begun on this store, and is not complete. If so,
+ * neither the machine nor a loglet may be opened.
  */
 export function isInstalling(recovered: Recovered): boolean {
   return logValue(recovered, installingKey) !== undefined
@@ -80,8 +80,8 @@ export async function installSnapshot(options: InstallSnapshotOptions): Promise<
     } catch (error) {
       if (!(error instanceof SnapshotError)) throw error
       options.onRefused?.()
-      // Reset the count of failures after any progress. If machine pages are installed again from another snapshot,
-      // that counts as progress only once more pages are installed than before.
+      // Reset the count of failures after any progress. If the machine's pages have to start over with another
+      // snapshot, they count as progress only when they outnumber those of every earlier attempt.
       if (installation.furthest > best) failures = 0
       best = installation.furthest
       if (++failures > failuresMax) throw error

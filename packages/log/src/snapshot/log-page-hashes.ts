@@ -1,6 +1,7 @@
 /**
  * The hashes of the log's pages, as they are listed in manifests. The hashes of a complete piece are remembered,
- * because its pages change only when it is reclaimed. So the next snapshot does not have to read the whole log again.
+ * because its pages change only when it is reclaimed or repaired. So the next snapshot does not have to read the whole
+ * log again.
  */
 import type { Epoch, Index } from '../slot.ts'
 import { encodeLogPage, type LogPage } from './log-page.ts'

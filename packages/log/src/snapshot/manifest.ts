@@ -19,8 +19,8 @@ export interface ManifestEpoch {
   readonly epoch: Epoch
   readonly through: Index
   /**
-   * The first index from which all slots must be complete, not reclaimed. A node that starts from this snapshot needs
-   * these slots in full.
+   * The slots from this index onwards must not be reclaimed, because a node that starts from this snapshot needs them
+   * in full.
    */
   readonly wholeFrom: Index
 }
@@ -48,10 +48,11 @@ export interface Manifest {
   readonly slot: Slot
   /**
    * The slot at which the log last saved its own state, and the chain hash at that slot. This slot is never later than
-   * the slot at which the machine's state was copied. Both fields are zero if the log has not saved its state yet.
+   * the slot at which the machine's state was copied. Both fields are zero if the log has not saved its state yet, or
+   * if the saved state is newer than the machine's copy.
    */
   readonly saved: { readonly slot: Slot; readonly hash: Bytes }
-  /** The small values that the log stores about itself (log-values.ts). */
+  /** The chain of epochs and, if there is one, the log's saved state, under their keys from log-values.ts. */
   readonly meta: ReadonlyMap<string, Bytes>
   readonly epochs: readonly ManifestEpoch[]
   /** The header of the state machine's snapshot, whose pages are listed in `machinePages`. */

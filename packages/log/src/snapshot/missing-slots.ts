@@ -18,17 +18,17 @@ interface MissingSlotsOptions {
 
 const checkMs = 3_000
 /**
- * After a check, the pause is at least this many times as long as the check took. A check can be costly: if a peer has
- * the entry, it sends the whole entry, which delays catching up on a slow link.
+ * If a check finds that a peer has the entry, the next pause is at least this many times as long as the check took.
+ * Such a check can be costly: the peer sends the whole entry, which delays catching up on a slow link.
  */
 const pauseFactor = 4
 /** The longest pause. There is a cap because a check also seems slow if the process was suspended during it. */
 const pauseMsMax = 120_000
 
 /**
- * Checks whether the peers have reclaimed slots that this node still needs. Calls `onMissing` if no peer can send the
- * entries of those slots any more. The consensus protocol does not notice this situation, and would keep asking for the
- * slots forever. Returns a function that stops the checks.
+ * Checks whether the peers have reclaimed slots that this node still needs. Calls `onMissing` if this node is stuck, at
+ * least one peer has reclaimed the next slot, and no peer sends that slot. The consensus protocol does not notice this
+ * situation, and would keep asking for the slot forever. Returns a function that stops the checks.
  */
 export function watchMissingSlots({ scheduler, exchange, peers, chain, progress, onMissing }: MissingSlotsOptions): () => void {
   let last: Slot = -1

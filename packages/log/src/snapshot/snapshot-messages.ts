@@ -1,5 +1,5 @@
 /**
- * The requests of a node that installs a snapshot, and the replies.
+ * The requests with which a node or a backup fetches a snapshot, and the replies.
  *
  *   request = version u8 · kind u8 (1 latest | 2 manifest, 3 log, 4 machine: name 32 · place u32 | 5 fresh
  *           | 6 done: name 32)

@@ -69,7 +69,7 @@ export class SnapshotSource {
    */
   #failure: string | undefined
   #cancelTimer: () => void = () => {}
-  /** The time when a node last requested a page. */
+  /** The time when a node last requested a page. Requests for a backup do not count. */
   #installedAt = -Infinity
   /** True if the last snapshot was begun before the latest backup began. No backup may use such a snapshot. */
   #isOlderThanBackup = false
@@ -96,8 +96,9 @@ export class SnapshotSource {
   }
 
   /**
-   * Makes the snapshot that is being taken fail, because the peers may have dropped parts that its older state still
-   * needs. A finished snapshot is safe, because its pages are checked against their hashes.
+   * Called when a damaged piece is replaced by the parts that the peers have kept. If a snapshot is being taken, it
+   * fails, because its copy of the machine's state may need parts that the peers have already dropped. A finished
+   * snapshot is safe, because its pages are checked against their hashes.
    */
   onReplacingPiece(): void {
     this.#isPieceReplaced = true

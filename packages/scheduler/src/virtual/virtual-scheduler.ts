@@ -33,8 +33,8 @@ export class VirtualScheduler implements Scheduler {
   }
 
   /**
-   * Runs turns and timers until the condition holds. Promises settle in between. Returns false if `forMs` of virtual
-   * time passed first, or if nothing was left to run.
+   * Runs deferred calls and timers until the condition holds. Promises settle in between. Returns false if `forMs` of
+   * virtual time passed first, or if nothing was left to run.
    */
   async runUntil(condition: () => boolean, forMs: number): Promise<boolean> {
     const deadline = this.#now + forMs
@@ -60,7 +60,7 @@ export class VirtualScheduler implements Scheduler {
     }
   }
 
-  /** Lets this much virtual time pass. */
+  /** Lets this much virtual time pass. The clock stops earlier if nothing is left to run. */
   async run(forMs: number): Promise<void> {
     await this.runUntil(() => false, forMs)
   }

@@ -1,6 +1,7 @@
 /**
- * Checks that every acknowledged append is in the log exactly once, complete, and where the answer said it would be,
- * and that the log contains nothing else.
+ * Checks that every acknowledged append is in the log exactly once, complete, and where the answer said it would be.
+ * Also checks that the log contains no refused append (except for `mayFollowRefusal`), and none that no client
+ * requested.
  */
 import type { HistoryOperation, SeenEvent } from './history.ts'
 import type { Violation } from './violation.ts'

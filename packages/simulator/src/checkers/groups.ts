@@ -1,8 +1,9 @@
 /**
- * Compares the deliveries of a consumer group with the log. The group may only move past an event that is parked, or
- * that a consumer has acknowledged or skipped. Events with the same key must be delivered in order within a generation.
- * A settled event may only be delivered again if it is replayed. An event may only be parked in two cases: a handler
- * started on it but did not acknowledge it, or it follows a parked event.
+ * Compares the deliveries of a consumer group with the log. The group may only move past an event that is parked or
+ * hidden, or that a consumer has acknowledged or skipped. Events with the same key must be delivered in order within a
+ * generation. A settled event may only be delivered again in an older generation than the one that settled it. An event
+ * may only be parked in two cases: a handler started on it but did not acknowledge it, or it follows a parked event
+ * with the same key.
  */
 import type { SeenEvent } from './history.ts'
 import type { Violation } from './violation.ts'
@@ -23,8 +24,8 @@ export interface GroupHistory {
   /** The acknowledgements that consumers sent, including those that got no answer. */
   readonly acknowledgements: { readonly position: number; readonly generation: number }[]
   /**
-   * The positions of events whose last delivery was not acknowledged, because the deadline passed or the connection
-   * broke.
+   * The positions of events whose last delivery was not acknowledged, because the consumer rejected it, the deadline
+   * passed, or the connection broke.
    */
   readonly unanswered: Set<number>
   readonly rejections: { readonly position: number; readonly generation: number; readonly rejection: 'retry' | 'park' | 'skip' }[]

@@ -68,8 +68,8 @@ export interface AppendOperation extends Operation {
     | { readonly kind: 'rejected'; readonly actual: number }
     | { readonly kind: 'unknown' }
   /**
-   * True if the append was attempted several times without an idempotency key. The cluster does not remember that it
-   * refused such an append, so one attempt may be refused while another takes effect.
+   * True if one attempt of the append may be refused while another takes effect. This can happen because the cluster
+   * remembers a refusal only if the append has an idempotency key, and only as long as it remembers that key.
    */
   readonly mayFollowRefusal?: boolean
 }
@@ -110,7 +110,7 @@ export type HistoryOperation = AppendOperation | AllRead | StreamRead
 /** An event of the final log. */
 export interface WitnessEvent extends Omit<SeenEvent, 'position'> {
   /**
-   * The last position of the log at the moment when the event was hidden. Present if the event is hidden at the end of
+   * The last position of the log before the command that hid the event. Present if the event is hidden at the end of
    * the run. Readers that have seen a later position must not see the event. The hidden events of a stream are always
    * its oldest ones.
    */

@@ -141,7 +141,7 @@ class Sweep {
     this.#lows[at] = Math.max(low, isAppend ? low : bound)
   }
 
-  /** Checks that a read saw only appends that were called before the read returned. */
+  /** Checks that every append ordered before the operation was called before the operation returned. */
   #onReturn(at: number): void {
     const low = this.#lows[at] ?? 0
     const place = Math.min(Math.ceil(low / 2), this.#calledBy.length) - 1

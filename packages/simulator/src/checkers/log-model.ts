@@ -42,7 +42,7 @@ interface Executed {
   highest: number
   /**
    * The entry numbers below `highest` that were skipped. An entry with one of these numbers is still executed if it
-   * arrives late.
+   * arrives late. Only the highest `overtakenMax` numbers are kept.
    */
   overtaken: readonly number[]
 }
@@ -93,7 +93,8 @@ export class LogModel {
 
   /**
    * Applies a slot, and returns the answer to each executed command, keyed by the command's index in the slot. The
-   * answer is undefined for consumer group commands, which this model does not cover.
+   * answer is undefined for commands that this model does not cover: those that change a consumer group or the
+   * cluster's limits.
    */
   applySlot(slot: number, entry: Entry): ReadonlyMap<number, ModelAnswer | undefined> {
     const answers = new Map<number, ModelAnswer | undefined>()

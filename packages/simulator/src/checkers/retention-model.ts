@@ -2,8 +2,8 @@
  * A simple model of retention. After each command, it hides the visible events of each stream, oldest first, until it
  * reaches one that the rules keep. It never makes an event visible again.
  *
- * Ages are exact for the first 2,048 seconds of retention time. After that, the production code remembers only some of
- * the older ticks, while the model remembers all of them.
+ * Ages are exact for the first 2,048 seconds of retention time. After that, the production code merges older ticks to
+ * save memory, but the model does not. The model also never adds time that was missed in an outage (`missed-time.ts`).
  */
 import type { RetentionCommand, Tick } from '@synod/events'
 import type { Expected } from '@synod/event-record'
@@ -14,8 +14,8 @@ export interface Keepable {
   readonly position: number
   readonly revision: number
   /**
-   * The last position of the log at the moment when the event was hidden. Undefined if the event is visible. Readers
-   * that have seen a later position must not see the event.
+   * The last position of the log before the command that hid the event. Undefined if the event is visible. Readers that
+   * have seen a later position must not see the event.
    */
   hiddenAfter?: number
   /** The slot of the command that hid the event. */
@@ -55,7 +55,10 @@ interface Moment {
   readonly head: number
 }
 
-/** The values that a voter's process reported in its last tick. */
+/**
+ * The values that a voter's process reported in its last tick. Here, `time` is the reading of the process's monotonic
+ * clock, not retention time.
+ */
 interface Told extends Moment {
   readonly nonce: number
   /**

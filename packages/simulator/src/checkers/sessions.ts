@@ -17,8 +17,8 @@ export function checkSessions(history: readonly HistoryOperation[], witness: Wit
     if (interval === undefined) continue
     const key = `${operation.client} at ${operation.session}`
     const before = bounds.get(key)
-    // The previous operation sets a lower bound only if it returned before this one was called. Concurrent operations
-    // have no defined order.
+    // The earlier operations set a lower bound only if all of them returned before this one was called. Concurrent
+    // operations have no defined order.
     const bound = before === undefined || before.returned > operation.call ? 0 : before.coordinate
     const coordinate = operation.kind === 'append' && operation.outcome.kind === 'appended' ? interval.low : Math.max(interval.low, bound)
     const isOldAnswer = operation.kind === 'append' && coordinate < bound
@@ -40,7 +40,8 @@ function intervalIn(operation: HistoryOperation, witness: Witness): Interval | u
   const { outcome, identity, stream } = operation
   if (outcome.kind === 'unknown') return undefined
   // If the append had an idempotency key, the refusal may be the remembered answer to an earlier attempt at another
-  // node. In that case, it describes the stream as it was during that attempt.
+  // node. In that case, it describes the stream as it was during that attempt, which may be older than what the session
+  // has seen. So the interval has no upper bound.
   if (outcome.kind === 'rejected')
     return operation.mayFollowRefusal === true ? undefined : { low: whileRevisionIs(stream, outcome.actual, witness).low, high: Infinity }
   const place = witness.placeOf(identity)

@@ -19,7 +19,7 @@ export interface SubscriptionHistory {
   readonly filter?: EventFilter
   /** Where the subscription starts: a revision, or a position if no stream is named. */
   readonly from: number
-  /** The subscription starts after this position. */
+  /** Events up to and including this position are skipped, even if `from` is earlier. */
   readonly afterPosition?: number
   readonly messages: readonly SubscriptionSeen[]
 }

@@ -6,7 +6,10 @@ export interface Violation {
   readonly kind:
     /** No order of the operations explains what the clients saw. */
     | 'linearizability'
-    /** Two nodes disagree about the content of a slot, or about the state machine's answers for that slot. */
+    /**
+     * Two nodes disagree about the content of a slot, or about the state machine's answers for that slot. Or a node's
+     * disk or visible events differ from the final log.
+     */
     | 'agreement'
     /** An acknowledged append is not in the log. */
     | 'lost'
@@ -20,7 +23,9 @@ export interface Violation {
     | 'altered'
     /** The log contains an append that no client requested. */
     | 'invented'
-    /** An answer differs from the answer that the sequential model gives. */
+    /**
+     * An answer differs from that of the sequential model, or a request was refused for a reason that did not apply.
+     */
     | 'verdict'
     /** A subscription skipped, repeated or reordered events. */
     | 'subscription'
@@ -28,7 +33,7 @@ export interface Violation {
     | 'query'
     /** A consumer group skipped an event, delivered events in the wrong order, or forgot an acknowledgement. */
     | 'group'
-    /** A retention change was lost, or differs from what was requested. */
+    /** A retention change was lost or differs from what was requested, or an event expired too early. */
     | 'retention'
     /** A node showed the data of a forgotten person, or lost the data of a person who was not forgotten. */
     | 'personal data'

@@ -12,7 +12,7 @@ export interface WitnessAppend {
   /** The revision of the last event of the append. */
   readonly revision: number
   readonly position: number
-  /** True if the stream had been deleted before the append. */
+  /** True if this is the first append to its stream after the stream was deleted. */
   readonly isReborn: boolean
 }
 

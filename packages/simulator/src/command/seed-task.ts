@@ -1,4 +1,4 @@
-/** The messages between a worker thread and its parent. */
+/** Runs one seed in a worker thread, and defines the messages between that thread and its parent. */
 import type { Violation } from '../checkers/violation.ts'
 import { runSeed, type SeedResult } from '../run-seed.ts'
 import type { Mode } from '../cores/index.ts'

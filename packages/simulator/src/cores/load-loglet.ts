@@ -6,7 +6,7 @@ import { cores } from './index.ts'
 
 const factories = new Map(await Promise.all(cores.map(async (core) => [core.package, await core.load()] as const)))
 
-/** Finds a protocol in the same way as a node: by the name of its package, with its options as JSON text. */
+/** Finds a protocol as a real node does: by the name of its package, with its options as JSON text. */
 export function loadLoglet(name: string, options: string, around: CoreSurroundings): LogletFactory {
   const made = make(name, options, around)
   return 'quorums' in made ? hostProtocol(made) : made

@@ -7,14 +7,14 @@ import type { Core, CoreOptions } from './core.ts'
 const neverAgain = { retransmitMs: neverMs, offerTimeoutMs: neverMs, readTimeoutMs: neverMs }
 
 /**
- * The parts of a digest that are ignored when node states are compared. Fetches are ignored because any node may learn
- * any decision. Pre-votes are ignored because they are always granted.
+ * The parts of a digest that are ignored when node states are compared. Fetches are ignored because the explorer lets
+ * any node learn any decision at any time. Pre-votes are ignored because the explorer always grants them.
  */
 const fetchesAndPreVotes = /\b(?:fetchedTo|fruitless|target|seenThrough|nonce):\d+|\bpeer:"\w+"|\bgrants:Set\{[^{}]*\}/g
 
 /**
- * Loads the steps of the specification lazily. Their module imports the core's package, and that package must not be
- * loaded before faults are planted (see `Core.load`).
+ * Loads `paxos-steps.ts` lazily. That module imports the core's package, which must not be loaded before faults are
+ * planted (see `Core.load`).
  */
 const specified = (hasNoops: boolean) => async (): Promise<SpecifiedSteps<PaxosMessage>> =>
   (await import('../explorer/paxos-steps.ts')).paxosSteps(hasNoops)
@@ -44,8 +44,9 @@ const explored: Record<'basic' | 'multi', ExploredCore<PaxosMessage>> = {
         const { boot, nonce } = message
         return [{ kind: 'preVoteReply', boot, nonce, granted: true, promised: { round: 0, node: '', boot: 0 }, decidedThrough: 0 }]
       }
-      // Stop the search when a leader acts on a slot beyond the explored range. Simply dropping the message would be
-      // wrong: a leader's ballot covers all later slots, so the action affects the explored slots too.
+      // Do not continue from a step in which a leader or candidate acts on a slot beyond the explored range. Simply
+      // dropping the message would be wrong, because the step can affect the explored slots too. For example, the
+      // promise that a candidate writes covers every slot.
       const isBeyond =
         (message.kind === 'prepare' && message.index > slots) ||
         (message.kind === 'accept' && message.slots.some(({ index }) => index > slots))

@@ -51,8 +51,9 @@ export interface ExploreOptions {
   /** Replaces the real core, for example with one that has a fault. */
   readonly definition?: (options: unknown) => ProtocolDefinition<unknown>
   /**
-   * True to reduce the search. A reduced search explores only one of several equivalent runs (`noticed-steps.ts`). It
-   * also merges states that differ only in the names of the non-proposing nodes. Default: true.
+   * True to reduce the search. A reduced search explores only one of several equivalent runs (`noticed-steps.ts`). If
+   * the bounds allow no crashes, it also merges states that differ only in the names of the non-proposing nodes.
+   * Default: true.
    */
   readonly isReduced?: boolean
   /**

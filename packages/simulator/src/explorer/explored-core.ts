@@ -41,11 +41,11 @@ export interface ExploredCore<M> {
    */
   roundOf(message: M, from: NodeId): string | undefined
   /**
-   * Removes the parts of a digest that are ignored when node states are compared: times, and the state of the random
-   * generator, which is only used for times.
+   * Removes the parts of a digest that are ignored when node states are compared: times, the state of the random
+   * generator (which is only used for times), and any other field that makes no difference to the exploration.
    */
   timeless(digest: string): string
-  /** Loads the steps of the specification. Absent if the core has none. */
+  /** Loads the translation from the core's steps to specification events. Absent if the core has no specification. */
   specified?(): Promise<SpecifiedSteps<M>>
 }
 

@@ -185,14 +185,14 @@ export class ExploredNode {
   }
 
   /**
-   * Returns a key for comparing nodes exactly. Two nodes have the same key only if they are identical, including their
-   * times.
+   * Returns the node's clock and the core's complete digest, including times. This tells apart nodes that have the same
+   * `text`.
    */
   exactText(): string {
     return `${this.#data.now} ${this.#data.core.digest()}`
   }
 
-  /** Returns a key for comparing nodes. Nodes that will always behave in the same way have the same key. */
+  /** Returns a key for comparing nodes. Nodes with the same key will always behave in the same way. */
   text(rename: (node: NodeId) => NodeId, renamed: (message: unknown) => unknown): string {
     const { id, boot, core, disk, writes, offers, known } = this.#data
     const { explored, isDiskRead } = this.#setting
@@ -214,8 +214,8 @@ export class ExploredNode {
         ]
       : []
     const own = `${rename(id)} ${boot} ${offers} ${[...known].toSorted((left, right) => left - right).join()}`
-    // Remove the tokens by which the core identifies its writes from the digest. Their values do not matter, only the
-    // order of the pending writes.
+    // The core identifies its writes by tokens. Remove these from the digest, because their values do not matter, only
+    // the order of the pending writes.
     const digest = explored.timeless(core.digest(rename))
     return [own, onDisk.join(), writes.length, writesText.join(), digest.replaceAll(/\w+Token:\d+/g, '')].join('\n')
   }

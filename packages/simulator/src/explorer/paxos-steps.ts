@@ -73,8 +73,9 @@ function isPromised({ id, members, disk }: SpecifiedNode, ballot: Ballot, index:
 }
 
 /**
- * Returns the specification events for the votes that a message reports. A node that knows the decision may vote
- * without writing to disk, because any higher ballot must have the same value.
+ * Returns a specification event for each vote in the message that is not on disk. Such a vote is allowed only if the
+ * node knows the decision, because any higher ballot must then have the same value. Otherwise, returns an error
+ * message.
  */
 function eventsOfVotes(
   node: SpecifiedNode,

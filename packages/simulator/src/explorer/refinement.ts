@@ -123,10 +123,7 @@ export class Refinement {
     this.#stepCounts[steps] = (this.#stepCounts[steps] ?? 0) + 1
   }
 
-  /**
-   * Returns a copy of the states in which the ballots started by `events` have been added and all ballots have been
-   * renumbered.
-   */
+  /** Copies the states, adds the ballots that `events` start, and renumbers all ballots in the copy. */
   #withStarts(from: Projected, events: readonly SpecificationEvent[]): Projected {
     const starts = [...from.starts]
     for (const event of events)

@@ -1,6 +1,6 @@
 /**
  * `pnpm mutants` writes its progress to standard error and the result to standard output. The exit code is 1 if a fault
- * was not noticed.
+ * was not noticed or could not be tried, or if a check reported a problem in the unchanged product.
  */
 import { availableParallelism } from 'node:os'
 import { Command } from 'commander'

@@ -3,7 +3,8 @@ import { plantPatches } from './plant-patches.ts'
 
 /**
  * Plants faults in this thread. Call the returned function when everything is loaded. That function throws an error if
- * a patched file was not loaded. `plant` itself throws a RangeError for an unknown name.
+ * a file did not get its patch, because the file was loaded before `plant` was called or has not been loaded at all.
+ * `plant` itself throws a RangeError for an unknown name.
  */
 export function plant(names: readonly string[]): () => void {
   const left = plantPatches(names.flatMap((name) => faultNamed(name).patches))

@@ -1,7 +1,7 @@
 /**
  * A planted fault consists of source code patches, and a list of killers: the ways in which the harness has to notice
- * the fault. The product's source contains no trace of the fault. The code is replaced while a module is loaded, and
- * only in a thread or process that asked for the fault by name (`plant.ts`).
+ * the fault. The product's source contains no trace of the fault. The code is replaced as each module loads, and only
+ * in a thread or process that asked for the fault by name (`plant.ts`).
  */
 import type { Bounds } from '../explorer/bounds.ts'
 import type { Mode } from '../cores/index.ts'

@@ -1,6 +1,6 @@
 /**
- * Reads the files in the folder `faults`. Empty lines separate the faults, and lines with # are comments. A fault
- * consists of its name, the rule that it breaks, its patches, and its killers (`planted-fault.ts`):
+ * Reads the files in the folder `faults`. Empty lines separate the faults, and lines that begin with # are comments. A
+ * fault consists of its name, the rule that it breaks, its patches, and its killers (`planted-fault.ts`):
  *
  *     repetition-executed
  *     an entry is executed at most once (bug 16)

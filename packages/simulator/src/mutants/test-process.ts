@@ -1,4 +1,6 @@
-/** A process that runs tests of one file with vitest. Every module that it loads has the given planted faults. */
+/**
+ * A process that runs tests of one file with vitest. The given faults are planted in the modules that the tests load.
+ */
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { createVitest, type TestCase } from 'vitest/node'

@@ -16,8 +16,8 @@ export interface Trial {
 }
 
 /**
- * Thrown if a fault cannot be tried, because the patched code does not run to the end. This does not mean that the
- * fault survived.
+ * Thrown if a fault cannot be tried, for example because the patch is broken, the killer does not load the patched
+ * file, or the named test does not exist. This does not mean that the fault survived.
  */
 export class TrialError extends Error {
   readonly code = 'fault_not_tried'

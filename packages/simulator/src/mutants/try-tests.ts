@@ -5,8 +5,9 @@ import type { TestReport, TestTask } from './test-process.ts'
 const testsMsMax = 180_000
 
 /**
- * Runs the tests in `file` that have a title beginning with one of `titles`. A title can be given with or without the
- * title of its group. The tests run in a process in which the faults have been planted.
+ * Runs the tests in `file` whose full title contains one of `titles`. Each of `titles` must be the beginning of a
+ * test's title, with or without the title of its group. The tests run in a process in which the faults have been
+ * planted.
  */
 export async function tryTests(folder: string, file: string, titles: readonly string[], faultsPlanted: readonly string[]): Promise<Trial> {
   const { passed, failed, outside, faults } = await reported({ folder, file, titles, faultsPlanted })

@@ -1,8 +1,8 @@
 /**
  * Single-decree Paxos as an executable specification, after Lamport's "Paxos Made Simple" and his TLA+ module. It
- * consists of acceptors and a set of messages that only grows. So messages can be lost, duplicated and delayed. The
- * model was written from the paper, and not from our code, because it has to check our code.
- * `packages/consensus-paxos/spec/Paxos.tla` is the same model in TLA+.
+ * consists of acceptors and a set of messages that only grows. A message that was sent can be received at any later
+ * time, several times, or never. This models delay, duplication and loss. The model was written from the paper, and not
+ * from our code, because it has to check our code. `packages/consensus-paxos/spec/Paxos.tla` is the same model in TLA+.
  *
  *     start(b)      1a(b) is sent
  *     promise(a, b) 1a(b) was sent, promised[a] < b: promised[a] := b, 1b(a, b, vote of a) is sent
@@ -176,7 +176,7 @@ export class PaxosModel {
     return isPhase2Quorum(voters)
   }
 
-  /** Renames ballots and values. The new ballots have the same order as the old ones. */
+  /** Renames ballots and values. `ballotOf` must preserve the order of the ballots. */
   relabel(state: ModelState, ballotOf: (ballot: number) => number, valueOf: (value: number) => number): ModelState {
     const { acceptors, ballots, values } = this.size
     const named = this.initial()

@@ -24,7 +24,8 @@ export interface Replayed {
   /** Steps of the model. One event can be a step for several slots. */
   readonly steps: number
   /**
-   * The number of events that changed no slot: repeated steps, and claims (what a node reports about its own state).
+   * The number of events that changed no slot: repeated steps, `learned` and `applied` events, and claims (what a node
+   * reports about its own state).
    */
   readonly stutters: number
   /** Slots with a chosen value. */
@@ -232,9 +233,9 @@ class Replay {
   }
 
   /**
-   * Checks that the node may send a vote or promise with this ballot. Returns undefined if it may, and otherwise the
-   * reason. The check applies only if a single promise covers every slot. In that case, writing a vote also raises that
-   * promise, so the ballot must equal that of the node's latest promise.
+   * Checks that the node may store a vote, or send a vote or a promise, with this ballot. Returns undefined if it may,
+   * and otherwise the reason. The check applies only if a single promise covers every slot. In that case, writing a
+   * vote also raises that promise, so the ballot must equal that of the node's latest promise.
    */
   #belowFloor(node: NodeId, ballot: Ballot): string | undefined {
     if (!this.#isSuffix) return undefined

@@ -50,7 +50,7 @@ export type SpecificationEvent =
   | { readonly kind: 'applied'; readonly node: NodeId; readonly index: Index }
   /** A promise was sent. */
   | { readonly kind: 'says1b'; readonly node: NodeId; readonly ballot: Ballot; readonly report: Report }
-  /** A vote was sent. If the node already knows that the slot is decided, it has not written this vote to disk. */
+  /** A vote was sent. If the node already knows that the slot is decided, it may vote without writing to disk. */
   | { readonly kind: 'says2b'; readonly node: NodeId; readonly ballot: Ballot; readonly index: Index }
   /** The node reports that every slot up to this one is decided. */
   | { readonly kind: 'saysDecided'; readonly node: NodeId; readonly through: Index }

@@ -89,8 +89,8 @@ export class TraceRecorder {
 
 /**
  * Returns how many of these writes reached the disk before a crash. A crash loses only the most recent writes. So the
- * result is the largest n for which the disk matches the combined effect of the first n writes. Slots and promises are
- * compared as well as the decided prefix, because an earlier write may have stored the same prefix.
+ * result is the largest n for which the disk matches the combined effect of the first n writes. Comparing only the
+ * decided prefix would miss a lost write that did not advance the prefix, so slots and promises are compared too.
  */
 function survivors(writes: readonly OutstandingWrite[], recovered: RecoveredEpoch): number {
   for (let count = writes.length; count > 0; count--) {
@@ -108,9 +108,9 @@ function survivors(writes: readonly OutstandingWrite[], recovered: RecoveredEpoc
 }
 
 /**
- * True if the disk contains the result of this operation. A write to a decided slot cannot be checked, because
- * `recovered` does not contain those slots. Such a write may have reached the disk, so the function returns true for
- * it.
+ * True if the disk contains the result of this operation. A write to a slot in the decided prefix cannot be checked,
+ * because `recovered` does not contain those slots. Such a write may have reached the disk, so the function returns
+ * true for it.
  */
 function isHeld(operation: StoreOperation, recovered: RecoveredEpoch): boolean {
   const isSame = (left: Bytes | undefined, right: Bytes): boolean => left !== undefined && bytesEqual(left, right)

@@ -131,7 +131,7 @@ export class BoundaryClient {
     for (const [write, { stream }] of writes.entries()) this.#revisions.set(stream, outcome.revisions[write] ?? -1)
   }
 
-  /** Randomly redirects many of the writes to a stream with limited retention. */
+  /** Sometimes redirects the write to one of the streams whose retention the retention clients change. */
   #toRetained(write: BoundaryAppend['writes'][number]): BoundaryAppend['writes'][number] {
     const dice = this.#retained
     if (dice.chance(0.4)) return write

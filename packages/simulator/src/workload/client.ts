@@ -49,8 +49,8 @@ interface Append {
 const misused = ['event_id_conflict', 'idempotency_key_reused']
 
 /**
- * The timeout of a call in the liveness phase. If it were shorter, a slow cluster might never answer in time, however
- * often the client retries.
+ * The timeout of the calls that `probe`, `look` and `glance` make. If it were shorter, a slow cluster might never
+ * answer in time, however often the client retries.
  */
 const patientMs = 4_000
 const glanceReads = 4

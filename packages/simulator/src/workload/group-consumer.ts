@@ -1,7 +1,7 @@
 /**
  * A consumer in a group. It connects to any node and handles events: it acknowledges them, rejects them, or ignores
- * them until their deadline passes. If the connection breaks, it connects to another node. It records which events were
- * delivered, and which were reported as settled.
+ * them until their deadline passes. If the connection breaks, it connects to a random node again. It records which
+ * events were delivered, and which were reported as settled.
  */
 import type { GroupConsumer as Consumer, GroupDefinition, Rejection } from '@synod/events'
 import type { GroupDelivery, GroupHistory } from '../checkers/groups.ts'
@@ -50,7 +50,8 @@ export function drawGroup(dice: Dice): GroupWatched {
       partitions: dice.whole(1, 8),
       ackDeadlineMs: Math.round(dice.scaled(300, 5_000)),
       attemptsMax: dice.whole(2, 6),
-      // If the group has parked this many events, it stops until the limit is raised (`liveness.ts`).
+      // Once the group has parked this many events, a partition that has to park another one stops. It continues when
+      // `liveness.ts` raises the limit.
       parkedMax: dice.named('parked').chance(0.4) ? dice.named('parked').whole(1, 20) : parkedMaxWide,
     },
     history: { deliveries: [], begun: new Set(), acknowledgements: [], unanswered: new Set(), rejections: [], settled: [] },

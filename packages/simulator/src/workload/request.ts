@@ -29,9 +29,9 @@ const wayMsMean = 1
 export const temporaryCodes: readonly string[] = ['unavailable', 'busy', 'aborted']
 
 /**
- * Returns the code of an error of the store, or an empty string for any other error. A node also answers `unavailable`
- * if its read side does not match its log, or if it cannot decrypt an event. No simulated fault should cause either of
- * these errors, so this function returns an empty string for them too.
+ * Returns the code of an EventStoreError, or an empty string for any other error. A node also answers `unavailable` if
+ * its read side does not match its log, or if it cannot decrypt an event. No simulated fault should cause either of
+ * these errors, so this function returns an empty string for them too, and the caller reports a violation.
  */
 export function codeOf(error: unknown): string {
   if (!(error instanceof EventStoreError)) return ''

@@ -11,7 +11,8 @@ import { contentOf, personalDataOf, personalEvent, seen, toWrite } from './sim-e
 const people = ['ada', 'bob', 'eve']
 const stream = 'people'
 /**
- * The upper limit for the mean pause between operations. It is short, because only a few clients append personal data.
+ * The upper limit for the mean pause between operations. It is short, because a seed has at most one client that
+ * appends personal data.
  */
 const thinkMsMax = 200
 

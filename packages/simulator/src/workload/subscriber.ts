@@ -1,5 +1,5 @@
 /**
- * A subscriber that connects to any node and records what it receives. If the connection breaks, it resumes at another
+ * A subscriber that connects to any node and records what it receives. If the connection breaks, it resumes at a random
  * node, after its last event or from the last checkpoint.
  */
 import type { EventFilter, SubscribeOptions } from '@synod/events'

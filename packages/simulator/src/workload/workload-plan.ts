@@ -21,7 +21,7 @@ export interface WorkloadPlan {
   readonly triesMax: number
   /** The share of requests and answers that are lost between clients and nodes. */
   readonly lossRate: number
-  /** The share of appends that are sent to two nodes at once. */
+  /** The chance that an append is sent to two nodes at once. It applies only to appends that can be retried safely. */
   readonly hedgeRate: number
   /** The share of operations that a client sends to the same node as its previous operation. */
   readonly staysRate: number
@@ -76,8 +76,8 @@ export function drawWorkload(dice: Dice, forgets: Forgotten): Omit<WorkloadPlan,
   const hasGroup = hasBoundaries && boundaries.chance(0.5)
   const retention = dice.named('retention')
   const hasRetention = hasBoundaries && retention.chance(0.6)
-  // The generator's name determines which seeds get a subject client. With this name, no seed in the regression tests
-  // gets one.
+  // Do not change this generator's name. It determines which seeds get a subject client, and the regression tests rely
+  // on specific seeds.
   const subjects = dice.named('forgetting')
   return {
     clients,

@@ -136,7 +136,7 @@ export class Disk {
     if (this.#store !== undefined && this.#store.syncing.length > 0) this.#sync(this.#store)
   }
 
-  /** Called when power fails or the process is killed. */
+  /** Simulates a power failure. Called whenever the node's process ends, even after a clean stop. */
   crash(): void {
     const store = this.#store
     this.#store = undefined

@@ -79,8 +79,8 @@ export class Life implements Scheduler {
   }
 
   /**
-   * Calls `die` when the process has called its ports (the disk and the network) this many times. This lets a process
-   * die in the middle of a turn: between two sends, or between a write and a send.
+   * Counts the process's sends and writes from now on, and calls `die` just before number `calls` takes effect. This
+   * lets a process die in the middle of a turn: between two sends, or between a write and a send.
    */
   dieAfterCalls(calls: number, die: () => void): void {
     this.#callsLeft = calls
@@ -103,8 +103,8 @@ export class Life implements Scheduler {
   }
 
   /**
-   * Must be called at the beginning of every call of a port. If it returns false, the process is dead, and the call
-   * must have no effect.
+   * Counts one call to a port. A port must call this before it sends or writes anything. If the result is false, the
+   * process is dead, and the port must do nothing.
    */
   calls(isWrite = false): boolean {
     if (!this.#isAlive) return false

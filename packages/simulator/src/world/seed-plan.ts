@@ -1,8 +1,8 @@
 /**
- * Everything that a seed draws at random: the size of the cluster, the kinds and rates of faults, the limits of the
- * product, and the workload. Rates differ by orders of magnitude between seeds, because whole classes of bugs never
- * appear at fixed moderate rates. Some seeds have few faults, while others crash nodes all the time and duplicate every
- * other frame.
+ * The plan of a run, which is drawn at random from the seed: the size of the cluster, the kinds and rates of faults,
+ * the limits of the product, and the workload. Rates differ by orders of magnitude between seeds, because whole classes
+ * of bugs never appear at fixed moderate rates. Some seeds have few faults, while others crash nodes all the time and
+ * duplicate every other frame.
  */
 import type { EventLimits, EventMachineLimits } from '@synod/events'
 import type { VirtualLogLimits } from '@synod/log'
@@ -85,7 +85,10 @@ export interface SeedPlan {
 }
 
 interface RetentionRates {
-  /** The maximum error of the wall clocks that ticks use. */
+  /**
+   * Each node's wall clock has a fixed offset of up to this much, in either direction. Drift, `wildMs` and jumps add
+   * further errors. A node reads its wall clock when it sends a tick.
+   */
   readonly clockMsMax: number
   /** The additional error of the first node's wall clock. 0 if it has none. */
   readonly wildMs: number

@@ -1,8 +1,8 @@
 /**
- * Another cluster on the same network, as if somebody had copied a config. It has the same id and node names, and each
- * cluster sometimes receives frames from the other. Neither may accept anything from the other. The foreign cluster
- * gets appends of its own. If one of them appears in the log under test, the checks find an append that nobody
- * requested.
+ * Another cluster on the same network, as if somebody had copied a config. It has the same id and node names as the
+ * cluster under test, but its voters have other incarnations. Each cluster sometimes receives frames from the other.
+ * Neither may accept anything from the other. The foreign cluster gets appends of its own. If one of them appears in
+ * the log under test, the checks find an append that nobody requested.
  */
 import type { Configuration } from '@synod/log'
 import { Agreement } from '../checkers/agreement.ts'

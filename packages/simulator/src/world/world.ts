@@ -1,8 +1,8 @@
 /**
  * Virtual time for many simulated processes in one real process. No real time is spent waiting: the clock jumps to the
- * next timer. Between two turns, all promises settle without a real turn of the event loop. This relies on `nextTick`:
- * if a microtask calls it, the callback runs only after the microtask queue is empty. So a turn takes about a
- * microsecond, which is much less than with `setImmediate`.
+ * next timer. Each simulated turn runs one task. Before the next one, all pending promise callbacks run, without a real
+ * turn of the event loop. This relies on `nextTick`: if a microtask calls it, the callback runs only after the
+ * microtask queue is empty. So a simulated turn takes about a microsecond, which is much less than with `setImmediate`.
  *
  * Tasks that belong to a life (a process of a node) run only while that process is alive. While the process is paused,
  * its tasks are queued in order.
@@ -37,8 +37,8 @@ export class World {
   #deferredAt = 0
   readonly #requests = new Set<AbortController>()
   /**
-   * Called when a task of a simulated process (a `Life`) throws an uncaught error. Such an error would end a real
-   * process.
+   * Called when a task throws an uncaught error, which would end a real process. `life` is the simulated process that
+   * the task belongs to, if any.
    */
   onCrash: (life: Life | undefined, error: unknown) => void = (_, error) => {
     throw error

@@ -15,8 +15,7 @@ export interface TransportWorld {
 }
 
 /**
- * Describes a transport to the conformance suite. The suite tests each feature that is declared here, and checks that
- * the other features are really absent.
+ * Describes a transport to the conformance suite. The suite chooses its tests and their inputs from this description.
  */
 export interface TransportConformance {
   readonly name: string

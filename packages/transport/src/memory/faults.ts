@@ -1,10 +1,10 @@
 /**
- * The faults of each link. Tests and the simulator change them while frames flow, and `faultyTransport` applies them.
+ * The faults of each link. Tests change them while frames flow, and `faultyTransport` applies them.
  *
- * A link has a direction, so a fault affects one direction unless it is set for both. `kind` limits a fault to some
- * frames. Each link has its own random numbers, which depend on the seed and the two nodes. So the traffic on one link
- * never changes the faults on another. If the same frames are sent over a link in the same order, the faults affect the
- * same frames.
+ * A link has a direction, so a fault affects one direction unless it is set for both. A fault can also be limited to
+ * one kind of frame (see `kindOf`). Each link has its own random numbers, which depend on the seed and the two nodes.
+ * So the traffic on one link never changes the faults on another. If the same frames are sent over a link in the same
+ * order, the faults affect the same frames.
  */
 import { type Bytes, type NodeId, seededRandom } from '@synod/codec'
 
@@ -25,7 +25,7 @@ export interface LinkFaults {
   readonly stragglerMsMax: number
   /** The speed of the link, which carries one frame after another. 0 means no limit. */
   readonly bytesPerSecond: number
-  /** If true, no frame arrives, not even one that has already been sent. */
+  /** If true, all frames are dropped, including those that were sent earlier and are still being delayed. */
   readonly cut: boolean
 }
 

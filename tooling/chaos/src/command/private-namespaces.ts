@@ -27,7 +27,7 @@ export async function runInside(environment: Readonly<Record<string, string>>): 
   return new Promise((resolve) => child.once('exit', (code) => resolve(code ?? 1)))
 }
 
-/** Runs inside the namespaces, and prepares them for this process. */
+/** Prepares the namespaces for this process. Call it only from inside them. */
 export async function settleInside(): Promise<void> {
   process.on('disconnect', () => process.exit(1))
   process.channel?.unref()

@@ -76,8 +76,8 @@ export const diskFaults: readonly Fault[] = [
     async run({ cluster, struck }) {
       const leader = await cluster.leader()
       struck()
-      // A full disk may lose flushes: if Postgres cannot write its log, it crashes and recovers, although its main
-      // process keeps running.
+      // If Postgres cannot write its log, it crashes and recovers, and may lose flushes. `Machine` does not notice such
+      // a crash, because the main process of Postgres keeps running. So set the flag here.
       leader.mayHaveLostFlushes = true
       await leader.disk.fill()
       await sleep(15_000)
@@ -102,8 +102,9 @@ export const diskFaults: readonly Fault[] = [
 async function cutPower(machine: Machine): Promise<void> {
   await machine.holdDown()
   await machine.disk.cutPower()
-  // Remove the lock file of Postgres' data folder, which the power cut may have brought back. The file names this
-  // process as its owner, so the lock would look live. After a real power cut, the owner would be dead.
+  // Remove the lock file of Postgres' data folder, which the power cut may have brought back. The owner of that lock is
+  // this process, which is still running, so the lock would prevent Postgres from starting. After a real power cut, the
+  // owner would be dead.
   rmSync(join(machine.data, 'postgres.lock'), { force: true })
   machine.keep()
 }

@@ -37,7 +37,7 @@ export class Load {
     return load
   }
 
-  /** Stops appending. Resolves once every append has been answered. */
+  /** Stops appending. Resolves once every append has been answered, or its writer has given up retrying it. */
   async endAppends(): Promise<void> {
     this.#writing.abort()
     await Promise.all(this.#writers)
@@ -76,8 +76,8 @@ export class Load {
   }
 
   /**
-   * Records a violation if a client stops early. That only happens if the client throws an error that its documentation
-   * rules out.
+   * Records a violation if a part of the load fails. That happens if a client throws an error that no fault explains,
+   * if a backup is damaged, or if the last backup fails.
    */
   #watched(running: Promise<void>): Promise<void> {
     return running.catch((error: unknown) => void this.history.surprises.push(`client failed: ${(error as Error).stack ?? String(error)}`))

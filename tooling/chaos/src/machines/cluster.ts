@@ -159,7 +159,7 @@ export class Cluster {
     return undefined
   }
 
-  /** Resolves when every node serves. @throws Error that says what is wrong, if that takes too long */
+  /** Resolves when `trouble` finds nothing wrong. @throws NotHealthyError with the problem, if the wait times out */
   healthy(): Promise<void> {
     return recovered(() => this.trouble())
   }

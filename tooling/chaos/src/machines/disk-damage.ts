@@ -5,7 +5,7 @@ import { run } from './run-program.ts'
 
 const data = ['postgres', 'journal']
 
-/** The location of the last record in the write-ahead log of Postgres. */
+/** The end of the write-ahead log of Postgres, where the next record will be written. */
 export interface WalEnd {
   readonly file: string
   readonly offset: number

@@ -136,7 +136,7 @@ export class Machine {
     return runStatement(this.#connectionString, text)
   }
 
-  /** Keeps Postgres and the node running until `stop`. */
+  /** Keeps Postgres and the node running until `holdDown` or `stop` is called. */
   keep(): void {
     this.#isHeldDown = false
     this.#keeping ??= Promise.all([this.#keepPostgres(), this.#keepNode()])
@@ -212,7 +212,8 @@ export class Machine {
     const [command = '', ...given] = [...this.#options.on, process.execPath, ...own]
     const env = {
       ...process.env,
-      // This is safe, because the network has its own namespace, so nothing outside the run can reach the node.
+      // This is safe, because no other host can reach the node. The node either has its own network namespace, or
+      // listens only on loopback.
       SYNOD_INSECURE: 'true',
       // `--import` is passed in `NODE_OPTIONS`, because in tests a node starts slowly if it has `--import` on its
       // command line (see vitest.processes.ts).

@@ -8,7 +8,7 @@ import { run } from './run-program.ts'
 
 const bridge = 'synod0'
 const clientsAddress = '10.77.0.1'
-/** No network card has this address, so packets to it are lost. */
+/** No network card has this MAC address, so packets to it are lost. */
 const nowhere = '02:00:00:00:00:99'
 
 export class Network {
@@ -50,7 +50,7 @@ export class Network {
   }
 
   async join(from: string, to: string): Promise<void> {
-    // The entry may be gone already.
+    // Ignore a failure, because there may be no cut to undo.
     await run('ip', '-n', from, 'neighbour', 'delete', this.hostOf(to), 'dev', 'eth0').catch(() => undefined)
   }
 

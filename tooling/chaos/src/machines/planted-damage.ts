@@ -11,7 +11,8 @@ const theThird = "stream === 'order-0' && revision === 2"
 const theFourth = "stream === 'order-0' && revision === 3"
 
 /**
- * For each kind of damage, the code that replaces the source line in `found`. Each kind affects one acknowledged event.
+ * For each kind of damage, the code that replaces the source line in `found`. `lost` leaves out one acknowledged event,
+ * and `reordered` swaps the revisions of two.
  */
 const damages = {
   lost: `const shown = (backward ? visible.toReversed() : visible).filter(({ stream, revision }) => !(${theThird}))`,

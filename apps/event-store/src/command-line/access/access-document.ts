@@ -10,7 +10,7 @@ import { checkAccessFile, inFileOrder } from '../../node/access/access-file.ts'
 import type { rightsShape } from '../../node/access/rights.ts'
 import { InputError } from '../command-errors.ts'
 
-/** The access file's entry for one name. Keys that the commands do not know are preserved. */
+/** The access file's entry for one name. Keys that the commands do not edit, such as rate limits, are preserved. */
 export type Entry = { tokens?: readonly string[] } & {
   -readonly [right in keyof z.input<typeof rightsShape>]: z.input<typeof rightsShape>[right]
 }
@@ -18,7 +18,7 @@ export type Entry = { tokens?: readonly string[] } & {
 export const usualName = 'access.json'
 const lockWaitMillisecondsMax = 10_000
 
-/** The location and the users of the access file, according to a node's config. */
+/** Where the access file is and which nodes need it, according to a node's config. */
 interface AccessFilePlace {
   readonly path: string
   /** Whether the config refers to this access file. If it does not, `path` has the default file name. */

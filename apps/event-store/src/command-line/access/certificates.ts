@@ -1,6 +1,6 @@
 /**
- * The commands that create and renew the certificates with which nodes prove who they are. The commands need no running
- * node.
+ * The commands that create and renew the certificates with which nodes and clients prove who they are. The commands
+ * need no running node.
  */
 import { readClusterConfig } from '../../config/read-node-config.ts'
 import { certificateFolder } from '../../config/open-certificates.ts'

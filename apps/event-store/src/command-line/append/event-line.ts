@@ -94,12 +94,12 @@ export function toExpected(given: ExpectedJson = 'any'): Expected {
 }
 
 /**
- * Derives an event id from the source, the line number and the text. So the same line of the same source is appended
- * only once, however often the command runs.
+ * Derives an event id from the source, the line number and the text. So the same line of the same source gets the same
+ * id in every run, and the store can recognise it as a retry.
  */
 function lineId(source: string, number: number, text: string): string {
   const digest = createHash('sha256').update(`${source}\0${number}\0${text}`).digest()
-  // Version 8 of RFC 9562 is for custom formats.
+  // Mark the id as a UUID of version 8, which RFC 9562 reserves for custom formats.
   digest[6] = ((digest[6] ?? 0) & 0x0f) | 0x80
   digest[8] = ((digest[8] ?? 0) & 0x3f) | 0x80
   const hex = digest.toString('hex', 0, 16)

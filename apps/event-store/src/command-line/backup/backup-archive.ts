@@ -61,8 +61,8 @@ export class BackupArchive implements BackupTarget {
 export async function withBackups<T>(path: string, use: (folder: BackupFolder) => Promise<T>): Promise<T> {
   // A path that does not exist is treated as a folder without backups.
   if (path !== standardStream && (await stat(path).catch(() => undefined))?.isDirectory() !== false) return use(new BackupFolder(path))
-  // Delete the folder if the command is interrupted, because the folder contains a copy of all events. The handler then
-  // sends the same signal again. This time the signal ends the process, because the handler runs only once.
+  // Delete the temporary folder if the command is interrupted, because it contains a copy of all events. The handler
+  // then sends the same signal again. This time the signal ends the process, because the handler runs only once.
   const onSignal = (name: NodeJS.Signals): void => {
     try {
       rmSync(cwd, { recursive: true, force: true, maxRetries: 5 })
@@ -75,7 +75,7 @@ export async function withBackups<T>(path: string, use: (folder: BackupFolder) =
   for (const name of stopSignals) process.once(name, onSignal)
   const cwd = mkdtempSync(join(tmpdir(), 'synod-backup-'))
   try {
-    // The name of the file is only needed to recognise Brotli.
+    // `file` is passed only because tar recognises Brotli compression by the file name.
     await extract({ input: openInput(path).chunks, file: path, cwd, strict: true, preserveOwner: false, noMtime: true })
     const folder = new BackupFolder(cwd)
     if ((await folder.backups()).length === 0) throw new InputError('there is no complete backup in the file: was it cut off?')

@@ -14,7 +14,7 @@ export interface InitOptions {
   readonly new?: boolean
 }
 
-/** Founds the store of one node. `configFile` is the file name to show in messages. */
+/** Founds the store of one node. `configFile` is shown in messages, and relative paths are resolved from it. */
 export type Found = (config: NodeConfig, configFile: string) => Promise<void>
 
 /**

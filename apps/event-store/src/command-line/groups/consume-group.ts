@@ -1,7 +1,7 @@
 /**
- * The command `groups consume`. It prints events as a consumer of a group until it is interrupted. An event is
- * acknowledged once it has been written to standard output. The command cannot know whether a program at the other end
- * of a pipe has handled it.
+ * The command `groups consume`. It prints events as a consumer of a group until it is interrupted or reaches `--limit`.
+ * An event is acknowledged once it has been written to standard output. The command cannot know whether a program at
+ * the other end of a pipe has handled it.
  */
 import type { GroupDelivery } from '@synod/client'
 import { EventColumns, eventJson, type TextEventType } from '../terminal/event-lines.ts'

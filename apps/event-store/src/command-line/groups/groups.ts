@@ -1,5 +1,6 @@
 /**
- * The subcommands of `groups`, except `consume`: they list, show, create, change, delete and repair consumer groups.
+ * The subcommands of `groups`, except `consume`: they list, show, create, change and delete consumer groups, and print
+ * and replay parked events.
  */
 import type { GroupDefinition, GroupStatus, GroupSummary, PartitionStatus } from '@synod/client'
 import { counted } from '../../counted.ts'
@@ -92,8 +93,8 @@ async function printStatus({ output }: CommandRun, status: GroupStatus, isJson: 
   for (const { consumer, node, partitions } of status.consumers) {
     await output.line(`  consumer ${printable(consumer)} at ${printable(node)}: ${counted(partitions, 'partition')}`)
   }
-  // Show only partitions with something to report, because listing all partitions would fill the screen. A `why` that
-  // only repeats the summary line does not count. Every partition has that `why` if the group has no consumer.
+  // Show only partitions with something to report, because listing all partitions would fill the screen. If the group
+  // has no consumer, every partition has the same `why` as the summary line, so that `why` does not count.
   const known = status.consumers.length === 0 ? status.why : undefined
   for (const partition of status.partitions.filter(
     ({ inFlight, parked, oldest, why }) => inFlight + parked > 0 || oldest !== undefined || (why !== undefined && why !== known),

@@ -13,7 +13,10 @@ export interface SubscribeCommandOptions extends ClusterOptions, FilterOptions {
   readonly checkpointFile?: string
 }
 
-/** The command `subscribe`. It prints existing events and then new ones, until it is interrupted. */
+/**
+ * The command `subscribe`. It prints existing events and then new ones, until it is interrupted. With
+ * `--until-caught-up`, it ends after the existing events.
+ */
 export function subscribe(stream: string | undefined, options: SubscribeCommandOptions): Promise<number> {
   const filter = toFilter(options, stream)
   return runCommand(options, async ({ client, output, signal, note }) => {

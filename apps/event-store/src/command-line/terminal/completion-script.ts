@@ -59,7 +59,7 @@ function wordsOf(parent: Command, before: readonly string[]): CommandWords[] {
   })
 }
 
-/** Returns the names of the top-level commands. */
+/** Returns the names of the outermost commands in this list, without their subcommands. */
 function namesOf(commands: readonly CommandWords[]): string[] {
   const depth = Math.min(...commands.map(({ path }) => path.length))
   return commands.filter(({ path }) => path.length === depth).map(({ path }) => path.at(-1) ?? '')

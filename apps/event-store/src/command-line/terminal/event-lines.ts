@@ -1,6 +1,6 @@
 /**
- * Formats events for `read` and `subscribe`: as the JSON of the HTTP API for programs (docs/http.md), and in columns
- * for people.
+ * Formats events for the commands that print them: as the JSON of the HTTP API for programs (docs/http.md), and in
+ * columns for people.
  */
 import { styleText } from 'node:util'
 import type { EventType, RecordedEvent } from '@synod/client'

@@ -74,7 +74,7 @@ function nameOf(file: string): string {
 export interface InputLine {
   /** The line's number, from 1. */
   readonly number: number
-  /** The line without its line break. */
+  /** The line without its line break, and without white space at either end. */
   readonly text: string
   /** The number of input bytes up to the end of this line. */
   readonly bytesUpTo: number

@@ -22,7 +22,10 @@ import { rightsShape } from './rights.ts'
 import { hashOfToken } from './token.ts'
 
 const readMilliseconds = 1_000
-/** Other system errors, such as too many open files, say nothing about the file, so they get no advice. */
+/**
+ * What to do if the file cannot be read, by error code. There is no advice for errors that say nothing about the file,
+ * such as too many open files.
+ */
 const advice: Readonly<Record<string, string>> = { ENOENT: 'create it with "synod access"', EACCES: 'correct its permissions' }
 
 /** Checks a file as a node does when it reads the file. @throws ConfigError */

@@ -5,7 +5,8 @@ const callersMax = 10_000
 
 /**
  * Caches the callers whose tokens expire, keyed by a hash of the token, so that each token is verified only once. If
- * there are too many callers, the oldest one is forgotten, and its token is verified again when it is next used.
+ * there are too many callers, the oldest one is ended, which also ends its connections and subscriptions. Its token is
+ * verified again when it is next used.
  */
 export class ExpiringCallers {
   readonly #callers = new Map<string, { readonly caller: Caller; readonly isCurrent: () => boolean; readonly timer: NodeJS.Timeout }>()

@@ -49,7 +49,10 @@ const keySetShape = z.looseObject({ keys: z.array(z.looseObject({ kty: z.string(
  * shared a secret, a node could issue tokens.
  */
 const algorithms = ['RS256', 'RS384', 'RS512', 'PS256', 'PS384', 'PS512', 'ES256', 'ES384', 'ES512', 'EdDSA', 'Ed25519']
-/** How long fetched keys are cached. A key that the provider no longer lists is still accepted for up to this long. */
+/**
+ * How long fetched keys are cached. A key that the provider no longer lists is still accepted for up to this long. A
+ * token that has already been verified may be accepted until it expires (expiring-callers.ts).
+ */
 const keysMillisecondsMax = 600_000
 const clockSecondsMax = 30
 

@@ -2,7 +2,7 @@
  * Nodes ask each other for their state over HTTP. A pass proves which node is asking. It is a JSON web token that
  * contains the node's certificate (`x5c` of RFC 7515) and is signed with that certificate's key. Unlike a client
  * certificate, a pass also works if the target node has no HTTPS or is behind a proxy. A pass is valid for one target
- * node and for a short time, and only lets its holder ask for that node's state.
+ * node and for a short time, and grants no rights. So it is only good for requests such as `GET /node`.
  */
 import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto'
 import { isTrusted, parseCertificates } from '@synod/certificates'

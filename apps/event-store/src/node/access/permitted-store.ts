@@ -1,7 +1,7 @@
 /**
  * The event store, restricted to the rights of one caller. Every client request passes through here, whether it came
  * over HTTP or over a client connection, so no check can be forgotten. Rights are checked before anything is proposed,
- * so a proposed command has the same outcome on every node.
+ * not when a command is applied. So a command has the same outcome on every node, even if their access files differ.
  */
 import type {
   AppendRequest,
@@ -19,7 +19,7 @@ import type { Caller } from './caller.ts'
 import { permittedGroups } from './permitted-groups.ts'
 import { narrowed } from './rights.ts'
 
-/** Restricts the store to the caller's rights. If the caller may do everything, returns the store unwrapped. */
+/** Restricts the store to the caller's rights. If there is no access control, returns the store unwrapped. */
 export function permittedStore(store: EventStore, caller: Caller): EventStore {
   const { rights } = caller
   if (rights === undefined) return store
@@ -101,7 +101,7 @@ export function permittedStore(store: EventStore, caller: Caller): EventStore {
 
 function requireAppend(caller: Caller, { writes, checks = [], condition, visible = [] }: AppendRequest): void {
   for (const { stream } of writes) caller.requireName('append', stream)
-  // These checks require the right to read, because their outcome reveals something about the streams.
+  // `checks` and `visible` require the right to read, because their outcome reveals something about the streams.
   for (const { stream } of [...checks, ...visible]) caller.requireName('read', stream)
   // A condition matches events in any stream, so the caller needs the right to read all streams.
   if (condition !== undefined) caller.requireAll('read', 'append with a condition')

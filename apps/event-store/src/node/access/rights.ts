@@ -15,11 +15,14 @@ export const rightsShape = z.strictObject({
   /** The streams that can be deleted, and whose metadata can be set. */
   manage: prefixes,
   /**
-   * The consumer groups that the caller may use, create and delete. A group only delivers events that the caller may
-   * read.
+   * The consumer groups that the caller may use, create and delete. The caller also needs the right to read everything
+   * that the group delivers.
    */
   groups: prefixes,
-  /** Whether the caller may read metrics and checkups. Note that they reveal the names of all streams and groups. */
+  /**
+   * Whether the caller may read metrics, checkups and `GET /audit`. Note that this reveals the names of all streams and
+   * groups.
+   */
   monitor: z.boolean().default(false),
   /** Whether the caller may change the cluster and back it up. Note that a backup contains all events. */
   operate: z.boolean().default(false),

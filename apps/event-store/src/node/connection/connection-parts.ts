@@ -17,7 +17,10 @@ export interface SharedParts {
   readonly bytes: BytesInFlight
   readonly subscriptions: OpenSubscriptions
   readonly clock: AwakeClock
-  /** The timeouts for appends and reads. When one expires, the append or read is told to give up. */
+  /**
+   * The timeouts for appends and reads. When one expires, the append or read either gets more time or is told to give
+   * up.
+   */
   readonly answers: Deadlines
   /**
    * The grace period that follows a timeout in `answers`. When it ends, the append or read is answered with an error,

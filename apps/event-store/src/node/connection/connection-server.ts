@@ -156,7 +156,7 @@ export class ConnectionServer {
     socket.on('data', (chunk: Buffer) => closing.onChunk(chunk.length))
   }
 
-  /** Returns the server's counters. Their names become metric labels. */
+  /** Returns the server's counters. The code in `node/metrics` depends on their names. */
   counters(): Readonly<Record<string, number>> {
     const open = {
       connections: this.#connections.size,

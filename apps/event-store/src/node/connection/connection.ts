@@ -1,10 +1,11 @@
 /**
  * One client's WebSocket. Each frame is decoded completely before any of it is used. A frame that cannot be decoded, or
- * breaks the protocol's rules, ends the connection. Answers are sent by the outbox, one frame per turn of the event
- * loop.
+ * breaks the protocol's rules, ends the connection. The outbox collects the answers, and sends them at the end of each
+ * turn of the event loop.
  *
- * The connection ends when the client goes away or breaks the protocol, when the client is silent or reads no data for
- * too long, or when the node stops. If the node stops, it answers the open requests first.
+ * The connection also ends when the client goes away, is silent or reads no data for too long, or sends a frame too
+ * slowly. It ends when the client's rights change or expire, when the node has no memory to spare for a large frame,
+ * and when the node stops. If the node stops, it answers the open requests first.
  */
 import { MalformedError, plainBytes, type Bytes } from '@synod/codec'
 import { readClientFrame, unauthenticatedCode, type ClientMessage, type RequestNumber } from '@synod/client-protocol'
@@ -129,7 +130,10 @@ export class Connection {
     this.#outbox.add(topology)
   }
 
-  /** Ends the connection if the client is gone, or does not read the data that it is sent. Must be called regularly. */
+  /**
+   * Ends the connection if the client is silent, does not read the data that it is sent, or sends a frame too slowly.
+   * Must be called regularly.
+   */
   check(): void {
     if (this.#isEnded) return
     const { clock, limits } = this.#options.shared

@@ -9,7 +9,7 @@ import { tooLarge } from '../http/http-error.ts'
 const filterSizeMax = 131_072
 
 /**
- * A rough size check that protects the node's memory. The store checks the filter again later, with stricter limits and
+ * A rough size check that protects the node's memory. The store checks the filter again later, with its own limits and
  * more precise errors. Returns the size.
  * @throws HttpError 413
  */

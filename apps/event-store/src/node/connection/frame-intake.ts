@@ -24,7 +24,7 @@ export class FrameIntake {
     this.#clock = clock
   }
 
-  /** The time at which the current large frame began to arrive. Undefined if no large frame is arriving. */
+  /** The time at which the arriving frame grew beyond `freeBytes`. Undefined if no such frame is arriving. */
   get since(): number | undefined {
     return this.#counted > 0 ? this.#since : undefined
   }

@@ -15,7 +15,8 @@ import type { SendBudget } from './send-budget.ts'
 
 /**
  * Once a frame reaches this size, the next message starts a new frame. A very large message, such as a page of read
- * results, is therefore always the last in its frame. A frame that ends with a batch of events stays below 256 KiB.
+ * results, is therefore always the last in its frame. A frame that ends with a batch of small events fits into one
+ * fragment.
  */
 const frameBytes = 160 * 1024
 const fragmentBytes = 256 * 1024

@@ -116,8 +116,8 @@ class Read {
   }
 
   /**
-   * Runs the read. Never rejects, because errors are sent as the answer. Resolves when the request ends, even if the
-   * store has not answered.
+   * Runs the read. Never rejects, because errors are sent as the answer. If the read is cancelled or times out,
+   * resolves without waiting for the store.
    */
   async run(): Promise<void> {
     this.#isBegun = true

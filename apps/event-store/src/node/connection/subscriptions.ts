@@ -63,8 +63,8 @@ export class Subscriptions {
   }
 
   /**
-   * Passes the client's answer to its consumer. If the consumer is not open, the answer is ignored, because the
-   * consumer may have ended while the answer was in transit.
+   * Passes a `begin`, `acknowledge` or `reject` message to its consumer. If the consumer is not open, the message is
+   * ignored, because the consumer may have ended while the message was in transit.
    */
   answer(message: MessageOf<'begin' | 'acknowledge' | 'reject'>): void {
     const open = this.#parts.requests.get(message.request)
@@ -171,7 +171,7 @@ class Consumption extends Feed {
     this.#message = message
   }
 
-  /** Passes the client's answer to the group. The group reports the outcome in a message of its own. */
+  /** Passes the client's message to the group. If there is an outcome to report, the group sends it later. */
   answer(message: MessageOf<'begin' | 'acknowledge' | 'reject'>): void {
     if (message.kind === 'begin') this.#consumer?.begin(message.generation, message.positions)
     else if (message.kind === 'acknowledge') this.#consumer?.acknowledge(message.generation, message.positions)

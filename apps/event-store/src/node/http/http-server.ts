@@ -26,7 +26,7 @@ import { subjectRoutes } from './routes/subject-routes.ts'
 import { subscriptionRoutes } from './routes/subscription-routes.ts'
 
 export interface HttpServer extends HttpListener {
-  /** Counters of the client connections. The names become metric labels. */
+  /** Counters of the client connections. The code in `node/metrics` depends on their names. */
   connections(): Readonly<Record<string, number>>
 }
 

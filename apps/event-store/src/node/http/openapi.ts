@@ -21,7 +21,7 @@ declare module 'fastify' {
     readonly answers?: Readonly<Record<number, Answer>>
     /** The status codes of errors, in addition to 403, which every route can return. */
     readonly refusals?: readonly number[]
-    /** Set for the routes of the operating listener. */
+    /** Set for the routes that only the operating listener serves. */
     readonly isOperating?: boolean
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The metrics of one node in the Prometheus text format. Some are read when they are scraped (see sampled-metrics.ts).
- * The ones here are counted as things happen, once per operation or batch, never once per event.
+ * The metrics of one node in the Prometheus text format. Some are computed at scrape time (see sampled-metrics.ts). The
+ * ones defined here are updated as things happen: once per operation or batch, never once per event.
  */
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from '@prometheus-io/client'
 import { takeSample, type MetricsSource, type Sample, type ServerCounters } from './metrics-source.ts'
@@ -9,8 +9,8 @@ import { sampledMetrics } from './sampled-metrics.ts'
 
 export interface NodeMetricsOptions {
   /**
-   * Whether to include the metrics of the process: memory, CPU, event loop, garbage collection. Only one registry in a
-   * process can have them.
+   * Whether to include the metrics of the process: memory, CPU, event loop, garbage collection. Set this only once per
+   * process, because it starts monitors that are never stopped.
    */
   readonly process?: boolean
 }

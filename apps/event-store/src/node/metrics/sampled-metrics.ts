@@ -1,7 +1,8 @@
 /**
- * All metrics that are read when they are scraped. Most of them show a number that one of the packages keeps. Numbers
- * without a metric of their own appear as `synod_package_number`. Each metrics file imported below has its own section
- * in docs/metrics.md, and a test compares that page with the metrics.
+ * The metrics that are computed at scrape time, instead of being updated as things happen (node-metrics.ts). Most of
+ * them show a number that one of the packages keeps. Numbers without a metric of their own appear as
+ * `synod_package_number`. Each metrics file imported below has its own section in docs/metrics.md, and a test compares
+ * that page with the metrics.
  */
 import { clusterMetrics } from './cluster-metrics.ts'
 import { heldMetrics } from './held-metrics.ts'

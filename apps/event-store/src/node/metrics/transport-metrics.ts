@@ -58,8 +58,8 @@ function byPeer(name: string, help: string, counted: string): SampledMetric {
 }
 
 /**
- * Returns the number of dropped frames for each reason. A transport counts some reasons per peer. For others, such as a
- * missing listener, it only has a total.
+ * Returns the number of dropped frames for each reason. A transport counts some reasons per peer. For others, such as
+ * frames that arrive before anything listens for them, it only has a total.
  */
 function droppedFrames(transport: NodeCounters['transport'], peers: NodeCounters['peers']): [Labels, number][] {
   const found: [Labels, number][] = []

@@ -80,7 +80,7 @@ export const clusterShape = z
 export type ClusterAnswer = z.infer<typeof clusterShape>
 export type ClusterNode = ClusterAnswer['nodes'][number]
 
-/** The current protocol and members. Every request to change the cluster gets this as its answer. */
+/** The current protocol and members. This is the answer to a successful request to change either of them. */
 export const configurationShape = z
   .object({
     epoch: integerFrom(1),

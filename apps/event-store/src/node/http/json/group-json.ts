@@ -94,8 +94,8 @@ export const parkedMax = 256
 const parkedBytesMax = 8_388_608
 
 /**
- * Encodes each parked event as `{event, partition, attempts, reason}` in UTF-8. Leaves some events out if the total
- * size would exceed `parkedBytesMax`.
+ * Encodes each parked event as `{event, partition, attempts, reason}` in UTF-8. Stops before the total size would
+ * exceed `parkedBytesMax`.
  */
 export function encodeParked(parked: readonly ParkedEvent[]): Buffer[] {
   const parts: Buffer[] = []

@@ -5,9 +5,9 @@ import { invalidArgument, tooLarge, type HttpError } from '../http-error.ts'
 import { jsonExcess, membersOfObject, membersOfObjects, type JsonMember, type JsonParts } from './json-members.ts'
 
 /**
- * The maximum total number of entries in all lists of a request. The largest append that a node accepts stays below
- * this limit. Without it, a huge list of invalid entries would produce an error for each entry, which would take a lot
- * of time and memory.
+ * The maximum total number of entries in all lists of a request. The largest append that a node accepts has fewer.
+ * Without this limit, a huge list of invalid entries would produce an error for each entry, which would take a lot of
+ * time and memory.
  */
 const entriesMax = 131_072
 /**
@@ -58,26 +58,27 @@ export function parseJson(bytes: Bytes, depthMax: number, refuse: (what: string)
   }
 }
 
-/** Parses a body as JSON. `shape` describes the expected body, for the error message. @throws HttpError 400 */
+/** Parses a body as JSON. `shape` describes the expected body, for the error message. @throws HttpError 400, 413 */
 export function parseBody(body: Bytes, jsonDepthMax: number, shape: string): unknown {
   if (body.length === 0) throw invalidArgument(`the body is empty: it must be ${shape}`)
   return parseRequest(body, jsonDepthMax, (what) => invalidArgument(`the body ${what}`))
 }
 
 /**
- * Parses a body, which must be a single JSON object that matches the schema. No key may appear twice. Throws an
- * HttpError 400 if the body is invalid.
+ * Parses a body, which must be a single JSON object that matches the schema. No key may appear twice.
+ * @throws HttpError 400, 413
  */
 export function objectBody<T>(body: Bytes, jsonDepthMax: number, schema: z.ZodType<T>): T {
   const value = shapedAs(schema, parseBody(body, jsonDepthMax, 'an object'), '')
-  // The `custom` metadata of a stream may be any JSON object.
+  // The `custom` metadata of a stream may be any JSON object, so its keys are not checked.
   refuseRepeatedKeys(membersOfObject(body), ['custom'])
   return value
 }
 
 /**
  * Refuses a key that appears twice in an object, or in a nested object. Payloads and the values of the `skipped` keys
- * are not checked. The caller must validate the shape first, because this function is recursive.
+ * are not checked. Validate the shape first, to rule out deep nesting. This function is recursive, so deep nesting
+ * could overflow the stack.
  * @throws the error that `refuse` creates from a description of the problem, by default HttpError 400
  */
 export function refuseRepeatedKeys(

@@ -3,7 +3,7 @@
  * are under `dataBase64`, next to their `contentType`, so that no reader mistakes them for JSON. The same applies to
  * metadata.
  *
- * This module does not load zod, because most CLI commands import this module and should start quickly.
+ * This module does not load zod, because the CLI commands that print events import it and should start quickly.
  */
 import type { ProposedEvent } from './event-shapes.ts'
 

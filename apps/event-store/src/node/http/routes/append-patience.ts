@@ -2,9 +2,10 @@ import type { NodeView } from '../../node-view.ts'
 import type { BytesInFlight } from '../bytes-in-flight.ts'
 
 /**
- * A node counts as stuck, even if it is serving, once it has applied no slot for this many periods of
- * `answerMillisecondsMax`. With the default period, that is long enough to write the largest slot at 1 MB/s, and still
- * leaves a client time to try another node.
+ * Each time a node applies a slot while an append is waiting, the node gets this many periods of
+ * `answerMillisecondsMax` to apply the next slot. After that, it counts as stuck, even if it is serving. With the
+ * default period, this time is long enough to write the largest slot at 1 MB/s, and still leaves a client time to try
+ * another node.
  */
 const idleTimesMax = 4
 

@@ -1,7 +1,7 @@
 /**
- * Routes for operating the cluster: changing its protocol, members and limits, and reading metrics. A request for a
- * change names the desired result, so it can be repeated at any node. A repeated request continues the change, or
- * succeeds at once if the change is done.
+ * Routes for operating the cluster: changing its protocol, members and limits, and reading metrics and snapshots. A
+ * request for a change names the desired result, so it can be repeated at any node. A repeated request continues the
+ * change, or succeeds at once if the change is done.
  */
 import { hexToBytes } from '@synod/codec'
 import { LogError, type Change } from '@synod/log'

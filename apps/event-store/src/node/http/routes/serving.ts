@@ -17,9 +17,9 @@ export function servingStore({ node, caller }: NodeAccess): EventStore {
 }
 
 /**
- * Returns the node's store, for a subscription. A subscriber may later resume from the same position at another node,
- * so it must not get events that the other nodes do not have.
- * @throws HttpError 503 if the node has diverged, or is in a branch of a split log that does not continue
+ * Returns the node's store, for a subscription. The node need not be serving, unless it may have events that the other
+ * nodes will never have. A subscriber must not get such events, because it may later resume at another node.
+ * @throws HttpError 503 if the node has diverged, or if the log is split and the node is not serving
  */
 export function subscribedStore(access: NodeAccess): EventStore {
   const { state, split } = access.node.status()

@@ -1,6 +1,6 @@
 /**
  * Subscriptions as server-sent events. The next message is taken from the store only when the socket has room for more.
- * So a slow reader takes no more memory than one page and the buffers of its socket. A client that reads nothing is
+ * So a slow reader takes no more memory than two pages and the buffers of its socket. A client that reads nothing is
  * disconnected after a while, and can resume with Last-Event-ID.
  */
 import { once } from 'node:events'
@@ -165,8 +165,9 @@ async function write(
 }
 
 /**
- * Waits for room in the socket. If the subscription ends, returns at once instead of throwing, so that the caller still
- * writes the rest of the current message.
+ * Waits for room in the socket, and closes the connection if there is still none after `milliseconds`. If the
+ * subscription ends, returns at once instead of throwing, so that the caller still writes the rest of the current
+ * message.
  */
 async function drained(response: ServerResponse, controller: AbortController, milliseconds: number): Promise<void> {
   const timer = setTimeout(() => response.destroy(), milliseconds)
