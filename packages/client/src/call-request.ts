@@ -15,8 +15,8 @@ export interface Call {
   readonly method: string
   /** Keys whose value is undefined are not sent. */
   readonly argument: Readonly<Record<string, unknown>> & RequestSubject
-  /** Whether the call may be sent again after an attempt whose outcome is unknown. */
-  readonly isRepeatable: boolean
+  /** A read has no effect. A `repeatable` change may be sent again if its outcome is unknown. Others are sent `once`. */
+  readonly effect: 'none' | 'repeatable' | 'once'
   /** Whether any node may answer, even one that does not serve linearizable reads. */
   readonly isLocal?: boolean
 }
@@ -27,6 +27,7 @@ export type AskCall = (call: Call, signal: AbortSignal | undefined) => Promise<s
 export class CallRequest extends PendingRequest<string> {
   readonly #call: Call
   readonly #argument: string
+  #isInDoubt = false
 
   /** @throws InvalidArgumentError, TooLargeError */
   constructor(call: Call, signal: AbortSignal | undefined) {
@@ -42,8 +43,8 @@ export class CallRequest extends PendingRequest<string> {
   }
 
   timeoutError(why: string): ClientError {
-    const { method, isRepeatable } = this.#call
-    if (!isRepeatable && this.connection !== undefined) return this.#unknown(`no node answered ${method} ${why}`)
+    const { method, effect } = this.#call
+    if (effect !== 'none' && (this.#isInDoubt || this.connection !== undefined)) return this.#unknown(`no node answered ${method} ${why}`)
     if (this.wasBusy) return new BusyError(`the nodes were too busy to answer ${method} ${why}: try again a little later`)
     return new UnavailableError(`no node answered ${method} ${why}: try again`)
   }
@@ -60,7 +61,8 @@ export class CallRequest extends PendingRequest<string> {
   }
 
   protected override onDoubt(problem: string): void {
-    if (!this.#call.isRepeatable) this.fail(this.#unknown(`a node did not confirm ${this.#call.method} (${problem})`))
+    this.#isInDoubt = true
+    if (this.#call.effect === 'once') this.fail(this.#unknown(`a node did not confirm ${this.#call.method} (${problem})`))
   }
 
   #unknown(what: string): UnavailableError {

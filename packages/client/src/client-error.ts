@@ -222,7 +222,7 @@ export class SchemaError extends ClientError {
   }
 }
 
-/** The client was used after `close()`. */
+/** The client was closed. A change that was already sent, such as a deletion, may still be carried out. */
 export class ClientClosedError extends ClientError {
   readonly code = 'client_closed'
   constructor() {

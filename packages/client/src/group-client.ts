@@ -4,7 +4,7 @@
  */
 import { parseJsonExactly } from '@synod/codec'
 import type * as shared from '@synod/event-record'
-import type { AskCall } from './call-request.ts'
+import type { AskCall, Call } from './call-request.ts'
 import { InvalidArgumentError, ProtocolViolationError } from './client-error.ts'
 import type {
   ConsumeOptions,
@@ -65,22 +65,22 @@ export class GroupClient implements ConsumerGroups {
     const start = from === 'end' ? from : toPlace(from, 'from')
     if (filter !== undefined) this.#codec.upcasting.requireToday(filter)
     const given = { ...rest, filter: filter && this.#codec.upcasting.widen(filter), from: start }
-    const status = await this.#askGroup('putGroup', group, { definition: given }, true, signal)
+    const status = await this.#askGroup('putGroup', group, { definition: given }, 'repeatable', signal)
     this.#filters.set(group, filter)
     return toStatus(JSON.parse(status) as shared.GroupStatus)
   }
 
   async get(group: string, { signal }: SignalOption = {}): Promise<GroupStatus> {
-    return toStatus(JSON.parse(await this.#askGroup('getGroup', group, {}, true, signal)) as shared.GroupStatus)
+    return toStatus(JSON.parse(await this.#askGroup('getGroup', group, {}, 'none', signal)) as shared.GroupStatus)
   }
 
   async list({ signal }: SignalOption = {}): Promise<readonly GroupSummary[]> {
-    const json = await this.#ask({ method: 'listGroups', argument: {}, isRepeatable: true }, signal)
+    const json = await this.#ask({ method: 'listGroups', argument: {}, effect: 'none' }, signal)
     return (JSON.parse(json) as readonly shared.GroupSummary[]).map(toSummary)
   }
 
   async delete(group: string, { signal }: SignalOption = {}): Promise<void> {
-    await this.#askGroup('deleteGroup', group, {}, false, signal)
+    await this.#askGroup('deleteGroup', group, {}, 'once', signal)
   }
 
   parked(group: string, options: ParkedOptions = {}): AsyncIterable<ParkedEvent> {
@@ -95,7 +95,7 @@ export class GroupClient implements ConsumerGroups {
     options: { readonly positions?: readonly bigint[]; readonly signal?: AbortSignal } = {},
   ): Promise<{ readonly replayed: number }> {
     const positions = options.positions && toArray(options.positions, 'positions').map((position) => toPlace(position, 'a position'))
-    const json = await this.#askGroup('replayParked', group, { positions }, false, options.signal)
+    const json = await this.#askGroup('replayParked', group, { positions }, 'once', options.signal)
     return { replayed: (JSON.parse(json) as { readonly replayed: number }).replayed }
   }
 
@@ -129,7 +129,7 @@ export class GroupClient implements ConsumerGroups {
     for (let left = limit; left > 0;) {
       const argument = { after: behind, limit: Math.min(left, parkedPageEvents) }
       const page = parseJsonExactly(
-        await this.#askGroup('parkedEvents', group, argument, true, signal),
+        await this.#askGroup('parkedEvents', group, argument, 'none', signal),
       ) as readonly shared.ParkedEvent<EventJson>[]
       if (page.length === 0) return undefined
       for (const { event: json, ...rest } of page) {
@@ -148,10 +148,10 @@ export class GroupClient implements ConsumerGroups {
     method: string,
     group: string,
     argument: Readonly<Record<string, unknown>>,
-    isRepeatable: boolean,
+    effect: Call['effect'],
     signal: AbortSignal | undefined,
   ): Promise<string> {
-    return this.#ask({ method, argument: { group: toName(group, 'a group'), ...argument }, isRepeatable }, signal)
+    return this.#ask({ method, argument: { group: toName(group, 'a group'), ...argument }, effect }, signal)
   }
 }
 

@@ -84,7 +84,7 @@ export abstract class StreamCalls {
 
   async forgetSubject(subject: string, { signal }: { readonly signal?: AbortSignal } = {}): Promise<ForgottenSubject> {
     if (toText(subject, 'subject') === '') throw new InvalidArgumentError('subject must not be empty')
-    const call = { method: 'forgetSubject', argument: { subject }, isRepeatable: true }
+    const call: Call = { method: 'forgetSubject', argument: { subject }, effect: 'repeatable' }
     const { position } = JSON.parse(await this.ask(call, signal)) as { readonly position: number }
     return { subject, position: BigInt(position) }
   }
@@ -98,12 +98,12 @@ export abstract class StreamCalls {
   #read(method: string, argument: Call['argument'], options: MetadataOptions): Promise<string> {
     const consistency = toChoice(options.consistency, 'consistency', ['linearizable', 'local'])
     const isLocal = consistency === 'local'
-    return this.ask({ method, argument: { ...argument, consistency }, isRepeatable: true, isLocal }, options.signal)
+    return this.ask({ method, argument: { ...argument, consistency }, effect: 'none', isLocal }, options.signal)
   }
 
   /** Makes a call that changes a stream. It is retried only if it has certainly not been carried out. */
   async #change(method: string, stream: string, argument: Call['argument'], signal: AbortSignal | undefined): Promise<StreamMetadataState> {
-    return toMetadataState(await this.ask({ method, argument: { stream: toStream(stream), ...argument }, isRepeatable: false }, signal))
+    return toMetadataState(await this.ask({ method, argument: { stream: toStream(stream), ...argument }, effect: 'once' }, signal))
   }
 }
 

@@ -228,6 +228,20 @@ describe('calls', { concurrent: true }, () => {
     await client.groups.delete('g')
     expect(tries).toBe(2)
   })
+
+  it.for(['in flight', 'lost'])(
+    'time out with an unknown outcome if they change something and an attempt is %s',
+    async (how, { world }) => {
+      const [node] = await world.nodes(1)
+      const client = world.client([node], { readTimeout: 200 })
+      await client.append('warm', { type: 'T', data: 1 })
+      node.intercept = (message) => message.kind === 'call'
+      const errors = Promise.all([client.groups.put('g'), client.forgetSubject('s'), client.groups.get('g')].map(rejection))
+      await until(() => expect(node.messages('call')).toHaveLength(3))
+      if (how === 'lost') node.kill()
+      expect(await errors).toMatchObject([{ outcomeUnknown: true }, { outcomeUnknown: true }, { outcomeUnknown: false }])
+    },
+  )
 })
 
 /** The node's side of a membership, which the test controls. */
