@@ -2,8 +2,8 @@
  * The SQLite file of a store. All methods are synchronous. Those that write must be called in a `transaction`, which is
  * durable when it returns.
  *
- * SQLite does not verify its pages, so every slot, kept part and meta value has a checksum. The other rows, such as the
- * decided index of an epoch, have none.
+ * SQLite does not verify its pages, so slots, kept parts, values and decided indexes have checksums. The boot number,
+ * the genesis record and the bounds of the pieces have none.
  */
 import { isDeepStrictEqual } from 'node:util'
 import { DatabaseSync, type StatementSync } from 'node:sqlite'
@@ -28,7 +28,7 @@ const version = 1
 const schema = `
   CREATE TABLE node (id INTEGER PRIMARY KEY, boot INTEGER NOT NULL, genesis TEXT) STRICT;
   INSERT INTO node VALUES (1, 0, NULL);
-  CREATE TABLE epoch (epoch INTEGER PRIMARY KEY, decided INTEGER NOT NULL) STRICT;
+  CREATE TABLE epoch (epoch INTEGER PRIMARY KEY, decided INTEGER NOT NULL, checksum INTEGER NOT NULL) STRICT;
   CREATE TABLE value (epoch INTEGER, key TEXT, value BLOB NOT NULL, checksum INTEGER NOT NULL, PRIMARY KEY (epoch, key)) STRICT;
   CREATE TABLE slot (epoch INTEGER, slot INTEGER, header BLOB NOT NULL, entry BLOB NOT NULL, checksum INTEGER NOT NULL,
     PRIMARY KEY (epoch, slot)) STRICT;
@@ -110,8 +110,8 @@ export class LogFile {
     const genesis = this.genesis()
     requireOwner(genesis, self, cluster)
     this.#sql('UPDATE node SET boot = boot + 1').run()
-    const rows = this.#sql('SELECT epoch, decided FROM epoch ORDER BY epoch').all() as { epoch: Epoch; decided: Index }[]
-    const epochs = rows.map(({ epoch, decided }) => this.#recover(epoch, decided))
+    const rows = this.#sql('SELECT epoch FROM epoch ORDER BY epoch').all() as { epoch: Epoch }[]
+    const epochs = rows.map(({ epoch }) => this.#recover(epoch, this.decided(epoch)))
     return {
       boot: this.boot,
       ...(genesis !== undefined && { genesis }),
@@ -123,13 +123,19 @@ export class LogFile {
   apply(operations: readonly StoreOperation[]): void {
     for (const { epoch, index } of this.#lost.splice(0)) this.#sql('DELETE FROM slot WHERE epoch = ? AND slot = ?').run(epoch, index)
     for (const epoch of new Set(operations.map((operation) => operation.epoch)))
-      this.#sql('INSERT OR IGNORE INTO epoch VALUES (?, 0)').run(epoch)
+      this.#sql('INSERT OR IGNORE INTO epoch VALUES (?, 0, ?)').run(epoch, checksumOf([epoch, 0]))
     for (const operation of operations) this.#apply(operation)
   }
 
   /** Writes a slot without updating the pieces. */
   writeSlot(epoch: Epoch, { index, header, entry }: StoredSlot): void {
-    this.#sql('INSERT OR REPLACE INTO slot VALUES (?, ?, ?, ?, ?)').run(epoch, index, header, entry, crc32(entry, crc32(header)))
+    this.#sql('INSERT OR REPLACE INTO slot VALUES (?, ?, ?, ?, ?)').run(
+      epoch,
+      index,
+      header,
+      entry,
+      checksumOf([epoch, index], header, entry),
+    )
   }
 
   /** Throws a StoreError `damaged` if a value has a wrong checksum. */
@@ -137,7 +143,7 @@ export class LogFile {
     const rows = this.#sql('SELECT key, value, checksum FROM value WHERE epoch = ?').all(epoch)
     return new Map(
       (rows as { key: string; value: Bytes; checksum: number }[]).map(({ key, value, checksum }) => {
-        if (crc32(value, crc32(key)) === checksum) return [key, value]
+        if (checksumOf([epoch, key], value) === checksum) return [key, value]
         throw new StoreError('damaged', `the value ${key} of epoch ${epoch} fails its checksum: replace this node`)
       }),
     )
@@ -155,7 +161,7 @@ export class LogFile {
     for (const row of this.#rows(epoch, from, Math.min(to, gone - 1))) {
       bytes += row.header.length + row.entry.length
       if (found.length > 0 && bytes > bytesMax) break
-      if (!isSound(row)) throw damaged(epoch, row.slot)
+      if (!isSound(epoch, row)) throw damaged(epoch, row.slot)
       found.push({ index: row.slot, header: row.header, entry: row.entry })
     }
     if (found.length === 0 && gone <= to) throw reclaimedError(epoch, gone)
@@ -171,7 +177,7 @@ export class LogFile {
     let size = 0
     const rows = this.#sql('SELECT slot, start, bytes, checksum FROM part WHERE epoch = ? AND slot BETWEEN ? AND ? ORDER BY slot, start')
     for (const { slot, start, bytes, checksum } of rows.iterate(epoch, from, to) as Iterable<PartRow>) {
-      if (crc32(bytes) !== checksum) throw damaged(epoch, slot)
+      if (checksumOf([epoch, slot, start], bytes) !== checksum) throw damaged(epoch, slot)
       size += bytes.length
       if (found.at(-1)?.index !== slot) {
         if (found.length > 0 && size > bytesMax) break
@@ -187,16 +193,20 @@ export class LogFile {
     for (const table of ['slot', 'part']) this.#sql(`DELETE FROM ${table} WHERE epoch = ? AND slot BETWEEN ? AND ?`).run(epoch, from, to)
     for (const { index, parts } of entries)
       for (const { offset, bytes } of parts)
-        this.#sql('INSERT INTO part VALUES (?, ?, ?, ?, ?)').run(epoch, index, offset, bytes, crc32(bytes))
+        this.#sql('INSERT INTO part VALUES (?, ?, ?, ?, ?)').run(epoch, index, offset, bytes, checksumOf([epoch, index, offset], bytes))
   }
 
+  /** Throws a StoreError `damaged` if the index has a wrong checksum. */
   decided(epoch: Epoch): Index {
-    const row = this.#sql('SELECT decided FROM epoch WHERE epoch = ?').get(epoch) as { decided: Index } | undefined
+    const row = this.#sql('SELECT * FROM epoch WHERE epoch = ?').get(epoch) as { decided: Index; checksum: number } | undefined
+    if (row !== undefined && checksumOf([epoch, row.decided]) !== row.checksum)
+      throw new StoreError('damaged', `the decided index of epoch ${epoch} fails its checksum: replace this node`)
     return row?.decided ?? 0
   }
 
   raiseDecided(epoch: Epoch, index: Index): void {
-    this.#sql('INSERT INTO epoch VALUES (?, ?) ON CONFLICT DO UPDATE SET decided = max(decided, excluded.decided)').run(epoch, index)
+    if (index > this.decided(epoch))
+      this.#sql('INSERT OR REPLACE INTO epoch VALUES (?, ?, ?)').run(epoch, index, checksumOf([epoch, index]))
   }
 
   close(): void {
@@ -207,7 +217,7 @@ export class LogFile {
     const window: StoredSlot[] = []
     for (const row of this.#rows(epoch, decidedThrough + 1, Number.MAX_SAFE_INTEGER)) {
       // Only intact rows are recovered. If a row is damaged, this node has lost the vote that the slot contained.
-      if (isSound(row)) window.push({ index: row.slot, header: row.header, entry: row.entry })
+      if (isSound(epoch, row)) window.push({ index: row.slot, header: row.header, entry: row.entry })
       else this.#lost.push({ epoch, index: row.slot })
     }
     const reclaimedThrough = this.pieces.reclaimedThrough(epoch)
@@ -218,7 +228,7 @@ export class LogFile {
     const { epoch } = operation
     if (operation.op === 'meta') {
       const { key, value } = operation
-      this.#sql('INSERT OR REPLACE INTO value VALUES (?, ?, ?, ?)').run(epoch, key, value, crc32(value, crc32(key)))
+      this.#sql('INSERT OR REPLACE INTO value VALUES (?, ?, ?, ?)').run(epoch, key, value, checksumOf([epoch, key], value))
     } else if (operation.op === 'slot') {
       this.pieces.onWrite(epoch, operation.index, operation.header.length + operation.entry.length)
       this.writeSlot(epoch, operation)
@@ -241,8 +251,13 @@ export class LogFile {
   }
 }
 
-function isSound({ header, entry, checksum }: SlotRow): boolean {
-  return crc32(entry, crc32(header)) === checksum
+/** The checksum also covers the row's place, so that a row in the wrong place counts as damaged. */
+function checksumOf(place: readonly (number | string)[], ...contents: readonly Bytes[]): number {
+  return contents.reduce((sum, bytes) => crc32(bytes, sum), crc32(`${place.join('/')}/`))
+}
+
+function isSound(epoch: Epoch, { slot, header, entry, checksum }: SlotRow): boolean {
+  return checksumOf([epoch, slot], header, entry) === checksum
 }
 
 function damaged(epoch: Epoch, index: Index): StoreError {

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
+import type { LogStore } from '@synod/log'
 import { logStoreConformance } from '@synod/log/conformance'
 import { sqliteLogStore } from '@synod/log-sqlite'
 import { afterAll, expect, it } from 'vitest'
@@ -54,16 +55,35 @@ it('refuses a file that is not a database, and a folder that does not exist', as
   await expect(sqliteLogStore({ file: join(folder, 'no', 'file.db') }).open('n1')).rejects.toMatchObject({ code: 'unavailable' })
 })
 
-it('a damaged value is never returned, because it may be a promise', async () => {
+/** Returns a store on a file that `damage` has changed. Before that, the file had a promise, a decision and a vote. */
+async function damagedBy(damage: string): Promise<LogStore> {
   const file = newFile()
   const store = sqliteLogStore({ file })
   await store.open('n1')
-  await store.write([{ op: 'meta', epoch: 1, key: 'promised', value: Uint8Array.of(7) }])
+  await store.write([
+    { op: 'meta', epoch: 1, key: 'promised', value: Uint8Array.of(7) },
+    { op: 'slot', epoch: 1, index: 1, header: Uint8Array.of(1), entry: Uint8Array.of(1) },
+    { op: 'slot', epoch: 1, index: 2, header: Uint8Array.of(1), entry: Uint8Array.of(2) },
+    { op: 'decidedThrough', epoch: 1, index: 1 },
+  ])
   await store.close()
   const database = new DatabaseSync(file)
-  database.exec("UPDATE value SET value = x'06'")
+  database.exec(damage)
   database.close()
-  await expect(sqliteLogStore({ file }).open('n1')).rejects.toMatchObject({ code: 'damaged' })
+  return sqliteLogStore({ file })
+}
+
+it.each([
+  ['value is never returned, because it may be a promise', "UPDATE value SET value = x'06'"],
+  ['decided index does not turn a vote into a decision', 'UPDATE epoch SET decided = 2'],
+])('a damaged %s', async (_, damage) => {
+  await expect((await damagedBy(damage)).open('n1')).rejects.toMatchObject({ code: 'damaged' })
+})
+
+it('a slot with a damaged index is not taken for another slot', async () => {
+  const store = await damagedBy('UPDATE slot SET slot = 3 WHERE slot = 2')
+  expect(await store.open('n1')).toMatchObject({ setBack: expect.any(String), epochs: [{ window: [] }] })
+  await store.close()
 })
 
 it('a reclaim is refused as closed if the store is closed in the meantime', async () => {
