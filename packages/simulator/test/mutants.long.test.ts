@@ -90,6 +90,10 @@ describe('a patch', () => {
     expect(() => patchedText('a.ts', 'emit({ kind, entryOf })', [call])).toThrow(PatchError)
   })
 
+  test('that changes nothing is an error', () => {
+    expect(() => patchedText('a.ts', 'x > y', [{ ...patch, replace: patch.find }])).toThrow(/with itself/)
+  })
+
   test.each(['if (x < y) z()', 'x > y; x > y'])('that does not fit %j is an error that names the file', (text) => {
     expect(() => patchedText('a.ts', text, [patch])).toThrow(PatchError)
     expect(() => patchedText('a.ts', text, [patch])).toThrow(/must occur in a\.ts exactly once, but occurs [02] times/)

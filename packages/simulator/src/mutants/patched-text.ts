@@ -11,9 +11,10 @@ export function patchedText(file: string, text: string, patches: readonly Patch[
 }
 
 function replaced(text: string, { file, find, replace }: Patch): string {
+  if (find === replace) throw new PatchError(`a planted fault replaces this code in ${file} with itself: correct the patch\n${find}`)
   const pattern = patternOf(find)
   const count = [...text.matchAll(pattern)].length
-  if (count !== 1 || find === replace) {
+  if (count !== 1) {
     throw new PatchError(
       `a planted fault replaces this code, which must occur in ${file} exactly once, but occurs ${count} times: correct the patch in packages/simulator/src/mutants/faults\n${find}`,
     )
