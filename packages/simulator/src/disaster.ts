@@ -1,5 +1,5 @@
 /**
- * Simulates the permanent loss of a majority of the machines while clients are appending. Then an operator asks a
+ * Simulates the permanent loss of at least half of the voters while clients are appending. Then an operator asks a
  * survivor to end the epoch by force, as `synod members force` does. A forced end loses every entry that only the lost
  * machines had accepted. If such an entry had been acknowledged, the final checks would report its loss. So the
  * simulation destroys the machines at a moment when the survivors have accepted everything that any node has applied.
@@ -12,7 +12,7 @@ import type { Run } from './run.ts'
 import type { SimNode } from './world/sim-node.ts'
 
 /**
- * How long to wait for the preferred moment to destroy a majority of the machines. At that moment, the survivors have
+ * How long to wait for the preferred moment to destroy at least half of the voters. At that moment, the survivors have
  * accepted every entry that any node has applied, but have not applied all of them yet. After this timeout, the
  * simulation only requires that the survivors have accepted these entries.
  */

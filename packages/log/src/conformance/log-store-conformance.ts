@@ -2,7 +2,13 @@
  * The conformance suite for every LogStore, as vitest cases. It depends only on the LogStore interface, so stores in
  * other repositories can use it too:
  *
- *   logStoreConformance({ name: 'mine', create: async () => ({ store: () => new MyStore(folder), damage, dispose }) })
+ *   logStoreConformance({
+ *     name: 'mine',
+ *     create: async (pieceBytes) => {
+ *       const folder = await newFolder()
+ *       return { store: () => new MyStore(folder, pieceBytes), damage, dispose }
+ *     },
+ *   })
  */
 import { afterEach, describe, expect, it } from 'vitest'
 import type { LogStore } from '../log-store.ts'

@@ -175,8 +175,8 @@ export class OtherEpochs {
   }
 
   /**
-   * Answers a request for a seal. The request may be forged, so this node does not trust anything in it. The most that
-   * the request can trigger is a question back to the sender.
+   * Answers a request for a seal. The request may be forged, so it never ends an epoch. It can trigger a question back
+   * to the sender. If it names this node's epoch and branch, the sender also stops counting as part of another branch.
    */
   #answer(from: NodeId, epoch: Epoch, branch: Bytes): Answer {
     const { chain: chainNow, part, scheduler } = this.#options

@@ -74,7 +74,7 @@ export interface SeedPlan {
   readonly changesAfter: number
   /** True if a node's whole disk, including the journal, is replaced by an older copy at the end. */
   readonly restoresCopy: boolean
-  /** True if a majority is lost at the end, and an operator ends the epoch by force. */
+  /** True if at least half of the voters are lost at the end, and an operator ends the epoch by force. */
   readonly losesMajority: boolean
   /** True if a node has a chance of being upgraded to the next version each time it starts. */
   readonly upgrades: boolean
