@@ -42,6 +42,7 @@ const hurriedMsMean = 0.5
 export const parkedMaxWide = 10_000
 
 export function drawGroup(dice: Dice): GroupWatched {
+  const parkedMax = dice.named('parked').whole(1, 20)
   return {
     group: 'g',
     definition: {
@@ -52,7 +53,7 @@ export function drawGroup(dice: Dice): GroupWatched {
       attemptsMax: dice.whole(2, 6),
       // Once the group has parked this many events, a partition that has to park another one stops. It continues when
       // `liveness.ts` raises the limit.
-      parkedMax: dice.named('parked').chance(0.4) ? dice.named('parked').whole(1, 20) : parkedMaxWide,
+      parkedMax: parkedMax <= 8 ? parkedMax : parkedMaxWide,
     },
     history: { deliveries: [], begun: new Set(), acknowledgements: [], unanswered: new Set(), rejections: [], settled: [] },
   }

@@ -40,6 +40,8 @@ export class ReadDisk {
   #synced = 0
   #isHealthy = false
   failsNext = false
+  /** Called after a flush has failed. */
+  onFailed: () => void = () => {}
 
   readonly #syncs: boolean
 
@@ -174,7 +176,9 @@ function slowReadSide(disk: ReadDisk, life: Life): ReadSide {
       await life.sleep(disk.flushMs())
       const failure = disk.takeFailure()
       if (failure !== 'before') await disk.apply(inner, batch)
-      if (failure !== undefined) throw new ReadSideError('unavailable', 'a flush failed: planted by the simulator')
+      if (failure === undefined) return
+      disk.onFailed()
+      throw new ReadSideError('unavailable', 'a flush failed: planted by the simulator')
     },
     sync: () => disk.sync(life),
     takeSnapshot: (onPage) => inner.takeSnapshot(onPage),

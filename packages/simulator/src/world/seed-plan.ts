@@ -166,14 +166,14 @@ export function drawPlan(dice: Dice, mode: Mode): SeedPlan {
       // Set disks back only in seeds with membership changes, because the node needs a membership change to get its
       // vote back.
       setBack: changeRate > 0 ? drawSetBackRate(dice.named('set back')) : 0,
-      damage: dice.named('damage').chance(0.15) ? dice.named('damage').scaled(0.05, 0.5) : 0,
+      damage: drawRareRate(dice.named('damage'), 0.15),
       cutLink: sometimes(0.4, 0.02, 1),
       clogLink: sometimes(0.3, 0.02, 1),
       partition: sometimes(0.4, 0.02, 0.5),
       strike: sometimes(0.35, 0.1, 1),
       swizzle: apart.chance(0.3) ? apart.scaled(0.05, 0.5) : 0,
       lag: apart.chance(0.4) ? apart.scaled(0.1, 1) : 0,
-      move: dice.named('moves').chance(0.1) ? dice.named('moves').scaled(0.05, 0.5) : 0,
+      move: drawRareRate(dice.named('moves'), 0.1),
     },
     downMsMean: isHarsh ? dice.scaled(20, 500) : dice.scaled(50, 5_000),
     pauseMsMean: dice.scaled(20, 4_000),
@@ -199,6 +199,14 @@ function drawChangeRate(dice: Dice): number {
 
 function drawSetBackRate(dice: Dice): number {
   return dice.chance(0.3) ? dice.scaled(0.02, 0.3) : 0
+}
+
+/** Returns a rate from 0.05 to 0.5 with this probability, and otherwise 0. Most of the rates are just above 0.05. */
+function drawRareRate(dice: Dice, probability: number): number {
+  const unit = dice.unit()
+  if (unit >= probability) return 0
+  // The seeds in regression tests depend on the formula for the low rates.
+  return dice.chance(0.15) ? dice.scaled(0.05, 0.5) : 0.05 * 10 ** unit
 }
 
 function drawRetention(dice: Dice): RetentionRates {

@@ -26,7 +26,7 @@ export interface Serving extends Retaining {
 
 /** The time limit for a clean stop. */
 const stopMsMax = 30_000
-/** The time limit for a node to exit after a failed sync. */
+/** The time limit for a node to exit after a failed sync or flush. */
 const failMsMax = 5_000
 
 export class SimNode {
@@ -183,12 +183,10 @@ export class SimNode {
     const life = this.#life
     if (life === undefined || this.#serving?.events === undefined) return
     this.#tell('fail', what)
-    if (what === 'flush') {
-      this.readDisk.failsNext = true
-      return
-    }
-    this.disk.failsNext = this.#dice.pick(['disk_full', 'unavailable'])
-    this.disk.onFailed = () => this.#demandEnd(life, failMsMax, `continued for ${failMsMax} ms after a sync had failed`)
+    if (what === 'flush') this.readDisk.failsNext = true
+    else this.disk.failsNext = this.#dice.pick(['disk_full', 'unavailable'])
+    const disk = what === 'flush' ? this.readDisk : this.disk
+    disk.onFailed = () => this.#demandEnd(life, failMsMax, `continued for ${failMsMax} ms after a ${what} had failed`)
   }
 
   /** Called for an uncaught exception, which would end a real process. */
