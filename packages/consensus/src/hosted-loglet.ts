@@ -251,7 +251,7 @@ export class HostedLoglet<M> implements Loglet {
         this.#barriers.delete(effect.id)
         return
       case 'role':
-        if (effect.role === 'candidate') this.#counters.elections++
+        if (effect.role === 'candidate' && this.#status.role !== 'candidate') this.#counters.elections++
         this.#status = {
           role: effect.role,
           available: effect.available,

@@ -136,6 +136,20 @@ describe('the runtime', () => {
     expect(rig.inputs.filter(({ kind }) => kind === 'durable')).toEqual([{ kind: 'durable', token: 1 }])
   })
 
+  it('counts an election once, even if the candidate reports its role again', async () => {
+    const rig = new Rig()
+    const roles: readonly Effect<Bytes>[] = [
+      { kind: 'role', role: 'candidate', leader: 'n2', available: true },
+      { kind: 'role', role: 'candidate', leader: 'n2', available: false },
+      { kind: 'role', role: 'follower', leader: 'n2', available: true },
+      { kind: 'role', role: 'candidate', available: false },
+    ]
+    const loglet = await rig.open((input) => (input.kind === 'offer' ? roles : []))
+    void loglet.offer(text('x'))
+    await rig.scheduler.run(100)
+    expect(loglet.counters()['elections']).toBe(2)
+  })
+
   it('combines the writes of one turn', async () => {
     const rig = new Rig()
     let token = 0
