@@ -3,7 +3,7 @@
  * found the stores of all nodes before it runs them, so the file does not load the rest of a node.
  */
 import { hostProtocol, type ProtocolFactory } from '@synod/consensus'
-import type { Genesis, LogletFactory, LogStore, LogStoreFactory, LogStoreOptions } from '@synod/log'
+import { votersMax, type Genesis, type LogletFactory, type LogStore, type LogStoreFactory, type LogStoreOptions } from '@synod/log'
 import { ConfigError } from '../config/config-error.ts'
 import { isMadeUp } from '../config/drawn-id.ts'
 import { loadPackage } from '../config/load-package.ts'
@@ -34,6 +34,8 @@ export async function genesisOf(config: NodeConfig, configFile: string): Promise
       throw new ConfigError('config_invalid', `${configFile}: peers.${node}.incarnation is missing. ${newIds}`)
     })
     .toSorted((a, b) => (a.node < b.node ? -1 : 1))
+  if (voters.length > votersMax)
+    throw new ConfigError('config_invalid', `${configFile}: peers: a cluster has at most ${votersMax} members, not ${voters.length}`)
   refuseMadeUp(
     voters.map(({ incarnation }) => incarnation),
     configFile,

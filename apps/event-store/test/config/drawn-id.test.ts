@@ -23,6 +23,20 @@ test.each(['0f0e0d0c0b0a09080706050403020100', '000102030405060708090a0b0c0d0e0f
   },
 )
 
+test('a cluster with more than 15 members is not founded', async () => {
+  const peer = { address: '127.0.0.1:7001', url: 'http://127.0.0.1:2113' }
+  const config = nodeConfigSchema.parse({
+    id: 'n0',
+    cluster: drawId(),
+    peers: Object.fromEntries(Array.from({ length: 16 }, (_, at) => [`n${at}`, { ...peer, incarnation: drawId() }])),
+    http: { port: 2113 },
+    transport: { package: '@synod/transport-tcp' },
+    store: { package: join(import.meta.dirname, '../fixtures/memory-adapters.ts'), options: { disk: drawId() } },
+    readSide: { package: '@synod/events/memory' },
+  })
+  await expect(initStore(config, import.meta.filename)).rejects.toThrow('peers: a cluster has at most 15 members, not 16')
+})
+
 test('random ids do not look made up', () => {
   for (let drawn = 0; drawn < 1000; drawn++) expect(isMadeUp(drawId())).toBe(false)
 })
