@@ -299,6 +299,13 @@ describe('the document', () => {
     expect(endless.toSorted()).toEqual(['/connection', '/events/subscription', '/streams/:stream/subscription'])
   })
 
+  test('has every error code of docs/http.md', () => {
+    const page = readFileSync(join(import.meta.dirname, '../../../../docs/http.md'), 'utf8')
+    const codes = [...page.matchAll(/^\| [45]\d\d \| `(\w+)`/gm)].map(([, code]) => code)
+    expect(codes).toContain('forbidden')
+    expect(document.components.schemas['Error']).toMatchObject({ properties: { code: { enum: expect.arrayContaining(codes) as unknown } } })
+  })
+
   test('has exactly the status codes that these cases provoke', () => {
     const documented = Object.entries(document.paths).flatMap(([path, operations]) =>
       methodsOf(operations).flatMap((method) =>

@@ -34,7 +34,16 @@ interface Answer {
   readonly type?: string
 }
 
-const codes = [...refusalCodes, 'change_refused', 'internal', 'method_not_allowed', 'not_found', 'origin_not_allowed'] as const
+const codes = [
+  ...refusalCodes,
+  'change_refused',
+  'host_not_allowed',
+  'internal',
+  'method_not_allowed',
+  'not_found',
+  'operated_elsewhere',
+  'origin_not_allowed',
+] as const
 
 const errorShape = z
   .looseObject({
@@ -66,7 +75,7 @@ const violatedShape = z
 
 const refusalDescriptions: Readonly<Record<number, string>> = {
   400: 'The request is invalid. The message says which parameter, header, event or field is wrong, and what is allowed.',
-  403: 'The `Host` header does not name this cluster (`http.hosts`), the page’s origin is not allowed (`http.origins`), or the operation is only available at the operating address.',
+  403: 'The caller lacks a right (`forbidden`), the `Host` header does not name this cluster (`http.hosts`), the page’s origin is not allowed (`http.origins`), or the operation is only available at the operating address.',
   404: 'The stream or the group does not exist.',
   408: 'The request did not arrive in time.',
   409: 'Nothing was changed. A stream is not at the expected revision, an event matches the condition, the event ids or the idempotency key were used for another append, a group with another definition exists, or the cluster cannot make this change.',
@@ -173,7 +182,10 @@ function operationOf(schema: FastifySchema, toSchema: (shape: z.ZodType) => obje
     }),
     responses: {
       ...Object.fromEntries([...answered, ...refused]),
-      default: { description: 'Any other error.', content: { 'application/json': { schema: toSchema(errorShape) } } },
+      default: {
+        description: 'Any other error, such as 401 if the node asks for a token.',
+        content: { 'application/json': { schema: toSchema(errorShape) } },
+      },
     },
   }
 }
