@@ -42,7 +42,7 @@ export class ByteReader {
   u53(): number {
     const at = this.#take(8)
     const high = u32At(this.#bytes, at)
-    if (high > 0x1f_ffff) throw new MalformedError(`the number at byte ${at} is above 2^53`)
+    if (high > 0x1f_ffff) throw new MalformedError(`the number at byte ${at} is 2^53 or more`)
     return high * 0x1_0000_0000 + u32At(this.#bytes, at + 4)
   }
 

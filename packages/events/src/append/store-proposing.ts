@@ -44,7 +44,7 @@ function noAnswer(outcome: Exclude<Outcome<Verdict>, { fate: 'answered' }>): Eve
   if (outcome.fate === 'unknown') {
     return new EventStoreError(
       'unavailable',
-      `the outcome is unknown (${outcome.why}): it may have been appended; try again with the same event ids or the same idempotency key`,
+      `the outcome is unknown (${outcome.why}): the request may have been carried out; an append is safe to repeat with the same event ids or the same idempotency key`,
     )
   }
   if (outcome.why === 'busy') return new EventStoreError('busy', 'this node is overloaded: nothing was written; try again in a moment')

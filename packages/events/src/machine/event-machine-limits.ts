@@ -66,8 +66,9 @@ export const eventMachineLimits: EventMachineLimits = {
 /** Throws a RangeError if a limit is invalid. The message names the limit. */
 export function checkEventMachineLimits(limits: EventMachineLimits): EventMachineLimits {
   for (const [name, value] of Object.entries(limits)) {
-    if (!Number.isSafeInteger(value) || value < (name === 'flushDelayMs' ? 0 : 1))
-      throw new RangeError(`limit ${name} must be a positive integer, not ${value}`)
+    const min = name === 'flushDelayMs' ? 0 : 1
+    if (!Number.isSafeInteger(value) || value < min)
+      throw new RangeError(`limit ${name} must be an integer of at least ${min}, not ${value}`)
   }
   if (limits.conditionWindow > 2 ** 20)
     throw new RangeError(`limit conditionWindow may be at most ${2 ** 20}, not ${limits.conditionWindow}`)

@@ -14,7 +14,8 @@ export interface DeadlineOptions {
   readonly waitsAgain?: () => boolean
 }
 
-const unknownOutcome = 'no answer in time, so the outcome is unknown: try again with the same Idempotency-Key or the same event ids'
+const unknownOutcome =
+  'no answer in time, so the outcome is unknown: an append is safe to repeat with the same Idempotency-Key or the same event ids'
 
 /**
  * Runs an operation with a signal that fires at the deadline or when the client disconnects. Even if the operation
