@@ -13,7 +13,6 @@ import { streamsCount, type ConditionalDoor, type LiveDoor, type NodeProcess, ty
 type Measured = { readonly type: 'Measured'; readonly data: EventBody }
 
 const fillInFlight = 512
-const nodesMillisecondsMax = 30_000
 const replayPrefix = 'replay-'
 
 /** Uses Synod as a service does: @synod/client gets the addresses of all nodes and finds the leader. */
@@ -57,7 +56,7 @@ export function synodClientTarget(
 }
 
 async function nodesOf(cluster: SynodProcess): Promise<NodeProcess[]> {
-  const { nodes } = await synodCluster(cluster, AbortSignal.timeout(nodesMillisecondsMax))
+  const { nodes } = await synodCluster(cluster)
   return nodes.map((node) => {
     const [postgresPid] = readFileSync(join(cluster.data, node.id, 'postgres', 'postmaster.pid'), 'utf8').split('\n')
     return { ...node, postgresPid: Number(postgresPid) }

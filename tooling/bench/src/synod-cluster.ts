@@ -17,11 +17,11 @@ const leaderMillisecondsMax = 20_000
  * serves.
  * @throws BenchError
  */
-export async function synodCluster({ urls, token }: Pick<SynodProcess, 'urls' | 'token'>, signal: AbortSignal): Promise<ClusterView> {
+export async function synodCluster({ urls, token }: Pick<SynodProcess, 'urls' | 'token'>, signal?: AbortSignal): Promise<ClusterView> {
   const headers = token === undefined ? {} : { authorization: `Bearer ${token}` }
   const deadline = performance.now() + leaderMillisecondsMax
   for (; performance.now() < deadline; await sleep(100)) {
-    signal.throwIfAborted()
+    signal?.throwIfAborted()
     // If the request fails, try again: the node may have been killed a moment ago.
     const answer = await request(new URL('/cluster', urls[0]), { headers }).catch(() => undefined)
     if (answer?.statusCode !== 200) continue
@@ -32,7 +32,7 @@ export async function synodCluster({ urls, token }: Pick<SynodProcess, 'urls' | 
     )
     if ((leaderUrl !== undefined || role === 'replica') && found.length === nodes.length) return { leaderUrl, nodes: found }
   }
-  throw new BenchError(`${leaderMillisecondsMax / 1000} s after all nodes were ready, there is no leader, or not all nodes are serving`)
+  throw new BenchError(`after ${leaderMillisecondsMax / 1000} s, there is no leader, or not all nodes are serving`)
 }
 
 interface ClusterBody {

@@ -6,8 +6,6 @@ import { synodCluster } from './synod-cluster.ts'
 import type { SynodProcess } from './synod-process.ts'
 import type { ClusterCounts, ProtocolDoor } from './target.ts'
 
-const nodesMillisecondsMax = 60_000
-
 /**
  * Lets the benchmark read the cluster's counters and kill the leader. `client` is the client that sends the appends. If
  * there is no leader, the node that this client uses is killed instead.
@@ -44,7 +42,7 @@ function sumOf(pages: readonly string[], metric: string): number {
  * so that a majority survives the kill.
  */
 async function killServingNode(cluster: SynodProcess, client: Pick<Client, 'status'>): Promise<string> {
-  const { nodes } = await synodCluster(cluster, AbortSignal.timeout(nodesMillisecondsMax))
+  const { nodes } = await synodCluster(cluster)
   const [talkedTo] = client.status().connections.toSorted((one, other) => other.openRequests - one.openRequests)
   const leader = nodes.find(({ isLeader }) => isLeader)
   const victim = leader ?? nodes.find(({ id }) => id === talkedTo?.node)

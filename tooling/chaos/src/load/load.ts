@@ -26,8 +26,7 @@ export class Load {
 
   private constructor(cluster: Cluster) {
     this.#cluster = cluster
-    // Each client begins with a different node.
-    this.#clients = cluster.urls.map((_, at) => connect<ChaosEvent>({ nodes: [...cluster.urls.slice(at), ...cluster.urls.slice(0, at)] }))
+    this.#clients = cluster.urls.map(() => connect<ChaosEvent>({ nodes: cluster.urls }))
   }
 
   static async start(cluster: Cluster, dice: Dice, backups: string): Promise<Load> {
