@@ -219,8 +219,8 @@ export interface Client<In extends EventType = EventType, Out extends EventType 
   deleteStream(stream: string, options?: DeleteStreamOptions): Promise<StreamMetadataState>
   /**
    * Destroys the key that encrypts the data of a subject's events. From now on, reads at every node return these events
-   * with `forgotten: true` and without data. This cannot be undone. The subject's later events get a new key. Has no
-   * effect if there is no such subject.
+   * with `forgotten: true` and without data. This cannot be undone. The subject's later events get a new key. A subject
+   * without events is not an error, but it is recorded as forgotten too.
    * @throws UnavailableError, BusyError: try again, because the key may not have been destroyed
    */
   forgetSubject(subject: string, options?: { readonly signal?: AbortSignal }): Promise<ForgottenSubject>

@@ -54,8 +54,8 @@ export type Effect<M> =
    */
   | { readonly kind: 'decide'; readonly index: Index; readonly header: Bytes; readonly entry: Bytes }
   /**
-   * Reports the outcome of an offer or a barrier. `offered` means that the entry is decided, `refused` that it was not
-   * sent to any node, and `abandoned` that the outcome is unknown. Each id is settled once. A barrier ends either with
+   * Reports the outcome of an offer or a barrier. `offered` means that the entry is decided, `refused` that it will
+   * never be decided, and `abandoned` that the outcome is unknown. Each id is settled once. A barrier ends either with
    * a `readAt` effect or as `refused`.
    */
   | { readonly kind: 'settle'; readonly id: number; readonly as: 'offered' | 'refused' | 'abandoned' }

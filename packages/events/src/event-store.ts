@@ -179,6 +179,7 @@ export interface EventStore {
   /**
    * Lists the streams that have visible events. When sorted by `lastChange`, all pages describe the streams as they
    * were when the first page was read. So no stream is missed or listed twice, even if streams change in the meantime.
+   * The exception is a stream whose last event at that time has since been hidden: it may be missing.
    */
   listStreams(options: ListStreamsOptions): Promise<StreamPage>
   /** Reads and changes stream metadata, which determines how long events are kept. Also deletes streams. */

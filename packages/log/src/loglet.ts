@@ -48,7 +48,7 @@ export interface Loglet {
   /**
    * Asks for the entry to be decided at any index.
    * - `offered`: the entry is decided, and has been or will be delivered.
-   * - `refused`: the entry was not sent to any node, and never will be.
+   * - `refused`: the entry is not decided, and never will be.
    * - `abandoned`: the entry may or may not be decided later. To get its commands decided, the caller offers them
    *   again.
    */

@@ -3,7 +3,8 @@
  * limited.
  *
  * When the list is ordered by last change, all pages describe the streams as they were when the first page was read. So
- * a stream that changes while the caller goes through the pages is neither missed nor listed twice.
+ * a stream that changes while the caller goes through the pages is neither missed nor listed twice. The exception is a
+ * stream whose last event at that time has since been hidden: it may be missing.
  */
 import { unlessMalformed } from '@synod/codec'
 import { recordTimeBytes, recordTimeOf, type ListedStream } from '@synod/event-record'
