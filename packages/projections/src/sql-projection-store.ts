@@ -157,8 +157,9 @@ class SqlLease<Db> implements ProjectionLease<Db> {
   }
 
   async release(): Promise<void> {
-    const { name, version } = this.#options
-    const statement = `update ${table} set leased_until = 0 where name = $1 and version = $2 and owner = $3`
+    const { name, version, leaseMs } = this.#options
+    const statement = `update ${table} set leased_until = 0 where name = $1 and version = $2 and owner = $3
+      returning ${pauseLimit(this.#dialect, leaseMs)}`
     await this.#client.transaction((db) => this.#client.query(db, statement, [name, version, this.#owner]))
   }
 

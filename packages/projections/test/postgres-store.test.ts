@@ -67,6 +67,25 @@ test('an instance that pauses within a transaction does not keep the lease', asy
   await database.dispose()
 })
 
+test('the database limits how long an instance may pause while it releases the lease', async () => {
+  await using database = await testDatabase()
+  const pool = new Pool({ connectionString: database.connectionString })
+  const kysely = new Kysely<Tables>({ dialect: new PostgresDialect({ pool }) })
+  let limit: unknown
+  const lease = await postgresStore<Transaction<Tables>>({
+    transaction: (run) =>
+      kysely.transaction().execute(async (db) => {
+        const result = await run(db)
+        limit = (await sql`show idle_in_transaction_session_timeout`.execute(db)).rows[0]
+        return result
+      }),
+    query: async (db, text, values) => (await db.executeQuery<Tables[string]>(CompiledQuery.raw(text, [...values]))).rows,
+  }).acquire({ name: 'seats', version: 1, leaseMs: 45_000, create: () => undefined })
+  await lease?.release()
+  await pool.end()
+  expect(limit).toEqual({ idle_in_transaction_session_timeout: '45s' })
+})
+
 test('a connection that the server ends as soon as it is ready does not end the process', async () => {
   await using database = await testDatabase()
   const ready = Buffer.from([0x5a, 0, 0, 0, 5])
