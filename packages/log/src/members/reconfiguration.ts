@@ -6,7 +6,7 @@
  *
  * Before a node becomes a voter, it catches up as a learner (`join`), so that it does not hold up the next epoch.
  */
-import { bytesEqual, record, u53, unlessMalformed, type Bytes, type NodeId, decode, encode, hex } from '@synod/codec'
+import { bytesEqual, record, u53, unlessMalformed, type Bytes, type NodeId, type Shape, decode, encode, hex } from '@synod/codec'
 import { pause } from '@synod/scheduler'
 import { withProtocol, type Change, type WantedProtocol } from './change.ts'
 import { configurationShape, votersMax, type Configuration, type Genesis, type Voter } from './configuration.ts'
@@ -114,7 +114,7 @@ export class Reconfiguration {
     const answers = await Promise.all(
       voters.filter(({ node }) => node !== self).map(({ node }) => exchange.ask(node, 'formats', new Uint8Array(0), answerMs)),
     )
-    const common = commonFormats([known, ...answers.map((answer) => decode(formatsShape, answer))])
+    const common = commonFormats([known, ...answers.map((answer) => readAnswer(formatsShape, answer))])
     return isKnown(common, formats) ? undefined : { ...configuration, formats: common }
   }
 
@@ -240,7 +240,7 @@ export class Reconfiguration {
           // voting.
           former === undefined && exchange.ask(node, 'prepare', encode(configurationShape, epochs.running.record.configuration), answerMs),
         ])
-        const learner = decode(joinedShape, joined)
+        const learner = readAnswer(joinedShape, joined)
         const { formats = firstFormats } = epochs.running.record.configuration
         if (!isKnown(formats, learner.formats))
           throw new LogError(
@@ -277,6 +277,13 @@ async function provide(factory: LogletFactory, next: Configuration): Promise<voi
   } catch (cause) {
     throw new LogError('refused', `${next.protocol} cannot begin epoch ${next.epoch}: ${(cause as Error).message}`, { cause })
   }
+}
+
+/** Decodes a peer's answer. An answer that this build cannot read counts as lost. */
+function readAnswer<T>(shape: Shape<T>, answer: Bytes): T {
+  const decoded = unlessMalformed(() => decode(shape, answer))
+  if (decoded === undefined) throw notDone()
+  return decoded
 }
 
 function isSame(one: Voter, other: Voter | undefined): boolean {
