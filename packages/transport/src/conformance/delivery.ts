@@ -40,6 +40,7 @@ export function deliveryCases(subject: TransportConformance): void {
         Uint8Array.of(0),
         Uint8Array.of(255),
         everyByte,
+        Buffer.from('a Buffer'),
         numberedFrame(1, n1.frameBytesMax - 1),
         numberedFrame(2, n1.frameBytesMax),
         // A view into the middle of a larger buffer.

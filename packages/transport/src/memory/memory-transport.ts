@@ -1,4 +1,4 @@
-import type { Bytes, NodeId } from '@synod/codec'
+import { plainBytes, type Bytes, type NodeId } from '@synod/codec'
 import { TransportError, type Transport } from '../transport.ts'
 
 /** A frame in transit. `bytes` counts towards the queue limit of its link. */
@@ -113,6 +113,6 @@ export class MemoryTransport implements Transport {
       return
     }
     this.#counts.framesReceived++
-    this.#listener(from, frame)
+    this.#listener(from, plainBytes(frame))
   }
 }
