@@ -1,5 +1,6 @@
 import { transportConformance, type TransportConformance } from '@synod/transport/conformance'
 import { Faults, faultyFactory, memoryNetwork } from '@synod/transport/memory'
+import { expect, test } from 'vitest'
 
 const queueBytesMax = 16 * 1024 * 1024
 
@@ -24,4 +25,9 @@ transportConformance({
     const world = await memory.create(members)
     return { ...world, factory: faultyFactory(world.factory, { faults: new Faults() }) }
   },
+})
+
+test.each([true, false])('the decorator uses credentials if its transport does (%s)', (usesCredentials) => {
+  const factory = { ...memoryNetwork().factory, usesCredentials }
+  expect(faultyFactory(factory, { faults: new Faults() }).usesCredentials).toBe(usesCredentials)
 })

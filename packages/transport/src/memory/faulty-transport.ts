@@ -44,6 +44,7 @@ export function faultyTransport(inner: Transport, options: FaultyTransportOption
 export function faultyFactory(factory: TransportFactory, options: Omit<FaultyTransportOptions, 'self' | 'peers'>): TransportFactory {
   return {
     name: `${factory.name} with faults`,
+    usesCredentials: factory.usesCredentials === true,
     async open(open) {
       const peers = new Set(open.addresses.keys())
       peers.delete(open.self)
