@@ -283,10 +283,7 @@ export function fencedError(boot: number, present: number): StoreError {
 
 /** The error that `read` throws for a slot in a reclaimed piece. */
 export function reclaimedError(epoch: Epoch, index: Index): StoreError {
-  return new StoreError(
-    'reclaimed',
-    `slot ${index} of epoch ${epoch} was reclaimed, and only its visible events are left: a node that needs the whole slot must be replaced`,
-  )
+  return new StoreError('reclaimed', `slot ${index} of epoch ${epoch} was reclaimed, and only its visible events are left`)
 }
 
 export function isReclaimed(error: unknown): boolean {

@@ -52,7 +52,8 @@ export class SupervisedNats {
   }
 
   async #keepRunning(first: NatsServer): Promise<void> {
-    const { restarts, report } = this.#options
+    const { jetstream, restarts, report } = this.#options
+    const loss = jetstream === true ? 'a cluster that uses JetStream cannot append events' : 'the nodes cannot reach each other'
     const restart = new RestartPause({
       millisecondsMin: restartMilliseconds,
       millisecondsMax: restartMillisecondsMax,
@@ -63,7 +64,7 @@ export class SupervisedNats {
       await server?.exited
       await server?.stop() // cleans up what the server left behind
       if (this.#stopping.signal.aborted) return
-      if (!restarts) return report('NATS has exited and will not be restarted; without it, the nodes cannot reach each other')
+      if (!restarts) return report(`NATS has exited and will not be restarted; without it, ${loss}`)
       const endedSoon = performance.now() - startedAt < endedSoonMilliseconds
       const wait = restart.next(endedSoon)
       report(`NATS has exited; restarting it in ${wait / 1000} s`)
