@@ -259,10 +259,10 @@ function population(
 }
 
 /**
- * Returns a function that reads from a node that has just started without its vote. The aim is to test reads from a
- * node that is behind. Ordinary clients rarely manage this, because the node usually catches up within milliseconds.
- * The function does nothing in seeds with slow reads. A slow read would draw from the disk's random generator, and so
- * change the runs that regression tests and planted faults rely on.
+ * Returns a function that reads from a node that has just restarted after losing data, and so cannot vote. This tests
+ * reads from a node that is behind. Ordinary clients rarely find a node in that state, because it usually catches up
+ * within milliseconds. The function does nothing in seeds with slow disk reads, because the extra reads would draw from
+ * the disk's random generator, and so change the runs that regression tests and planted faults rely on.
  */
 function earlyReader(
   { world, plan, trace, tally, onViolation }: Surroundings,

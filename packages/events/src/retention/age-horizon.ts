@@ -1,7 +1,8 @@
 /**
- * Finds the last position that existed at a given retention time, which is needed to enforce `maxAge`. In this file, a
+ * To enforce `maxAge`, this file finds the last position that existed at a given time on the retention clock. Here, a
  * tick is a pair (time, position). It says that all events up to that position existed at that time. The age of an
- * event is counted from the first tick that included it, so the event may stay visible one tick longer than `maxAge`.
+ * event is counted from the first tick that included it, so the event may outlive `maxAge` by the interval between two
+ * ticks.
  *
  * The list of ticks covers years in bounded memory, because its resolution gets coarser in proportion to age (as in
  * exponential histograms: Datar, Gionis, Indyk, Motwani, "Maintaining Stream Statistics over Sliding Windows", 2002).

@@ -15,7 +15,7 @@ import { Witness } from './witness.ts'
 
 export interface ClientHistory {
   readonly operations: readonly HistoryOperation[]
-  /** The multi-stream appends. Each of them writes to its streams atomically. */
+  /** The appends that may have checks or a condition, and may write to several streams atomically. */
   readonly boundary?: readonly BoundaryAppend[]
   readonly queries?: readonly QueryOperation[]
   /** The refusals of requests other than the appends in `operations`. */

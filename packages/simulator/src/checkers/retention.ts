@@ -15,7 +15,7 @@ export interface RetentionOperation {
   readonly op: StreamChange['op'] | 'metadata'
   readonly consistency?: Consistency
   readonly stream: string
-  /** The metadata that was set or read. */
+  /** The metadata that was set or read. It is empty for a deletion. */
   readonly metadata: object
   readonly version: number
   readonly state: string
