@@ -163,6 +163,19 @@ test('if only this node still has a whole slot and the slot is damaged, its piec
   expect(cluster.disks('n2').log.pieces(1, 100)[0]?.keptBytes).toBeGreaterThan(0)
 })
 
+test('a slot that no peer could provide counts as repaired once its piece is replaced', async () => {
+  await filled({ pieceBytes: 1024 })
+  const right = await partOf('n1', 4)
+  for (const id of ['n1', 'n3']) await reclaim(id)
+  for (const id of ['n1', 'n3']) await cluster.crash(id)
+  damage('n2', [4])
+  await expect(partOf('n2', 4)).rejects.toMatchObject({ code: 'damaged' })
+  for (const id of ['n1', 'n3']) await cluster.start(id)
+  await cluster.scheduler.run(1_000)
+  expect(await partOf('n2', 4)).toEqual(right)
+  expect(cluster.node('n2').log.counters()).toMatchObject({ damagedSlots: 1, repairedSlots: 1 })
+})
+
 // A peer may have dropped parts that the snapshot's older state still needs.
 test('a snapshot is given up if kept parts were fetched from a peer while it was taken, and the next one succeeds', async () => {
   await filled({ pieceBytes: 1024 })

@@ -66,7 +66,7 @@ export class RepairingLogStore implements LogStore {
    */
   #repairing: Promise<void> = Promise.resolve()
   /** The damaged parts that no peer could provide. They are remembered so that each is reported and counted once. */
-  readonly #lost = new Set<string>()
+  readonly #lost = new Map<string, { readonly epoch: Epoch; readonly index: Index }>()
   /** Returns the chain of epochs. Until the log is running, this is the chain that was found in the store. */
   chain: () => EpochChain
   /** Returns the last slot that may be reclaimed (`LogSpace`), or 0 until the log is running. */
@@ -296,10 +296,13 @@ export class RepairingLogStore implements LogStore {
     try {
       await this.#store.reclaim(epoch, piece, this.#keptByPeers(epoch, piece))
     } catch (error) {
-      this.#reportLost(what, error as Error)
+      this.#reportLost(what, epoch, piece.from, error as Error)
       throw why
     }
-    this.#countRepair(what)
+    // The new piece also replaces the parts that were lost earlier, and those have already been counted as damaged.
+    const lost = [...this.#lost].filter(([, at]) => at.epoch === epoch && at.index >= piece.from && at.index <= piece.to)
+    for (const [each] of lost) this.#countRepair(each)
+    if (lost.length === 0) this.#countRepair(what)
     warn?.(`the kept parts of ${slots} were damaged, and were restored from the peers: check the disk (${why.message})`)
   }
 
@@ -308,9 +311,9 @@ export class RepairingLogStore implements LogStore {
     this.onReplacing()
   }
 
-  #reportLost(what: string, why: Error): void {
+  #reportLost(what: string, epoch: Epoch, index: Index, why: Error): void {
     if (this.#lost.has(what)) return
-    this.#lost.add(what)
+    this.#lost.set(what, { epoch, index })
     this.#counters.damagedSlots++
     this.#options.warn?.(`${what} is damaged, and no peer has it at the moment (${why.message})`)
   }
@@ -336,7 +339,7 @@ export class RepairingLogStore implements LogStore {
       const piece = this.#pieceOf(epoch, index)
       // The peers have reclaimed the piece, and this node is allowed to reclaim it too.
       if (fetched === 'reclaimed' && piece !== undefined && this.#isUnneeded(epoch, piece)) return this.#replacePiece(epoch, piece, why)
-      this.#reportLost(`slot ${index} of epoch ${epoch}`, why)
+      this.#reportLost(`slot ${index} of epoch ${epoch}`, epoch, index, why)
       throw fetched === undefined ? why : new IrreparableError(why.code, why.message)
     }
     const slots = fetched.slots.slice(0, 1)
