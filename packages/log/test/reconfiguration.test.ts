@@ -1,8 +1,10 @@
+import { memoryLogStore } from '@synod/log/memory'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
 import { expect, it } from 'vitest'
 import { firstFormats } from '../src/formats.ts'
 import { Reconfiguration } from '../src/members/reconfiguration.ts'
-import { genesis } from './support/open-node.ts'
+import { emptyDisks, genesis, openNode } from './support/open-node.ts'
+import { Sequencer } from './support/sequencer.ts'
 
 it.each([{ kind: 'raiseFormats' }, { kind: 'replace', node: 'n2' }] as const)(
   'an answer that this build cannot read counts as lost ($kind)',
@@ -26,3 +28,12 @@ it.each([{ kind: 'raiseFormats' }, { kind: 'replace', node: 'n2' }] as const)(
     expect(failure).toMatchObject({ name: 'LogError', code: 'unavailable' })
   },
 )
+
+it('a change is refused when the cluster has reached the last epoch', async () => {
+  const disks = emptyDisks()
+  await memoryLogStore(disks.log).writeGenesis({ ...genesis, configuration: { ...genesis.configuration, epoch: 524_288 } })
+  const { log } = await openNode(new Sequencer(), disks, { founded: false })
+  const changing = log.reconfigure({ kind: 'switch', protocol: 'another', protocolOptions: '{}', acceptDurability: 'external' })
+  await expect(changing).rejects.toMatchObject({ code: 'refused', message: expect.stringContaining('524288 epochs') as string })
+  await log.close()
+})

@@ -41,8 +41,6 @@ export const epochRecordShape = record<EpochRecord>({
 })
 const recordsShape = list(epochRecordShape, 64)
 const version = 1
-/** The maximum number of epochs in a chain. This is enough for a change every minute for almost a year. */
-const epochsMax = 524_288
 
 export class EpochChain {
   readonly #records: readonly EpochRecord[]
@@ -72,7 +70,7 @@ export class EpochChain {
         configuration.cluster === before.configuration.cluster
       )
     })
-    if (!isSound || records.length === 0 || records.length > epochsMax) throw new MalformedError('the chain of epochs is inconsistent')
+    if (!isSound || records.length === 0) throw new MalformedError('the chain of epochs is inconsistent')
     return new EpochChain(records)
   }
 

@@ -20,6 +20,9 @@ import { LogError } from '../ordered-log.ts'
 import type { Slot } from '../slot.ts'
 import { until } from '../waiting.ts'
 
+/** The last epoch that a change may begin. This is enough for a change every minute for almost a year. */
+const epochsMax = 524_288
+
 interface ReconfigurationOptions extends Omit<ForcedEndOptions, 'provide'> {
   /** The formats that this build knows. */
   readonly known: Formats
@@ -145,6 +148,8 @@ export class Reconfiguration {
   async #seal(next: Configuration, change: Change): Promise<void> {
     const { epochs, scheduler } = this.#options
     const { loglet } = epochs.running
+    if (next.epoch > epochsMax)
+      throw new LogError('refused', `this cluster has reached the limit of ${epochsMax} epochs: copy its events to a new cluster`)
     await this.#provide(next, change.kind === 'switch' ? change : undefined)
     const leader = loglet.status().leader ?? this.#options.self
     const firstLeader = next.voters.some(({ node }) => node === leader) ? leader : next.voters[0]!.node
