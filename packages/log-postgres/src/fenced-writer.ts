@@ -260,5 +260,8 @@ export class FencedWriter {
 }
 
 function setBackError(what: string): StoreError {
-  return new StoreError('damaged', `Postgres acknowledged ${what}: it has lost data, or was restored; replace this node`)
+  return new StoreError(
+    'damaged',
+    `Postgres acknowledged ${what}: it has lost data, or was restored; restart this node if it has a journal, and otherwise replace it`,
+  )
 }
