@@ -2,8 +2,9 @@ import { decodeRecord, encodeRecord, parseUuid } from '@synod/event-record'
 import { createEventMachine, memoryKeyStore, type OpenedEventStore } from '@synod/events'
 import { memoryReadSide, memoryReadSideStorage } from '@synod/events/memory'
 import type { Bytes } from '@synod/codec'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { encodeAppendCommand } from '../src/append/append-command.ts'
+import type { SubjectsPart } from '../src/subjects/subjects-part.ts'
 import { appendEvents, event, eventsOf, openNode, take, uuid, type TestNode } from './node.ts'
 
 const subject = 'customer-7'
@@ -200,4 +201,15 @@ test('other requests get a turn while a node encrypts or decrypts the data of th
   expect(await countTurns(appendEvents(store, { stream: 'many', events }))).toBeGreaterThan(4)
   expect(await countTurns(store.readStream('many', { ...local, limit: 4096 }))).toBeGreaterThan(4)
   expect(await read({ store })).toHaveLength(100)
+})
+
+test('at the limit of forgotten subjects, a new one is refused, and a known one can be forgotten again', async () => {
+  const node = await openNode()
+  const { store, machine } = node
+  await store.subjects.forget(subject)
+  await appendEvents(store, { stream: 's', events: [personal('Ada'), personal('Bob', { subject: 'customer-8' })] })
+  vi.spyOn(machine.index.subjects as SubjectsPart, 'forgottenCount', 'get').mockReturnValue(2 ** 24)
+  await expect(store.subjects.forget('customer-8')).rejects.toMatchObject({ code: 'too_large' })
+  await store.subjects.forget(subject)
+  expect(await read(node)).toEqual(['gone', { name: 'Bob' }])
 })

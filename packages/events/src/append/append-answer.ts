@@ -54,6 +54,7 @@ export function appendAnswer(verdict: Verdict, request: AppendRequest): Appended
     case 'limitsSet':
     case 'keyOutdated':
     case 'subjects':
+    case 'tooManySubjects':
       throw new Error(`an append was answered with a verdict of ${verdict.kind}`)
   }
 }

@@ -58,6 +58,8 @@ export type Verdict =
   | { readonly kind: 'keyOutdated' }
   /** The answer to a command about subjects. `position` is the position of the last event before that command. */
   | { readonly kind: 'subjects'; readonly position: number }
+  /** The subject was not forgotten, because `forgottenSubjectsMax` other subjects have been. */
+  | { readonly kind: 'tooManySubjects' }
   | RetentionVerdict
   /** The answer to a group command. */
   | { readonly kind: 'group'; readonly group: GroupVerdict }

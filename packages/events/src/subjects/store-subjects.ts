@@ -15,7 +15,7 @@ import { EventStoreError } from '../event-store-error.ts'
 import { formatLimits } from '../limits/event-limits.ts'
 import type { ChangeOptions } from '../retention/stream-retention.ts'
 import type { StoreParts } from '../store-parts.ts'
-import { encodeSubjectCommand, type SubjectCommand } from './subjects-part.ts'
+import { encodeSubjectCommand, forgottenSubjectsMax, type SubjectCommand } from './subjects-part.ts'
 
 const cipher = 'aes-256-gcm'
 const nonceBytes = 12
@@ -134,6 +134,11 @@ export class StoreSubjects implements Subjects {
 
   async #change(command: SubjectCommand, options: ChangeOptions): Promise<number> {
     const verdict = await this.#parts.proposing.change(encodeSubjectCommand(command), options)
+    if (verdict.kind === 'tooManySubjects')
+      throw new EventStoreError(
+        'too_large',
+        `the subject was not forgotten, because the cluster has reached its limit of ${forgottenSubjectsMax} forgotten subjects: delete the subject's streams instead`,
+      )
     if (verdict.kind !== 'subjects') throw new Error(`a change of subjects was answered with ${verdict.kind}`)
     return verdict.position
   }

@@ -36,6 +36,9 @@ export interface SubjectState {
  */
 const onceForgotten: SubjectState = { count: 1, hasEvents: false }
 
+/** A Map cannot hold more entries than this. */
+export const forgottenSubjectsMax = 2 ** 24
+
 const ops = { use: 1, forget: 2, renew: 3 } as const
 const treeCell = 'keys'
 const cellPrefix = 'forgotten/'
@@ -77,6 +80,11 @@ export class SubjectsPart implements CommandPart<SubjectCommand> {
     return this.#tree !== undefined
   }
 
+  /** How many subjects were forgotten at least once. */
+  get forgottenCount(): number {
+    return this.#forgotten.size
+  }
+
   /** How many times the subject was forgotten. */
   generationOf(subject: string): number {
     return this.#forgotten.get(subject)?.count ?? 0
@@ -104,6 +112,7 @@ export class SubjectsPart implements CommandPart<SubjectCommand> {
 
   judge(_envelope: Envelope, command: SubjectCommand): Verdict {
     if (command.op === 'use') this.#use(command.tree)
+    else if (this.forgottenCount >= forgottenSubjectsMax && !this.#forgotten.has(command.subject)) return { kind: 'tooManySubjects' }
     else if (command.op === 'forget') this.#forget(command.subject)
     else if (command.generation === this.generationOf(command.subject)) this.#renew(command.subject, command.generation)
     return { kind: 'subjects', position: this.#head() }

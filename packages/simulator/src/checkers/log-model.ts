@@ -292,6 +292,7 @@ export function verdictText(verdict: Verdict): ModelAnswer {
     case 'limitsSet':
     case 'keyOutdated':
     case 'tooManyStreams':
+    case 'tooManySubjects':
       return verdict.kind
     case 'subjects':
       return `subjects ${verdict.position}`
