@@ -15,8 +15,9 @@ export function hiddenGroupsNote({ caller }: ObservedCluster): string | undefine
 
 /** Finds consumer groups that are behind and have no consumer, and groups that have parked events. */
 export function groupFindings({ groups, nodes }: ObservedCluster, site: Site): readonly Finding[] {
-  // If no serving node answers the doctor, other findings already say so.
-  if (groups === undefined) return nodes.some(({ state, checkup }) => state === 'serving' && checkup !== undefined) ? [unchecked(site)] : []
+  // If a node does not answer, or none is serving, other findings already explain why the groups are missing.
+  const isUp = nodes.every(({ checkup }) => checkup !== undefined) && nodes.some(({ state }) => state === 'serving')
+  if (groups === undefined) return isUp ? [unchecked(site)] : []
   return groups.flatMap(({ group, consumers, lag, parked, why }) => {
     const findings: Finding[] = []
     const name = quoteForShell(group)

@@ -87,6 +87,8 @@ test('the doctor says so if it does not get the consumer groups', async () => {
     url.endsWith('/cluster') ? Response.json(healthy) : new Response('', { status: 503 }),
   )
   expect(found({ ...healthy, groups })).toEqual(['notChecked all'])
+  // A node still reports that it is serving for a few seconds after its peers are gone.
+  expect(found({ ...cluster({ n2: down('n2'), n3: down('n3') }), groups })).toEqual(['noQuorum all'])
 })
 
 describe('the doctor finds', () => {
