@@ -162,8 +162,8 @@ export class UnauthenticatedError extends ClientError {
 }
 
 /**
- * The client's token is valid, but the name it belongs to lacks a required right. Nothing was written. The message says
- * which right, and docs/security.md explains how to grant it.
+ * The client's token is valid, but the client lacks a right that the request needs. Nothing was written. The message
+ * says which right, and docs/security.md explains how to grant it.
  */
 export class ForbiddenError extends ClientError {
   readonly code = 'forbidden'

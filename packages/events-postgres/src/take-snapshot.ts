@@ -1,9 +1,10 @@
 /**
  * Takes a snapshot of the state as of the last flush. Everything is read in a single repeatable-read transaction, so
- * flushes can continue in the meantime without affecting the snapshot. The pages are stored in a separate table, which
- * is unlogged and therefore writes no WAL. This table is dropped when the snapshot is released, or else when the read
- * side is next opened. If another session holds a lock on the table, the table is kept, and the next snapshot reuses
- * it. The transaction delays vacuum, but that matters little, because few rows are ever updated or deleted.
+ * flushes can continue in the meantime without affecting the snapshot. The transaction delays vacuum, but that matters
+ * little, because few rows are ever updated or deleted. The snapshot is split into pages. They are stored in a separate
+ * table, which is unlogged and therefore writes no WAL. This table is dropped when the snapshot is released, or else
+ * when the read side is next opened. If another session holds a lock on the table, the table is kept, and the next
+ * snapshot reuses it.
  */
 import { applySessionSettings, connectionOptions, dropUnlessLocked } from '@synod/postgres-schema'
 import type { Bytes } from '@synod/codec'

@@ -123,9 +123,10 @@ async function whyUnfitToVote(store: LogStore, recovered: Recovered, chain: Epoc
 }
 
 /**
- * Rethrows the error. If the error says that the machine has restored only part of a snapshot, this function first
- * writes the marker that makes the next start resume the installation. The original marker may have been lost, if the
- * store was set back during the installation. Without the marker, the node could never start again.
+ * Rethrows the error. If it says that the state machine has restored only part of a snapshot, this function first
+ * writes the marker that makes the next start resume the installation. That marker was already written when the
+ * installation began, but it is lost if the store has since reverted to an older state. Without the marker, the node
+ * could never start again.
  */
 async function continueAtNextStart(store: LogStore, error: unknown): Promise<never> {
   if ((error as { readonly code?: unknown }).code === 'incomplete') await installAtNextStart(store)

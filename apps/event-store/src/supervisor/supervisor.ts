@@ -57,7 +57,7 @@ export class Supervisor {
   #nodes: readonly SupervisedNode[] = []
   #places: TransportPlaces | undefined
   #certificates: OwnCertificates | undefined
-  /** Undefined if only this machine can reach the nodes. */
+  /** Undefined if only this machine can reach the nodes, or if the transport uses no certificates. */
   #access: OwnAccess | undefined
   #sequencer: SupervisedNats | undefined
   #sequencing: Promise<void> = Promise.resolve()
@@ -77,8 +77,8 @@ export class Supervisor {
   }
 
   /**
-   * The files that clients need in order to connect. Undefined if only this machine can reach the cluster, in which
-   * case clients need no files.
+   * The files that clients need in order to connect. Undefined if they need none: either only this machine can reach
+   * the cluster, or the transport uses no certificates and the cluster is unprotected.
    */
   get keys(): { readonly tokenFile: string; readonly authority: string } | undefined {
     if (this.#access === undefined || this.#certificates === undefined) return undefined
