@@ -27,7 +27,6 @@ export type AskCall = (call: Call, signal: AbortSignal | undefined) => Promise<s
 export class CallRequest extends PendingRequest<string> {
   readonly #call: Call
   readonly #argument: string
-  #isInDoubt = false
 
   /** @throws InvalidArgumentError, TooLargeError */
   constructor(call: Call, signal: AbortSignal | undefined) {
@@ -44,7 +43,7 @@ export class CallRequest extends PendingRequest<string> {
 
   timeoutError(why: string): ClientError {
     const { method, effect } = this.#call
-    if (effect !== 'none' && (this.#isInDoubt || this.connection !== undefined)) return this.#unknown(`no node answered ${method} ${why}`)
+    if (effect !== 'none' && (this.isInDoubt || this.connection !== undefined)) return this.#unknown(`no node answered ${method} ${why}`)
     if (this.wasBusy) return new BusyError(`the nodes were too busy to answer ${method} ${why}: try again a little later`)
     return new UnavailableError(`no node answered ${method} ${why}: try again`)
   }
@@ -61,7 +60,7 @@ export class CallRequest extends PendingRequest<string> {
   }
 
   protected override onDoubt(problem: string): void {
-    this.#isInDoubt = true
+    super.onDoubt(problem)
     if (this.#call.effect === 'once') this.fail(this.#unknown(`a node did not confirm ${this.#call.method} (${problem})`))
   }
 

@@ -29,7 +29,6 @@ export type AppendMessage = Omit<Extract<ClientMessage, { readonly kind: 'append
 export class PendingAppend extends PendingRequest<Appended> {
   readonly #message: AppendMessage
   readonly #counters: ClientCounters
-  #isInDoubt = false
 
   constructor(message: AppendMessage, options: RequestOptions, counters: ClientCounters) {
     super(options)
@@ -48,7 +47,7 @@ export class PendingAppend extends PendingRequest<Appended> {
   }
 
   timeoutError(why: string): ClientError {
-    const mayHappen = this.#isInDoubt || this.connection !== undefined
+    const mayHappen = this.isInDoubt || this.connection !== undefined
     if (!mayHappen && this.wasBusy) {
       return new BusyError(`the nodes were too busy to take the append ${why}, and nothing was written: append less at a time`)
     }
@@ -57,7 +56,7 @@ export class PendingAppend extends PendingRequest<Appended> {
 
   override deny(error: ClientError): void {
     this.fail(
-      this.#isInDoubt && !isFinal(error)
+      this.isInDoubt && !isFinal(error)
         ? this.#unavailable(`the append was refused (${error.message}), but an earlier attempt may still be carried out`, true, error)
         : error,
     )
@@ -69,10 +68,6 @@ export class PendingAppend extends PendingRequest<Appended> {
     this.#counters.appended++
     this.settle({ position: BigInt(answer.position), revision: revisions.at(-1)!, revisions })
     return true
-  }
-
-  protected override onDoubt(): void {
-    this.#isInDoubt = true
   }
 
   #unavailable(what: string, outcomeUnknown: boolean, cause?: Error): UnavailableError {

@@ -21,6 +21,8 @@ export abstract class PendingRequest<T> implements ConnectionRequest {
   readonly bytes: number
   /** Whether a node refused the last attempt because it was too busy. */
   protected wasBusy = false
+  /** Whether an earlier attempt may have been carried out. See `onDoubt`. */
+  protected isInDoubt = false
 
   // The lane manages the fields below.
   lane: RequestLane | undefined
@@ -59,9 +61,11 @@ export abstract class PendingRequest<T> implements ConnectionRequest {
   protected abstract accept(answer: AnswerMessage): boolean
   /**
    * Called when an attempt may or may not have been carried out, because its connection was lost or its node had a
-   * problem. An implementation may fail the request here. Otherwise, the request is sent again.
+   * problem. A subclass may fail the request here. Otherwise, the request is sent again.
    */
-  protected onDoubt(_problem: string): void {}
+  protected onDoubt(_problem: string): void {
+    this.isInDoubt = true
+  }
   /**
    * Creates the error that the caller gets when the request times out. `why` says how long the request was tried, and
    * what the last problem was.
