@@ -134,23 +134,17 @@ export class Follower {
 
   onTick(): void {
     const state = this.#state
-    const { clock, log, settings } = this.#core
+    const { clock, log, outbox, settings } = this.#core
     const { decidedThrough } = log
     if (state.seenThrough !== decidedThrough || state.target <= decidedThrough) {
       state.seenThrough = decidedThrough
       state.fetchAt = clock.now + settings.heartbeatMs
     } else if (clock.now >= state.fetchAt) {
       state.fetchAt = clock.now + settings.electionTimeoutMs
-      this.#fetch(state.target)
+      const { target, peer } = state
+      outbox.emit({ kind: 'fetch', from: decidedThrough + 1, to: target, ...(peer !== undefined && { peer }) })
       // The peer may be dead and never answer this fetch. Forget the peer, so that the next fetch can go to any peer.
       state.peer = undefined
     }
-  }
-
-  #fetch(to: Index): void {
-    const { log, outbox } = this.#core
-    const { peer } = this.#state
-    const from = log.decidedThrough + 1
-    if (to >= from) outbox.emit({ kind: 'fetch', from, to, ...(peer !== undefined && { peer }) })
   }
 }

@@ -339,7 +339,7 @@ export class RepairingLogStore implements LogStore {
       const piece = this.#pieceOf(epoch, index)
       // The peers have reclaimed the piece, and this node is allowed to reclaim it too.
       if (fetched === 'reclaimed' && piece !== undefined && this.#isUnneeded(epoch, piece)) return this.#replacePiece(epoch, piece, why)
-      this.#reportLost(`slot ${index} of epoch ${epoch}`, epoch, index, why)
+      this.#reportLost(describeSlot(epoch, index), epoch, index, why)
       throw fetched === undefined ? why : new IrreparableError(why.code, why.message)
     }
     const slots = fetched.slots.slice(0, 1)
@@ -348,7 +348,7 @@ export class RepairingLogStore implements LogStore {
       slots.push(slot)
     }
     await this.#store.repair(epoch, slots)
-    for (const slot of slots) this.#countRepair(`slot ${slot.index} of epoch ${epoch}`)
+    for (const slot of slots) this.#countRepair(describeSlot(epoch, slot.index))
     warn?.(
       `slots ${index} to ${slots.at(-1)!.index} of epoch ${epoch} were damaged, and were restored from ${fetched.peer}: check the disk (${why.message})`,
     )
@@ -379,4 +379,9 @@ async function readThrough(batches: AsyncIterable<unknown>): Promise<void> {
 
 function isDamage(error: unknown): error is StoreError {
   return error instanceof StoreError && (error.code === 'damaged' || error.code === 'missing')
+}
+
+/** Names a slot in warnings. The name is also its key in `#lost`. */
+function describeSlot(epoch: Epoch, index: Index): string {
+  return `slot ${index} of epoch ${epoch}`
 }

@@ -183,10 +183,14 @@ export class SimNode {
     const life = this.#life
     if (life === undefined || this.#serving?.events === undefined) return
     this.#tell('fail', what)
-    if (what === 'flush') this.readDisk.failsNext = true
-    else this.disk.failsNext = this.#dice.pick(['disk_full', 'unavailable'])
-    const disk = what === 'flush' ? this.readDisk : this.disk
-    disk.onFailed = () => this.#demandEnd(life, failMsMax, `continued for ${failMsMax} ms after a ${what} had failed`)
+    const onFailed = (): void => this.#demandEnd(life, failMsMax, `continued for ${failMsMax} ms after a ${what} had failed`)
+    if (what === 'flush') {
+      this.readDisk.failsNext = true
+      this.readDisk.onFailed = onFailed
+    } else {
+      this.disk.failsNext = this.#dice.pick(['disk_full', 'unavailable'])
+      this.disk.onFailed = onFailed
+    }
   }
 
   /** Called for an uncaught exception, which would end a real process. */

@@ -3,8 +3,8 @@
  *
  * A link has a direction, so a fault affects one direction unless it is set for both. A fault can also be limited to
  * one kind of frame (see `kindOf`). Each link has its own random numbers, which depend on the seed and the two nodes.
- * So the traffic on one link never changes the faults on another. If the same frames are sent over a link in the same
- * order, the faults affect the same frames.
+ * The traffic on one link therefore never changes the faults on another. If the same frames are sent over a link in the
+ * same order, the faults affect the same frames.
  */
 import { type Bytes, type NodeId, seededRandom } from '@synod/codec'
 

@@ -23,8 +23,8 @@ import { hashOfToken } from './token.ts'
 
 const readMilliseconds = 1_000
 /**
- * What to do if the file cannot be read, by error code. There is no advice for errors that say nothing about the file,
- * such as too many open files.
+ * This table gives advice for a file that cannot be read, by error code. There is no advice for errors that say nothing
+ * about the file, such as too many open files.
  */
 const advice: Readonly<Record<string, string>> = { ENOENT: 'create it with "synod access"', EACCES: 'correct its permissions' }
 

@@ -1,7 +1,7 @@
 /**
  * Subscriptions as server-sent events. The next message is taken from the store only when the socket has room for more.
- * So a slow reader takes no more memory than two pages and the buffers of its socket. A client that reads nothing is
- * disconnected after a while, and can resume with Last-Event-ID.
+ * A slow reader therefore takes no more memory than two pages and the buffers of its socket. A client that reads
+ * nothing is disconnected after a while, and can resume with Last-Event-ID.
  */
 import { once } from 'node:events'
 import type { ServerResponse } from 'node:http'
