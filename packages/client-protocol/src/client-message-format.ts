@@ -80,5 +80,5 @@ export const clientMessages = messageFormat<ClientMessage>(
     call: [13, record({ method: string, argument: string })],
     begin: [14, answered],
   },
-  { startMax: messageStartMax, entriesMax },
+  entriesMax,
 )

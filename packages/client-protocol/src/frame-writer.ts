@@ -7,9 +7,9 @@
  *
  * Numbers are big-endian. Strings and bytes begin with their length as a u32.
  */
-import { ByteWriter, type Bytes } from '@synod/codec'
+import { ByteReader, ByteWriter, MalformedError, type Bytes } from '@synod/codec'
 import type { ClientMessage, NodeMessage } from './messages.ts'
-import { clientMessages } from './client-message-format.ts'
+import { clientMessages, messageStartMax } from './client-message-format.ts'
 import { nodeMessages } from './node-message-format.ts'
 
 /** The maximum size of a frame. A node closes the connection if it receives a larger frame. */
@@ -63,6 +63,23 @@ export const clientFrameWriter = (): FrameWriter<ClientMessage> => new FrameWrit
 export const nodeFrameWriter = (): FrameWriter<NodeMessage> => new FrameWriter(nodeMessages.write)
 
 /** @throws MalformedError */
-export const readClientFrame = clientMessages.read
+export function readClientFrame(frame: Bytes): ClientMessage[] {
+  return readFrame(frame, (reader) => {
+    if (frame.length - reader.remaining < messageStartMax) return clientMessages.read(reader)
+    throw new MalformedError(`a message begins after ${messageStartMax} bytes of the frame: send it in another frame`)
+  })
+}
+
 /** @throws MalformedError */
-export const readNodeFrame = nodeMessages.read
+export function readNodeFrame(frame: Bytes): NodeMessage[] {
+  return readFrame(frame, nodeMessages.read)
+}
+
+/** Reads all messages of a frame. If one of them cannot be decoded, none is returned. */
+function readFrame<M>(frame: Bytes, read: (reader: ByteReader) => M): M[] {
+  const reader = new ByteReader(frame)
+  if (reader.remaining === 0) throw new MalformedError('the frame has no message')
+  const messages: M[] = []
+  while (reader.remaining > 0) messages.push(read(reader))
+  return messages
+}

@@ -2,7 +2,7 @@
  * Defines the wire format for the messages in one direction: from clients or from nodes. Each kind of message has a
  * number and a body.
  */
-import { ByteReader, MalformedError, type ByteWriter, type Bytes, type Shape } from '@synod/codec'
+import { ByteReader, MalformedError, type ByteWriter, type Shape } from '@synod/codec'
 
 interface Message {
   readonly kind: string
@@ -13,56 +13,32 @@ export type Body<M, K> = Omit<Extract<M, { readonly kind: K }>, 'kind' | 'reques
 
 export interface MessageFormat<M> {
   readonly write: (writer: ByteWriter, message: M) => void
-  /**
-   * Reads all messages of a frame. If one of them cannot be decoded, none is returned. The byte arrays in the messages
-   * are views into the frame, not copies.
-   * @throws MalformedError
-   */
-  readonly read: (frame: Bytes) => M[]
+  /** The byte arrays in the message are views into the input, not copies. @throws MalformedError */
+  readonly read: (reader: ByteReader) => M
 }
 
 /** The messages that belong to the connection itself. Their request number is 0. */
 const connectionKinds: readonly string[] = ['topology', 'ping', 'pong']
 
-interface Limits {
-  /** Every message of a frame must begin before this byte offset. */
-  readonly startMax?: number
-  /** The maximum number of entries in a message, summed over all its lists. */
-  readonly entriesMax?: number
-}
-
-/** Builds the format for one side's messages. `sender` names that side in error messages. */
+/**
+ * Builds the format for one side's messages. `sender` names that side in error messages. `entriesMax` limits the number
+ * of entries in a message, summed over all its lists.
+ */
 export function messageFormat<M extends Message>(
   sender: 'client' | 'node',
   kinds: { readonly [K in M['kind']]: readonly [number: number, body: Shape<Body<M, K>>] },
-  limits?: Limits,
+  entriesMax?: number,
 ): MessageFormat<M>
 export function messageFormat(
   sender: string,
   kinds: Readonly<Record<string, readonly [number, Shape<object>]>>,
-  { startMax = Number.POSITIVE_INFINITY, entriesMax }: Limits = {},
+  entriesMax?: number,
 ): MessageFormat<Message> {
   const formats = Object.entries(kinds).map(([kind, [number, body]]) => {
     return { kind, number, body, isOfConnection: connectionKinds.includes(kind) }
   })
   const byKind = new Map(formats.map((format) => [format.kind, format]))
   const byNumber = new Map(formats.map((format) => [format.number, format]))
-  const readOne = (reader: ByteReader): Message => {
-    const number = reader.u8()
-    const request = reader.u32()
-    const rest = new ByteReader(reader.bytes(), entriesMax)
-    const format = byNumber.get(number)
-    if (format === undefined) throw new MalformedError(`unknown kind of ${sender} message: ${number}`)
-    const { kind, body, isOfConnection } = format
-    if (isOfConnection !== (request === 0)) throw new MalformedError(`${kind} has request number ${request}; 0 stands for the connection`)
-    // Add `kind` and `request` to the decoded body in place, because copying the object would take longer than decoding
-    // it.
-    const message = body.read(rest) as { kind: string; request?: number }
-    message.kind = kind
-    if (!isOfConnection) message.request = request
-    rest.end()
-    return message
-  }
   return {
     write(writer, message) {
       const { number, body } = byKind.get(message.kind)!
@@ -72,16 +48,21 @@ export function messageFormat(
       body.write(writer, message)
       writer.setU32(lengthAt, writer.length - lengthAt - 4)
     },
-    read(frame) {
-      const reader = new ByteReader(frame)
-      if (reader.remaining === 0) throw new MalformedError('the frame has no message')
-      const messages: Message[] = []
-      while (reader.remaining > 0) {
-        if (frame.length - reader.remaining >= startMax)
-          throw new MalformedError(`a message begins after ${startMax} bytes of the frame: send it in another frame`)
-        messages.push(readOne(reader))
-      }
-      return messages
+    read(reader) {
+      const number = reader.u8()
+      const request = reader.u32()
+      const rest = new ByteReader(reader.bytes(), entriesMax)
+      const format = byNumber.get(number)
+      if (format === undefined) throw new MalformedError(`unknown kind of ${sender} message: ${number}`)
+      const { kind, body, isOfConnection } = format
+      if (isOfConnection !== (request === 0)) throw new MalformedError(`${kind} has request number ${request}; 0 stands for the connection`)
+      // Add `kind` and `request` to the decoded body in place, because copying the object would take longer than
+      // decoding it.
+      const message = body.read(rest) as { kind: string; request?: number }
+      message.kind = kind
+      if (!isOfConnection) message.request = request
+      rest.end()
+      return message
     },
   }
 }

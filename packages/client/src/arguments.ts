@@ -104,18 +104,13 @@ export function toFilter(filter: unknown): EventFilter | undefined {
   const parts = { items: toItems(items), prefixes: toTexts(prefixes, 'prefixes'), categories: toTexts(categories, 'categories') }
   requireFewEntries('filter', [parts.prefixes, parts.categories], parts.items)
   requireFewBytes('the filter', 3 * JSON.stringify(parts).length)
-  return {
-    ...(parts.items !== undefined && { items: parts.items }),
-    ...(parts.prefixes !== undefined && { prefixes: parts.prefixes }),
-    ...(parts.categories !== undefined && { categories: parts.categories }),
-  }
+  return parts
 }
 
 export function toCondition(condition: unknown): AppendCondition {
   const { failIfEventsMatch, after, ...rest } = toObject(condition, 'condition', '{ failIfEventsMatch, after }')
   requireNothingElse(rest, 'condition', 'failIfEventsMatch and after')
-  const position = toPlace(after, 'after')
-  return { failIfEventsMatch: toQuery(failIfEventsMatch), ...(position !== undefined && { after: position }) }
+  return { after: toPlace(after, 'after'), failIfEventsMatch: toQuery(failIfEventsMatch) }
 }
 
 export function toChecks(checks: unknown): readonly StreamCheck[] {
@@ -171,8 +166,7 @@ function toItems(items: unknown): readonly QueryItem[] | undefined {
   const list = toArray(items, 'items').map((item) => {
     const { types, tags, ...rest } = toObject(item, 'an item of a query', '{ types, tags }')
     requireNothingElse(rest, 'an item of a query', 'types and tags')
-    const parts = { types: toTexts(types, 'types'), tags: toTexts(tags, 'tags') }
-    return { ...(parts.types !== undefined && { types: parts.types }), ...(parts.tags !== undefined && { tags: parts.tags }) }
+    return { types: toTexts(types, 'types'), tags: toTexts(tags, 'tags') }
   })
   return list.length === 0 ? undefined : list
 }

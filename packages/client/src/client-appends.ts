@@ -114,11 +114,11 @@ export class ClientAppends {
     const failIfEventsMatch = this.#codec.upcasting.widen(query)
     for (let { after } = condition; ;) {
       try {
-        return await this.#submit({ ...rest, condition: { failIfEventsMatch, ...(after !== undefined && { after }) } }, signal)
+        return await this.#submit({ ...rest, condition: { failIfEventsMatch, after } }, signal)
       } catch (error) {
         if (!(error instanceof ConditionFailedError)) throw error
       }
-      const { events, position } = await this.#context.reads.query(query, { from: BigInt(after ?? 0) + 1n, ...(signal && { signal }) })
+      const { events, position } = await this.#context.reads.query(query, { from: BigInt(after ?? 0) + 1n, signal })
       if (events[0] !== undefined) throw new ConditionFailedError(events[0].position)
       after = Number(position)
     }

@@ -43,14 +43,14 @@ export class ClientReads {
    * skips that event because its type is not declared. Returns undefined if no event is visible.
    */
   async readStream(stream: string, take: (event: RecordedEvent) => void, signal: AbortSignal | undefined): Promise<bigint | undefined> {
-    const reading = this.#begin(toRange(toStream(stream), signal ? { signal } : {}))
+    const reading = this.#begin(toRange(toStream(stream), { signal }))
     await takeAll(reading, take)
     return reading.lastRevision === undefined ? undefined : BigInt(reading.lastRevision)
   }
 
   /** Calls `take` with every matching event. Returns the position up to which all events were searched. */
   async readQuery(query: EventQuery, take: (event: RecordedEvent) => void, signal: AbortSignal | undefined): Promise<bigint> {
-    const reading = this.#begin(toRange(undefined, { filter: toQuery(query), ...(signal && { signal }) }))
+    const reading = this.#begin(toRange(undefined, { filter: toQuery(query), signal }))
     await takeAll(reading, take)
     return BigInt(reading.considered ?? 0)
   }

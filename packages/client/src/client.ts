@@ -35,7 +35,7 @@ export interface AppendOptions {
   /**
    * Aborting rejects the promise with the signal's reason. An append that was already sent may still be carried out.
    */
-  readonly signal?: AbortSignal
+  readonly signal?: AbortSignal | undefined
 }
 
 /** Events that an append writes to one stream. */
@@ -86,7 +86,7 @@ export interface ReadOptions {
   readonly consistency?: Consistency
   /** The node waits until it has applied this position. Use it to see your own append in a local read at any node. */
   readonly atLeast?: bigint
-  readonly signal?: AbortSignal
+  readonly signal?: AbortSignal | undefined
 }
 
 export interface ReadAllOptions<F extends EventFilter = EventFilter> extends ReadOptions {
@@ -119,12 +119,12 @@ export interface SubscribeOptions<F extends EventFilter = EventFilter> {
   readonly from?: bigint
   /**
    * Resumes after a message. Use this instead of `from`, and pass the message's `checkpoint`. You can also pass a bare
-   * *position* (never a revision, even if a stream is named). A checkpoint is safer, because it also identifies the
-   * log. With a bare position, you would miss events if the cluster had been re-created and its new log were already
-   * past that position.
+   * *position* (never a revision, even if a stream is named). A checkpoint is safer, because it also identifies the log
+   * and the event. With a bare position, you would miss events if the cluster had been re-created or had lost its last
+   * events, and its log were past that position again.
    */
   readonly after?: string | bigint | undefined
-  readonly signal?: AbortSignal
+  readonly signal?: AbortSignal | undefined
 }
 
 export type SubscriptionMessage<E extends EventType = EventType> = {
@@ -158,7 +158,7 @@ export interface Client<In extends EventType = EventType, Out extends EventType 
    * @throws WrongExpectedRevisionError, ConditionFailedError, ConditionTooBroadError, EventHiddenError,
    * UnknownPositionError, and everything else that an append to one stream throws
    */
-  append(request: AppendRequest<In>, options?: { readonly signal?: AbortSignal }): Promise<Appended>
+  append(request: AppendRequest<In>, options?: { readonly signal?: AbortSignal | undefined }): Promise<Appended>
   /**
    * Reads a stream, folds its events into a state, decides, and appends the decision. If somebody else has appended in
    * the meantime, `decide` starts again (see decision.ts).
@@ -208,7 +208,11 @@ export interface Client<In extends EventType = EventType, Out extends EventType 
    * hidden.
    * @throws StreamTombstonedError; UnavailableError under the same conditions as `deleteStream`
    */
-  setStreamMetadata(stream: string, metadata: StreamMetadata, options?: { readonly signal?: AbortSignal }): Promise<StreamMetadataState>
+  setStreamMetadata(
+    stream: string,
+    metadata: StreamMetadata,
+    options?: { readonly signal?: AbortSignal | undefined },
+  ): Promise<StreamMetadataState>
   /**
    * Hides all events of a stream. The name can be used again, and its revisions continue where they left off. With
    * `isHard`, the name can never be used again.
@@ -223,7 +227,7 @@ export interface Client<In extends EventType = EventType, Out extends EventType 
    * without events is not an error, but it is recorded as forgotten too.
    * @throws UnavailableError, BusyError: try again, because the key may not have been destroyed
    */
-  forgetSubject(subject: string, options?: { readonly signal?: AbortSignal }): Promise<ForgottenSubject>
+  forgetSubject(subject: string, options?: { readonly signal?: AbortSignal | undefined }): Promise<ForgottenSubject>
   /** Consumer groups: several consumers share one subscription. */
   readonly groups: ConsumerGroups<Out>
   /**

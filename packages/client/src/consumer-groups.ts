@@ -20,7 +20,7 @@ export interface ParkedOptions {
   readonly after?: bigint
   /** The maximum number of events to return. Defaults to all. */
   readonly limit?: number
-  readonly signal?: AbortSignal
+  readonly signal?: AbortSignal | undefined
 }
 
 /** An event delivered to this consumer. */
@@ -58,7 +58,7 @@ export interface ConsumeOptions {
    * is retried, with the error's message as the reason.
    */
   readonly onFailure?: (error: unknown, delivery: GroupDelivery) => Rejection
-  readonly signal?: AbortSignal
+  readonly signal?: AbortSignal | undefined
 }
 
 /**
@@ -93,15 +93,15 @@ export interface ConsumerGroups<E extends EventType = EventType> {
    * when a stored event is upcast to several events, because it must skip the ones that do not match.
    * @throws GroupExistsError if any other setting differs
    */
-  put(group: string, definition?: GroupDefinition, options?: { readonly signal?: AbortSignal }): Promise<GroupStatus>
+  put(group: string, definition?: GroupDefinition, options?: { readonly signal?: AbortSignal | undefined }): Promise<GroupStatus>
   /** @throws GroupNotFoundError, as do all methods below that take a group name */
-  get(group: string, options?: { readonly signal?: AbortSignal }): Promise<GroupStatus>
-  list(options?: { readonly signal?: AbortSignal }): Promise<readonly GroupSummary[]>
+  get(group: string, options?: { readonly signal?: AbortSignal | undefined }): Promise<GroupStatus>
+  list(options?: { readonly signal?: AbortSignal | undefined }): Promise<readonly GroupSummary[]>
   /**
    * @throws UnavailableError if the outcome is unknown: check whether the group still exists, and delete it again if
    * necessary
    */
-  delete(group: string, options?: { readonly signal?: AbortSignal }): Promise<void>
+  delete(group: string, options?: { readonly signal?: AbortSignal | undefined }): Promise<void>
   /** Lists the parked events by position. Reading begins when you iterate; pages are fetched as needed. */
   parked(group: string, options?: ParkedOptions): AsyncIterable<ParkedEvent>
   /**
@@ -111,7 +111,7 @@ export interface ConsumerGroups<E extends EventType = EventType> {
    */
   replay(
     group: string,
-    options?: { readonly positions?: readonly bigint[]; readonly signal?: AbortSignal },
+    options?: { readonly positions?: readonly bigint[]; readonly signal?: AbortSignal | undefined },
   ): Promise<{ readonly replayed: number }>
   /**
    * Joins the group when you iterate and leaves it when you leave the loop. If its node goes away, the consumer joins

@@ -62,7 +62,7 @@ export interface DecideOptions {
    * once the decision has been running for `appendTimeout`.
    */
   readonly attemptsMax?: number
-  readonly signal?: AbortSignal
+  readonly signal?: AbortSignal | undefined
 }
 
 export interface Decided<S, E extends EventType = EventType> {
@@ -220,7 +220,7 @@ async function readStream<S>(
     if (revision !== undefined) return revision
     // The stream exists, but all of its events are hidden. Look up its last revision, then read again, so that no event
     // up to that revision is missed.
-    const { lastRevision } = await store.streamInfo(stream, signal ? { signal } : {})
+    const { lastRevision } = await store.streamInfo(stream, { signal })
     return (await read()) ?? lastRevision
   } catch (error) {
     if (!(error instanceof StreamNotFoundError)) throw error

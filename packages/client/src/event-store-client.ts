@@ -129,11 +129,11 @@ export class EventStoreClient extends StreamCalls implements Client {
   }
 
   append(stream: string, events: NewEvent | readonly NewEvent[], options?: AppendOptions): Promise<Appended>
-  append(request: AppendRequest, options?: { readonly signal?: AbortSignal }): Promise<Appended>
+  append(request: AppendRequest, options?: { readonly signal?: AbortSignal | undefined }): Promise<Appended>
   append(target: string | AppendRequest, second: unknown, options: AppendOptions = {}): Promise<Appended> {
     // The casts are safe, because the overloads allow only matching combinations of arguments.
     return typeof target === 'object'
-      ? this.#appends.append(target, (second as { readonly signal?: AbortSignal } | undefined)?.signal)
+      ? this.#appends.append(target, (second as { readonly signal?: AbortSignal | undefined } | undefined)?.signal)
       : this.#appends.toStream(target, second as NewEvent | readonly NewEvent[], options)
   }
 

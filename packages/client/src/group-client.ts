@@ -29,7 +29,7 @@ import { toArray, toFilter, toPlace, toLimit, toName, toObject } from './argumen
 import type { EventFilter } from './vocabulary.ts'
 
 interface SignalOption {
-  readonly signal?: AbortSignal
+  readonly signal?: AbortSignal | undefined
 }
 
 type Join = (
@@ -92,7 +92,7 @@ export class GroupClient implements ConsumerGroups {
 
   async replay(
     group: string,
-    options: { readonly positions?: readonly bigint[]; readonly signal?: AbortSignal } = {},
+    options: { readonly positions?: readonly bigint[]; readonly signal?: AbortSignal | undefined } = {},
   ): Promise<{ readonly replayed: number }> {
     const positions = options.positions && toArray(options.positions, 'positions').map((position) => toPlace(position, 'a position'))
     const json = await this.#askGroup('replayParked', group, { positions }, 'once', options.signal)

@@ -74,7 +74,7 @@ export abstract class StreamCalls {
   async setStreamMetadata(
     stream: string,
     metadata: StreamMetadata,
-    { signal }: { readonly signal?: AbortSignal } = {},
+    { signal }: { readonly signal?: AbortSignal | undefined } = {},
   ): Promise<StreamMetadataState> {
     const { maxCount, maxAgeSeconds, truncateBefore, custom, ...rest } = toObject(metadata, 'metadata', '{ maxCount: 100 }')
     requireNothingElse(rest, 'metadata', 'maxCount, maxAgeSeconds, truncateBefore and custom')
@@ -82,7 +82,7 @@ export abstract class StreamCalls {
     return this.#change('setStreamMetadata', stream, { metadata: given }, signal)
   }
 
-  async forgetSubject(subject: string, { signal }: { readonly signal?: AbortSignal } = {}): Promise<ForgottenSubject> {
+  async forgetSubject(subject: string, { signal }: { readonly signal?: AbortSignal | undefined } = {}): Promise<ForgottenSubject> {
     if (toText(subject, 'subject') === '') throw new InvalidArgumentError('subject must not be empty')
     const call: Call = { method: 'forgetSubject', argument: { subject }, effect: 'repeatable' }
     const { position } = JSON.parse(await this.ask(call, signal)) as { readonly position: number }

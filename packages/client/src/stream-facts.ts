@@ -12,7 +12,7 @@ export type StreamInfo<E extends EventType = EventType> = shared.StreamInfo<Reco
 export interface MetadataOptions {
   /** Defaults to `linearizable`. */
   readonly consistency?: Consistency
-  readonly signal?: AbortSignal
+  readonly signal?: AbortSignal | undefined
 }
 
 export interface StreamInfoOptions extends MetadataOptions {
@@ -52,5 +52,5 @@ export interface DeleteStreamOptions {
   readonly isHard?: boolean
   /** Defaults to `any`. */
   readonly expected?: Expected
-  readonly signal?: AbortSignal
+  readonly signal?: AbortSignal | undefined
 }

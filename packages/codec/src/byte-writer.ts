@@ -75,7 +75,7 @@ export class ByteWriter {
   u32(value: number): this {
     checkU32(value)
     const at = this.#grow(4)
-    put32(this.#buffer, at, value)
+    putU32(this.#buffer, at, value)
     return this
   }
 
@@ -83,8 +83,8 @@ export class ByteWriter {
   u53(value: number): this {
     if (!(value >= 0 && Number.isSafeInteger(value))) throw outOfRange(value, Number.MAX_SAFE_INTEGER)
     const at = this.#grow(8)
-    put32(this.#buffer, at, value > 0xffff_ffff ? Math.floor(value / 0x1_0000_0000) : 0)
-    put32(this.#buffer, at + 4, value >>> 0)
+    putU32(this.#buffer, at, value > 0xffff_ffff ? Math.floor(value / 0x1_0000_0000) : 0)
+    putU32(this.#buffer, at + 4, value >>> 0)
     return this
   }
 
@@ -113,7 +113,7 @@ export class ByteWriter {
     if (length <= asciiCharactersMax) {
       const at = this.#grow(4 + length)
       if (putAscii(this.#buffer, at + 4, text)) {
-        put32(this.#buffer, at, length)
+        putU32(this.#buffer, at, length)
         return this
       }
       this.#at = at
@@ -131,7 +131,7 @@ export class ByteWriter {
   setU32(at: number, value: number): this {
     checkU32(value)
     if (!(at >= 0 && at + 4 <= this.length)) throw new RangeError(`four bytes at ${at} of ${this.length}`)
-    put32(this.#buffer, this.#start + at, value)
+    putU32(this.#buffer, this.#start + at, value)
     return this
   }
 
@@ -187,7 +187,7 @@ function outOfRange(value: number, max: number): RangeError {
 }
 
 // Writes the bytes directly, because a DataView would be an additional object for each writer.
-function put32(buffer: Uint8Array, at: number, value: number): void {
+export function putU32(buffer: Uint8Array, at: number, value: number): void {
   buffer[at] = value >>> 24
   buffer[at + 1] = value >>> 16
   buffer[at + 2] = value >>> 8

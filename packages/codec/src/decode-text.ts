@@ -1,4 +1,4 @@
-import type { Bytes } from './bytes.ts'
+import { fnv1a, type Bytes } from './bytes.ts'
 import { MalformedError } from './malformed-error.ts'
 
 // The option `ignoreBOM` keeps a leading U+FEFF as part of the text. By default, the decoder silently removes it.
@@ -26,10 +26,8 @@ export function decodeText(bytes: Bytes): string {
  */
 export function decodeName(bytes: Bytes, from: number, end: number): string {
   if (from === end) return ''
-  // FNV-1a. If an attacker sends texts with colliding hashes, the only effect is that those texts miss the cache and
-  // are decoded again.
-  let hash = 0x811c_9dc5 | 0
-  for (let at = from; at < end; at++) hash = Math.imul(hash ^ bytes[at]!, 0x0100_0193)
+  // An attacker who chooses colliding texts only causes cache misses.
+  const hash = fnv1a(bytes, from, end)
   const place = (hash ^ (hash >>> 15)) & (names.length - 1)
   const known = names[place]!
   let isKnown = known.length === end - from

@@ -1,11 +1,11 @@
 export { ByteReader, u32At } from './byte-reader.ts'
-export { ByteWriter } from './byte-writer.ts'
+export { ByteWriter, putU32 } from './byte-writer.ts'
 export { decodeText } from './decode-text.ts'
 export { firstWhere } from './first-where.ts'
 export { isNodeId, nodeIdBytesMax, type NodeId } from './node-id.ts'
 export { MalformedError, unlessMalformed } from './malformed-error.ts'
 export { parseJsonExactly } from './parse-json-exactly.ts'
-export { bytesEqual, bytesToHex, hasAt, hexToBytes, plainBytes, type Bytes } from './bytes.ts'
+export { bytesEqual, bytesToHex, fnv1a, hasAt, hexToBytes, plainBytes, type Bytes } from './bytes.ts'
 export { drawRandom, seededDice, seededRandom, type RandomState } from './random.ts'
 export {
   bool,

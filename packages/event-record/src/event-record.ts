@@ -18,7 +18,7 @@
  * rest. A new version of the record or another flag needs a new version of the command, because all nodes must agree on
  * what is malformed.
  */
-import { ByteReader, ByteWriter, MalformedError, u32At, type Bytes } from '@synod/codec'
+import { ByteReader, ByteWriter, fnv1a, MalformedError, putU32, u32At, type Bytes } from '@synod/codec'
 import { formatUuid } from './uuid.ts'
 
 const version = 1
@@ -153,14 +153,8 @@ export interface EventContent extends RecordBody {
  */
 export function stampRecord(record: Bytes, recordedAt: number): void {
   if (record.length < fixedBytes) throw new MalformedError(`a record of ${record.length} bytes`)
-  let high = Math.floor(recordedAt / 0x1_0000_0000)
-  let low = recordedAt >>> 0
-  for (let at = 3; at >= 0; at--) {
-    record[recordedAtOffset + at] = high
-    record[recordedAtOffset + 4 + at] = low
-    high >>>= 8
-    low >>>= 8
-  }
+  putU32(record, recordedAtOffset, Math.floor(recordedAt / 0x1_0000_0000))
+  putU32(record, recordedAtOffset + 4, recordedAt >>> 0)
 }
 
 /**
@@ -184,6 +178,18 @@ export function recordTimeOf(bytes: Bytes): number {
   const reader = new ByteReader(bytes)
   readVersion(reader)
   return reader.u53()
+}
+
+/** `fingerprintOf` needs only this many bytes from the beginning of a record. */
+export const fingerprintedBytes = recordIdOffset + 16
+
+/**
+ * Returns the event's fingerprint: a 31-bit hash of its time and its id, in hexadecimal digits. A checkpoint contains
+ * the fingerprint, so that a node notices if another event has taken the checkpoint's position.
+ */
+export function fingerprintOf(record: Bytes): string {
+  // V8 formats a number of 31 bits more than twice as fast as one of 32 bits.
+  return (fnv1a(record, recordedAtOffset, fingerprintedBytes) >>> 1).toString(16)
 }
 
 /**

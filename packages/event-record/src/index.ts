@@ -2,6 +2,8 @@ export {
   decodeRecord,
   decodeRecordBody,
   encodeRecord,
+  fingerprintedBytes,
+  fingerprintOf,
   isRecord,
   recordIdOffset,
   recordTagsAt,

@@ -34,9 +34,12 @@ export type StreamOrder = (typeof streamOrders)[number]
  * that field matches every event.
  */
 export interface QueryItem {
-  readonly types?: readonly string[]
-  readonly tags?: readonly string[]
+  readonly types?: readonly string[] | undefined
+  readonly tags?: readonly string[] | undefined
 }
+
+/** All fields of a query item or a filter, with an empty list for each one that was absent. */
+export type AllLists<T> = { readonly [K in keyof T]-?: NonNullable<T[K]> }
 
 /** An event matches a query if it matches at least one of the items. A query needs at least one item. */
 export interface EventQuery {
@@ -49,14 +52,14 @@ export interface EventQuery {
  */
 export interface EventFilter {
   /** The event matches at least one of these items. */
-  readonly items?: readonly QueryItem[]
+  readonly items?: readonly QueryItem[] | undefined
   /** The name of the event's stream begins with one of these prefixes. */
-  readonly prefixes?: readonly string[]
+  readonly prefixes?: readonly string[] | undefined
   /**
    * The stream's category is one of these. A category is the part of the stream's name before the first `-`, or the
    * whole name if it has none.
    */
-  readonly categories?: readonly string[]
+  readonly categories?: readonly string[] | undefined
 }
 
 /**
@@ -69,7 +72,7 @@ export interface AppendCondition<N extends number | bigint = number> {
    * Events up to this position are ignored. This is usually the last position that an earlier query covered. By default
    * all events count.
    */
-  readonly after?: N
+  readonly after?: N | undefined
 }
 
 /** The encoded events that an append writes to one stream. */
@@ -127,6 +130,15 @@ export type SubscriptionNotice<N extends number | bigint = number> =
   | { readonly kind: 'fellBehind'; readonly position: N; readonly lag: N }
   /** All events up to this position have been considered, so a subscriber can resume after it. */
   | { readonly kind: 'checkpoint'; readonly position: N }
+
+/** The part of a checkpoint that identifies the event at its position. */
+export interface Fingerprinted {
+  /**
+   * The fingerprint of the event at `position` (`fingerprintOf`). Absent if the position is 0, or if the event's space
+   * has been reclaimed.
+   */
+  readonly fingerprint?: string | undefined
+}
 
 /** Why a node refuses an operation, in HTTP answers, messages and errors. These codes do not change. */
 export const refusalCodes = [

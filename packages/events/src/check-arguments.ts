@@ -2,6 +2,7 @@
  * Argument checks that are shared by many requests. They do not trust the declared TypeScript types, because values
  * from HTTP requests may not match them. A failed check throws an EventStoreError `invalid_argument` or `too_large`.
  */
+import type { AllLists } from '@synod/event-record'
 import { principalBytesMax } from '@synod/log'
 import { tooLarge, type EventLimits } from './limits/event-limits.ts'
 import type { Consistency, Expected, QueryItem } from './event-store.ts'
@@ -70,7 +71,7 @@ export function checkTexts(what: string, list: readonly string[], bytesMax: numb
  * Validates the items of a condition or a filter, and returns them with duplicate types and tags removed from each
  * item. `owner` is the name used for the condition or filter in error messages.
  */
-export function checkItems(owner: string, items: readonly QueryItem[], limits: EventLimits): readonly Required<QueryItem>[] {
+export function checkItems(owner: string, items: readonly QueryItem[], limits: EventLimits): readonly AllLists<QueryItem>[] {
   return items.map((item: QueryItem, at) => {
     if (typeof item !== 'object' || item === null)
       throw invalid(`item ${at} of ${owner} must be an object with types, tags or both, not ${describe(item)}`)

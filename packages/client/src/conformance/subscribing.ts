@@ -13,7 +13,7 @@ export function subscribingConformance(test: ClientTest): void {
         seen.push(message.kind === 'event' ? message.event.revision : message.kind)
         if (position !== 0n) {
           expect(message).toMatchObject({ event: { position, data: 'new' } })
-          expect(message.checkpoint).toMatch(new RegExp(`^${position}@[0-9a-f]+$`))
+          expect(message.checkpoint).toMatch(new RegExp(`^${position}@[0-9a-f]+:[0-9a-f]+$`))
           break
         }
         if (message.kind === 'caughtUp') ({ position } = await client.append(own, { type: 'T', data: 'new' }))
@@ -39,6 +39,20 @@ export function subscribingConformance(test: ClientTest): void {
 
     test('after a position that the log has not reached, or of another log, ends with an error', async ({ client }) => {
       for (const after of [1_000_000_000n, '1@0123456789abcdef'])
+        await expect(all(client.subscribe({ after }))).rejects.toBeInstanceOf(UnknownPositionError)
+    })
+
+    test('after a checkpoint whose position has another event ends with an error', async ({ client, own }) => {
+      await fill(client, own, 1)
+      await fill(client, `${own}-other`, 1)
+      const checkpoints: string[] = []
+      for await (const { kind, checkpoint } of client.subscribe({ stream: own })) {
+        checkpoints.push(checkpoint)
+        if (kind === 'caughtUp') break
+      }
+      const [ofEvent, ofEnd] = [checkpoints[0]!, checkpoints.at(-1)!]
+      // Each checkpoint gets the position of the other one.
+      for (const after of [ofEvent.replace(/^\d+/, ofEnd.split('@')[0]!), ofEnd.replace(/^\d+/, ofEvent.split('@')[0]!)])
         await expect(all(client.subscribe({ after }))).rejects.toBeInstanceOf(UnknownPositionError)
     })
 

@@ -5,6 +5,7 @@
  *               · through u53 · found u8 (0 nothing, 1 an event, 2 too broad) · [stream string · revision u53 · position u53] if 1
  */
 import { MalformedError, type ByteReader, type ByteWriter } from '@synod/codec'
+import type { AllLists } from '@synod/event-record'
 import { formatLimits } from '../limits/event-limits.ts'
 import type { EventPlace, QueryItem } from '../event-store.ts'
 
@@ -12,7 +13,7 @@ export interface Condition {
   /** Events at or below this position do not count. If it is 0, all events count. */
   readonly after: number
   /** The items of the condition's query. There is at least one. */
-  readonly items: readonly Required<QueryItem>[]
+  readonly items: readonly AllLists<QueryItem>[]
   /** The last position of the range that the lookup searched. 0 if the condition has not been looked up yet. */
   readonly through: number
   /**
@@ -51,7 +52,7 @@ export function readCondition(reader: ByteReader): Condition {
   const after = reader.u53()
   const count = reader.u16()
   if (count < 1 || count > formatLimits.conditionItemsMax) throw new MalformedError(`a condition of ${count} items`)
-  const items: Required<QueryItem>[] = []
+  const items: AllLists<QueryItem>[] = []
   let terms = 0
   for (let left = count; left > 0; left--) {
     const item = { types: readTexts(reader), tags: readTexts(reader) }

@@ -3,6 +3,7 @@
  * text. The rest may change. An existing group accepts a new definition only if the fixed part is unchanged.
  */
 import { checked, MalformedError, record, u53, text } from '@synod/codec'
+import type { AllLists } from '@synod/event-record'
 import type { EventFilter, QueryItem } from '../event-store.ts'
 import type { GroupDefinition } from './consumer-groups.ts'
 import { groupFormat } from './group-format.ts'
@@ -31,7 +32,7 @@ export function definitionParts(definition: GroupDefinition): DefinitionParts {
 function plain({ items = [], prefixes = [], categories = [] }: EventFilter): EventFilter {
   const texts = items.map(({ types = [], tags = [] }) => JSON.stringify(withoutEmpty({ types: types.toSorted(), tags: tags.toSorted() })))
   const sorted = [...new Set(texts)].toSorted().map((item) => JSON.parse(item) as QueryItem)
-  return withoutEmpty<Required<EventFilter>>({ items: sorted, prefixes: prefixes.toSorted(), categories: categories.toSorted() })
+  return withoutEmpty<AllLists<EventFilter>>({ items: sorted, prefixes: prefixes.toSorted(), categories: categories.toSorted() })
 }
 
 function withoutEmpty<Lists extends Record<keyof Lists, readonly unknown[]>>(lists: Lists): Partial<Lists> {

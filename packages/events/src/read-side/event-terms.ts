@@ -5,7 +5,7 @@
  * replaced text is hashed again the next time it occurs. The cache is therefore bounded, and affects only speed. It
  * starts small and grows with the number of cache misses.
  */
-import type { Bytes } from '@synod/codec'
+import { fnv1a, type Bytes } from '@synod/codec'
 import { markOf } from '../append/condition-window.ts'
 import type { Term, TermKind } from './terms.ts'
 
@@ -58,10 +58,9 @@ export class EventTerms {
   /** Returns the term for the text that starts at offset `from` in `bytes` and is `length` bytes long. */
   get(kind: TermKind, bytes: Bytes, from: number, length: number): RecentTerm {
     if (length > bytesMax) return this.#find(kind, bytes, from, length)
-    // The hash is FNV-1a. An attacker who chooses colliding texts only causes cache misses.
+    // An attacker who chooses colliding texts only causes cache misses.
     const kindNumber = kindNumbers[kind]
-    let hash = bases[kindNumber]!
-    for (let at = from, end = from + length; at < end; at++) hash = Math.imul(hash ^ bytes[at]!, 0x0100_0193)
+    const hash = fnv1a(bytes, from, from + length, bases[kindNumber])
     const place = (hash ^ (hash >>> 15)) & (this.#places - 1)
     if (this.#lengths[place] === length && this.#kinds[place] === kindNumber && this.#isAt(place, bytes, from, length))
       return this.#terms[place]!

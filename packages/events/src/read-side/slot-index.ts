@@ -12,7 +12,7 @@
  * A run is a sequence of consecutive events of the same stream.
  */
 import { crc32 } from 'node:zlib'
-import { VarintReader, writeVarint, type Bytes, u32At } from '@synod/codec'
+import { putU32, VarintReader, writeVarint, type Bytes, u32At } from '@synod/codec'
 import { recordIdOffset } from '@synod/event-record'
 import type { SlotRecord } from '../machine/slot-builder.ts'
 import { rebuildHint, ReadSideError, type SlotRow } from './read-side.ts'
@@ -138,11 +138,7 @@ function sealed(events: Bytes, marks: Bytes): Bytes {
   bytes.set(events)
   bytes.set(marks, events.length)
   const end = bytes.length - 4
-  const sum = crc32(bytes.subarray(0, end))
-  bytes[end] = sum >>> 24
-  bytes[end + 1] = sum >>> 16
-  bytes[end + 2] = sum >>> 8
-  bytes[end + 3] = sum
+  putU32(bytes, end, crc32(bytes.subarray(0, end)))
   return bytes
 }
 
@@ -173,10 +169,8 @@ class IndexBuffer {
   }
 
   u32(value: number): void {
-    this.#bytes[this.#at++] = value >>> 24
-    this.#bytes[this.#at++] = value >>> 16
-    this.#bytes[this.#at++] = value >>> 8
-    this.#bytes[this.#at++] = value
+    putU32(this.#bytes, this.#at, value)
+    this.#at += 4
   }
 
   bytes(from: Bytes, offset: number, length: number): void {
