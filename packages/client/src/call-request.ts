@@ -48,6 +48,12 @@ export class CallRequest extends PendingRequest<string> {
     return new UnavailableError(`no node answered ${method} ${why}: try again`)
   }
 
+  override deny(error: ClientError): void {
+    // If the group exists with another definition, an earlier attempt was refused too.
+    const mayHappen = this.isInDoubt && this.#call.effect !== 'none' && error.code !== 'group_exists'
+    this.fail(mayHappen ? this.#unknown(`a node did not confirm ${this.#call.method} (${error.message})`) : error)
+  }
+
   protected accept(answer: AnswerMessage): boolean {
     if (answer.kind !== 'result') return false
     try {

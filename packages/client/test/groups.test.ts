@@ -242,6 +242,22 @@ describe('calls', { concurrent: true }, () => {
       expect(await errors).toMatchObject([{ outcomeUnknown: true }, { outcomeUnknown: true }, { outcomeUnknown: false }])
     },
   )
+
+  it('have an unknown outcome if they change something and their retry is refused', async ({ world }) => {
+    const [node] = await world.nodes(1)
+    const client = world.client([node])
+    let codes: string[] = []
+    node.intercept = (message, connection) => {
+      if (message.kind === 'call') connection.refuse(message.request, codes.shift()!)
+      return message.kind === 'call'
+    }
+    const refused = (call: () => Promise<unknown>, ...refusals: string[]): Promise<unknown> => ((codes = refusals), rejection(call()))
+    const unknown = { code: 'unavailable', outcomeUnknown: true }
+    expect(await refused(() => client.forgetSubject('s'), 'unavailable', 'forbidden')).toMatchObject(unknown)
+    expect(await refused(() => client.forgetSubject('s'), 'forbidden')).toMatchObject({ code: 'forbidden' })
+    expect(await refused(() => client.groups.put('g'), 'unavailable', 'group_exists')).toMatchObject({ code: 'group_exists' })
+    expect(await refused(() => client.groups.get('g'), 'unavailable', 'forbidden')).toMatchObject({ code: 'forbidden' })
+  })
 })
 
 /** The node's side of a membership, which the test controls. */
