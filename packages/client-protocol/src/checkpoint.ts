@@ -1,21 +1,24 @@
+import type { Fingerprinted } from '@synod/event-record'
+
 /**
- * A checkpoint is a position and the identity of the log that it belongs to. A subscriber saves it as text, for example
- * `17@5f0c…`. The position alone is not enough: if the cluster has been re-created, the new log may already be past
- * that position, and the subscriber would skip events without noticing.
+ * The place after which a subscriber resumes. The subscriber saves it as text, for example `17@5ca1…:9f3a01bc`. The
+ * position alone is not enough: if the cluster has been re-created or has lost its last events, other events may have
+ * taken the positions up to it, and the subscriber would skip them without noticing. So a node also checks the log and
+ * the fingerprint, if they are present.
  */
-export interface Checkpoint {
+export interface Checkpoint extends Fingerprinted {
   readonly position: number
-  /** The identity of the log. If it is absent, a node cannot check that the position belongs to its log. */
-  readonly log?: string
+  /** The identity of the log that the position belongs to. */
+  readonly log?: string | undefined
 }
 
-export function checkpointText(position: number, log: string): string {
-  return log === '' ? String(position) : `${position}@${log}`
+export function checkpointText({ position, log, fingerprint }: Checkpoint): string {
+  return `${position}${log ? `@${log}` : ''}${fingerprint ? `:${fingerprint}` : ''}`
 }
 
 /** Returns undefined if the text is not a checkpoint. */
 export function parseCheckpoint(text: string): Checkpoint | undefined {
-  const [, digits, log] = /^(0|[1-9]\d{0,15})(?:@([0-9a-f]{1,64}))?$/.exec(text) ?? []
+  const [, digits, log, fingerprint] = /^(0|[1-9]\d{0,15})(?:@([0-9a-f]{1,64}))?(?::([0-9a-f]{1,8}))?$/.exec(text) ?? []
   const position = Number(digits)
-  return Number.isSafeInteger(position) ? { position, ...(log !== undefined && { log }) } : undefined
+  return Number.isSafeInteger(position) ? { position, log, fingerprint } : undefined
 }

@@ -1,4 +1,4 @@
-export { checkpointText, parseCheckpoint } from './checkpoint.ts'
+export { checkpointText, parseCheckpoint, type Checkpoint } from './checkpoint.ts'
 export { clientFrameWriter, frameBytesMax, nodeFrameWriter, readClientFrame, readNodeFrame } from './frame-writer.ts'
 export { entriesMax, messageStartMax } from './client-message-format.ts'
 export { connectionPath, subprotocol, tokenSubprotocol, unauthenticatedCode } from './messages.ts'

@@ -4,7 +4,7 @@
  * number as a u8.
  *
  *   expected  = 0 (any) | 1 (noStream) | 2 (streamExists) | 3 · revision u53
- *   start     = 0 (beginning) | 1 · from u53 | 2 · after u53 · log string
+ *   start     = 0 (beginning) | 1 · from u53 | 2 · after u53 · log? string · fingerprint? string
  *   item      = [type string]… · [tag string]…
  *   filter    = [item]… · [prefix string]… · [category string]…
  *   condition = [item]… · after? u53
@@ -15,6 +15,7 @@
  */
 import { checked, list, MalformedError, optional, record, string, u53, type Shape } from '@synod/codec'
 import { expectedWords, type AppendCondition, type EventFilter, type Expected, type QueryItem } from '@synod/event-record'
+import type { Checkpoint } from './checkpoint.ts'
 import type { Start, StoredRecord } from './messages.ts'
 
 /** The kind byte for a numeric expected revision. Lower values are indexes into `expectedWords`. */
@@ -32,23 +33,20 @@ export const expected: Shape<Expected> = {
   },
 }
 
+const checkpoint = record<Checkpoint>({ position: u53, log: optional(string), fingerprint: optional(string) })
+
 export const start: Shape<Start> = {
   write(writer, value) {
     if (value.kind === 'beginning') writer.u8(0)
     else if (value.kind === 'from') writer.u8(1).u53(value.from)
-    else
-      writer
-        .u8(2)
-        .u53(value.position)
-        .string(value.log ?? '')
+    else checkpoint.write(writer.u8(2), value)
   },
   read(reader) {
     const kind = reader.u8()
     if (kind > 2) throw new MalformedError(`unknown kind of subscription start: ${kind}`)
     if (kind === 0) return { kind: 'beginning' }
     if (kind === 1) return { kind: 'from', from: reader.u53() }
-    const [position, log] = [reader.u53(), reader.string()]
-    return { kind: 'afterPosition', position, ...(log !== '' && { log }) }
+    return { kind: 'afterPosition', ...checkpoint.read(reader) }
   },
 }
 

@@ -11,12 +11,14 @@ import type {
   Direction,
   EventFilter,
   EventPlace,
+  Fingerprinted,
   GroupNotice,
   Rejection,
   StreamCheck,
   StreamWrite as SharedStreamWrite,
   SubscriptionNotice,
 } from '@synod/event-record'
+import type { Checkpoint } from './checkpoint.ts'
 
 /** The subprotocol of the WebSocket handshake. A node that does not know it refuses the connection. */
 export const subprotocol = 'synod.v1'
@@ -42,11 +44,8 @@ export type Start =
   | { readonly kind: 'beginning' }
   /** Starts at `from`, inclusive. This is a revision if a stream is named, and a position otherwise. */
   | { readonly kind: 'from'; readonly from: number }
-  /**
-   * Resumes after this *position*, which is never a revision, even if a stream is named. `log` is the identity of the
-   * log that the position belongs to. If `log` is absent, the node does not check that the position belongs to its log.
-   */
-  | { readonly kind: 'afterPosition'; readonly position: number; readonly log?: string }
+  /** Resumes after this *position*, which is never a revision, even if a stream is named. */
+  | ({ readonly kind: 'afterPosition' } & Checkpoint)
 
 /** Like the shared `StreamWrite`, except that `expected` is required in a message. */
 export type StreamWrite = Required<SharedStreamWrite>
@@ -197,7 +196,7 @@ export type NodeMessage =
   | { readonly kind: 'page'; readonly request: RequestNumber; readonly events: readonly StoredRecord[] }
   /** The next events of a subscription. */
   | { readonly kind: 'events'; readonly request: RequestNumber; readonly events: readonly StoredRecord[] }
-  | ({ readonly request: RequestNumber } & (SubscriptionNotice | GroupNotice))
+  | ({ readonly request: RequestNumber } & ((SubscriptionNotice & Fingerprinted) | GroupNotice))
   | { readonly kind: 'pong' }
   /** The answer to a query. A page may be empty although more events follow; continue after `considered`. */
   | {

@@ -5,6 +5,7 @@ import { storedEvents } from './message-shapes.ts'
 import type { GroupRecord, NodeMessage } from './messages.ts'
 
 const events = storedEvents()
+const place = { position: u53, fingerprint: optional(string) }
 const attempt = record<Pick<GroupRecord, 'partition' | 'attempt'>>({ partition: u32, attempt: u32 })
 const outcome = record<Body<NodeMessage, 'settled'>>({ generation: u53, positions: list(u53, 8) })
 
@@ -24,9 +25,9 @@ export const nodeMessages = messageFormat<NodeMessage>('node', {
   refused: [66, record({ code: string, message: string, details: string })],
   page: [67, record({ events })],
   events: [68, record({ events })],
-  caughtUp: [69, record({ position: u53 })],
-  fellBehind: [70, record({ position: u53, lag: u53 })],
-  checkpoint: [71, record({ position: u53 })],
+  caughtUp: [69, record(place)],
+  fellBehind: [70, record({ ...place, lag: u53 })],
+  checkpoint: [71, record(place)],
   pong: [72, record({})],
   queryPage: [73, record({ considered: u53, isEnd: bool, events })],
   assigned: [74, record({ generation: u53, partitions: list(u32, 4) })],

@@ -30,6 +30,7 @@ const starts = fc.oneof(
   fc.record({ kind: kind('beginning') }),
   fc.record({ kind: kind('from'), from: number }),
   fc.record({ kind: kind('afterPosition'), position: number }),
+  fc.record({ kind: kind('afterPosition'), position: number, log: text, fingerprint: text }),
 )
 
 const expected = fc.oneof(fc.constantFrom('any' as const, 'noStream' as const, 'streamExists' as const), number)
@@ -117,8 +118,8 @@ const nodeMessage: fc.Arbitrary<NodeMessage> = fc.oneof(
   fc.record({ kind: kind('page'), request, events }),
   fc.record({ kind: kind('events'), request, events }),
   fc.record({ kind: kind('caughtUp'), request, position: number }),
-  fc.record({ kind: kind('fellBehind'), request, position: number, lag: number }),
-  fc.record({ kind: kind('checkpoint'), request, position: number }),
+  fc.record({ kind: kind('fellBehind'), request, position: number, lag: number, fingerprint: text }),
+  fc.record({ kind: kind('checkpoint'), request, position: number, fingerprint: text }),
   fc.record({ kind: kind('pong') }),
   fc.record({ kind: kind('appended'), request, position: number, revisions: numbers }),
   fc.record({ kind: kind('queryPage'), request, events, considered: number, isEnd: fc.boolean() }),

@@ -6,13 +6,14 @@
  * A stored event may be upcast to several events, which are its parts. For every part except the last, the checkpoint
  * contains the position before the stored event and the number of parts delivered so far. For example, `16@5ca1…+1`
  * means position 16 of the log `5ca1…`, plus one part of the next event. A reader that resumes there gets only the
- * remaining parts.
+ * remaining parts. Such a checkpoint has no fingerprint.
  *
  * The node may send events only while it has credit, which is measured in bytes. The client grants new credit as the
  * reader takes events. So a slow reader buffers at most `bytesMax` plus one frame, and does not hold up other requests
  * on the connection.
  */
-import { checkpointText, frameBytesMax, type ClientMessage, type Start, type StoredRecord } from '@synod/client-protocol'
+import { checkpointText, frameBytesMax, type Checkpoint, type ClientMessage, type Start, type StoredRecord } from '@synod/client-protocol'
+import { fingerprintOf } from '@synod/event-record'
 import type { SubscriptionStart } from './arguments.ts'
 import type { SubscriptionMessage } from './client.ts'
 import type { EventCodec } from './event-codec.ts'
@@ -33,45 +34,38 @@ export class EventSubscription extends LongRequest<StoredRecord | Note, Subscrip
   readonly #codec: EventCodec
   readonly #buffer = new MessageBuffer()
   /**
-   * The position up to which all wanted events have been received. Undefined before the first message, unless the
+   * The checkpoint up to which all wanted events have been received. Undefined before the first message, unless the
    * subscription started after a position.
    */
-  #received: number | undefined
-  /** The identity of the log that `#received` belongs to. Empty while it is unknown. */
-  #log = ''
+  #received: Checkpoint | undefined
   #lastRevision = -1
 
   constructor(range: SubscriptionRange, codec: EventCodec, context: LongRequestContext) {
     super({ what: 'a subscription', subject: { stream: range.stream }, ...range }, context)
     this.#range = range
     this.#codec = codec
-    if (range.start.kind !== 'afterPosition') return
-    this.#received = range.start.position
-    this.#log = range.start.log ?? ''
+    if (range.start.kind === 'afterPosition') this.#received = range.start
   }
 
   protected message(request: number, creditBytes: number): ClientMessage {
     const { stream, filter, start: first } = this.#range
-    const start: Start =
-      this.#received === undefined
-        ? first
-        : { kind: 'afterPosition', position: this.#received, ...(this.#log !== '' && { log: this.#log }) }
+    const start: Start = this.#received === undefined ? first : { kind: 'afterPosition', ...this.#received }
     if (filter !== undefined) return { kind: 'subscribeFiltered', request, filter: this.#codec.upcasting.widen(filter), start, creditBytes }
     return { kind: 'subscribe', request, stream, start, creditBytes }
   }
 
   protected onMessage(answer: AnswerMessage): void {
-    this.#log = this.log
     switch (answer.kind) {
       case 'events':
         return this.#onEvents(answer.events)
       case 'caughtUp':
       case 'checkpoint':
       case 'fellBehind': {
-        const place = { position: BigInt(answer.position), checkpoint: checkpointText(answer.position, this.#log) }
+        const reached = { position: answer.position, log: this.log, fingerprint: answer.fingerprint }
+        const place = { position: BigInt(answer.position), checkpoint: checkpointText(reached) }
         const note: Note =
           answer.kind === 'fellBehind' ? { kind: answer.kind, ...place, lag: BigInt(answer.lag) } : { kind: answer.kind, ...place }
-        return this.#onNote(note, answer.position)
+        return this.#onNote(note, reached)
       }
       default:
         this.violate(`it answered a subscription with a message of kind ${answer.kind}`)
@@ -85,9 +79,11 @@ export class EventSubscription extends LongRequest<StoredRecord | Note, Subscrip
   protected open(item: StoredRecord | Note): readonly SubscriptionMessage[] | Promise<readonly SubscriptionMessage[]> {
     if ('kind' in item) return [item]
     this.giveCredit(item.record.length)
-    const log = this.#log
+    const checkpoint = checkpointOf(item, this.#received?.log)
     const events = this.#codec.decode(item, this.#range.filter)
-    return events instanceof Promise ? events.then((decoded) => this.#toMessages(decoded, log)) : this.#toMessages(events, log)
+    return events instanceof Promise
+      ? events.then((decoded) => this.#toMessages(decoded, checkpoint))
+      : this.#toMessages(events, checkpoint)
   }
 
   protected bufferedBytes(): number {
@@ -99,13 +95,18 @@ export class EventSubscription extends LongRequest<StoredRecord | Note, Subscrip
   }
 
   /** Creates the messages for one stored event. `events` is the result of upcasting it. */
-  #toMessages(events: readonly RecordedEvent[], log: string): readonly SubscriptionMessage[] {
+  #toMessages(events: readonly RecordedEvent[], checkpoint: Checkpoint): readonly SubscriptionMessage[] {
     const { start, partsTaken } = this.#range
     const messages = events.map((event, at): SubscriptionMessage => {
       const { position } = event
-      if (at === events.length - 1) return { kind: 'event', event, position, checkpoint: checkpointText(Number(position), log) }
+      if (at === events.length - 1) return { kind: 'event', event, position, checkpoint: checkpointText(checkpoint) }
       const before = position - 1n
-      return { kind: 'event', event, position: before, checkpoint: `${checkpointText(Number(before), log)}+${at + 1}` }
+      return {
+        kind: 'event',
+        event,
+        position: before,
+        checkpoint: `${checkpointText({ position: Number(before), log: checkpoint.log })}+${at + 1}`,
+      }
     })
     if (partsTaken === 0 || start.kind !== 'afterPosition' || events[0]?.position !== BigInt(start.position) + 1n) return messages
     return messages.slice(partsTaken)
@@ -116,12 +117,12 @@ export class EventSubscription extends LongRequest<StoredRecord | Note, Subscrip
     for (const stored of events) {
       const { position, revision } = stored
       const isOfStream = stream === undefined || (stored.stream === stream && revision > this.#lastRevision)
-      if (position <= (this.#received ?? 0) || !isOfStream) {
+      if (position <= this.#position || !isOfStream) {
         return this.violate(
-          `it sent position ${position}, revision ${revision} of stream ${JSON.stringify(stored.stream)}, after position ${this.#received}`,
+          `it sent position ${position}, revision ${revision} of stream ${JSON.stringify(stored.stream)}, after position ${this.#position}`,
         )
       }
-      this.#received = position
+      this.#received = checkpointOf(stored, this.log)
       if (stream !== undefined) this.#lastRevision = revision
       this.#buffer.addEvent(stored)
     }
@@ -130,10 +131,18 @@ export class EventSubscription extends LongRequest<StoredRecord | Note, Subscrip
     this.wakeReader()
   }
 
-  #onNote(note: Note, position: number): void {
-    if (position < (this.#received ?? 0)) return this.violate(`it reported position ${position} after position ${this.#received}`)
-    if (note.kind !== 'fellBehind') this.#received = position
+  #onNote(note: Note, reached: Checkpoint): void {
+    if (reached.position < this.#position) return this.violate(`it reported position ${reached.position} after position ${this.#position}`)
+    if (note.kind !== 'fellBehind') this.#received = reached
     this.#buffer.addNote(note)
     this.wakeReader()
   }
+
+  get #position(): number {
+    return this.#received?.position ?? 0
+  }
+}
+
+function checkpointOf({ position, record }: StoredRecord, log: string | undefined): Checkpoint {
+  return { position, log, fingerprint: fingerprintOf(record) }
 }

@@ -198,9 +198,9 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
     this.fail(this.#options.signal?.reason)
   }
 
-  /** The identity of the log that the connected node's positions belong to. */
-  protected get log(): string {
-    return this.#connection?.topology?.log ?? ''
+  /** The identity of the log that the connected node's positions belong to, if the node has one. */
+  protected get log(): string | undefined {
+    return this.#connection?.topology?.log || undefined
   }
 
   protected get isPlaced(): boolean {

@@ -1,3 +1,4 @@
+import { fingerprintOf } from '@synod/event-record'
 import { describe, expect, vi } from 'vitest'
 import {
   InvalidArgumentError,
@@ -137,21 +138,41 @@ describe('subscribing', { concurrent: true }, () => {
     await iterator.return?.()
   })
 
-  it('says in each message where to resume, and names the log', async ({ world }) => {
+  it('says in each message where to resume, and names the log and the event', async ({ world }) => {
     const nodes = await world.nodes(1)
     fill(nodes[0], 'a', 3)
     const client = world.client(nodes)
     const [first] = await messages(client.subscribe(), 1)
-    expect(first).toMatchObject({ kind: 'event', checkpoint: '1@0c' })
+    const fingerprint = fingerprintOf(nodes[0].store.events[0]!.record)
+    expect(first).toMatchObject({ kind: 'event', checkpoint: `1@0c:${fingerprint}` })
     expect(await takeEvents(client.subscribe({ after: first!.checkpoint }), 1)).toMatchObject([{ position: 2n }])
     expect(await takeEvents(client.subscribe({ after: '2' }), 1)).toMatchObject([{ position: 3n }])
     expect(nodes[0].messages('subscribe').map(({ start }) => start)).toEqual([
       { kind: 'beginning' },
-      { kind: 'afterPosition', position: 1, log: '0c' },
+      { kind: 'afterPosition', position: 1, log: '0c', fingerprint },
       { kind: 'afterPosition', position: 2 },
     ])
-    for (const after of ['', '1@', '1@0C', 'x', '-1', '01', '9007199254740992'])
+    for (const after of ['', '1@', '1@0C', '1@0c:', '1@0c:123456789', 'x', '-1', '01', '9007199254740992'])
       expect(() => client.subscribe({ after })).toThrow(InvalidArgumentError)
+  })
+
+  it.for(['an event', 'a notice'])('resumes on its own with the fingerprint of %s', async (last, { world }) => {
+    const [node] = await world.nodes(1)
+    fill(node, 'a', 1)
+    const events = [...node.store.events]
+    node.intercept = (message, connection) => {
+      if (message.kind !== 'subscribe' || message.start.kind !== 'beginning') return false
+      const { request } = message
+      connection.send(
+        last === 'an event' ? { kind: 'events', request, events } : { kind: 'checkpoint', request, position: 1, fingerprint: 'f1' },
+      )
+      connection.refuse(request, 'unavailable')
+      return true
+    }
+    const [first] = await messages(world.client([node]).subscribe(), 2)
+    const fingerprint = last === 'an event' ? fingerprintOf(events[0]!.record) : 'f1'
+    expect(first?.checkpoint).toBe(`1@0c:${fingerprint}`)
+    expect(node.messages('subscribe')[1]?.start).toEqual({ kind: 'afterPosition', position: 1, log: '0c', fingerprint })
   })
 
   it('moves from a node that does not serve to one that does', async ({ world }) => {

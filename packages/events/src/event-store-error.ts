@@ -63,6 +63,14 @@ export function unknownPosition(position: number, head: number): EventStoreError
   )
 }
 
+/** The error for a checkpoint whose event is no longer the one at its position. */
+export function replacedEvent(position: number): EventStoreError {
+  return new EventStoreError(
+    'unknown_position',
+    `position ${position} now holds another event than when the checkpoint was saved, because the cluster has lost events: start again from the beginning, and rebuild whatever was built from the events`,
+  )
+}
+
 /**
  * The error for a revision that the stream has not reached. `last` is the stream's last revision, or -1 if there is no
  * such stream.

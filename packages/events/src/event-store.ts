@@ -10,6 +10,7 @@ import type {
   Direction,
   EventFilter,
   EventPlace,
+  Fingerprinted,
   StreamCheck,
   StreamInfo as StreamInfoOf,
   StreamOrder,
@@ -130,7 +131,9 @@ export interface ListStreamsOptions extends StreamInfoOptions {
 }
 
 /** An `events` message has at least one event. */
-export type SubscriptionMessage = { readonly kind: 'events'; readonly events: readonly RecordedEvent[] } | SubscriptionNotice
+export type SubscriptionMessage =
+  | { readonly kind: 'events'; readonly events: readonly RecordedEvent[] }
+  | (SubscriptionNotice & Fingerprinted)
 
 export interface SubscribeOptions {
   /** The stream to subscribe to. Defaults to all streams. */
@@ -147,6 +150,11 @@ export interface SubscribeOptions {
    * delivered, not even `caughtUp`, until this node has reached the position.
    */
   readonly afterPosition?: number
+  /**
+   * The fingerprint of the event at `afterPosition`, as the subscriber received it. If this log has another event
+   * there, the subscription fails with `unknown_position`.
+   */
+  readonly fingerprint?: string | undefined
   /**
    * Returns how many bytes of records the reader accepts in the next message. The store calls this function before each
    * message and waits for its answer. Events are added to the message until it reaches this size, or until no more are

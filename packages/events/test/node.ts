@@ -30,6 +30,7 @@ export interface NodeOptions {
   readonly slots?: Bytes[]
   readonly keys?: KeyStore
   readonly scheduler?: Scheduler
+  readonly now?: () => number
 }
 
 export interface TestNode {
@@ -48,10 +49,11 @@ export async function openNode({
   keys = memoryKeyStore(),
   readSide = memoryReadSide({ storage }),
   scheduler = systemScheduler,
+  now = () => 1_700_000_000_000,
 }: NodeOptions = {}): Promise<TestNode> {
   const machine = createEventMachine({ readSide, keys, limits: machineLimits, scheduler })
   const log = await SequentialLog.open(machine, slots)
-  const store = openEventStore({ log: log as unknown as OrderedLog<Verdict>, machine, limits, now: () => 1_700_000_000_000 })
+  const store = openEventStore({ log: log as unknown as OrderedLog<Verdict>, machine, limits, now })
   return { store, machine, log, storage }
 }
 

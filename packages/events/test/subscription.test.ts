@@ -3,6 +3,8 @@ import type { SubscriptionMessage } from '@synod/events'
 import { eventsOf, openNode, take } from './node.ts'
 import { append, isCaughtUp, positionsOf, turns } from './subscribing.ts'
 
+const fingerprint = expect.any(String) as string
+
 describe('a subscription', () => {
   test('to an empty store catches up at once, and then delivers new events', async () => {
     const node = await openNode()
@@ -31,7 +33,7 @@ describe('a subscription', () => {
     await append(node, 'a', 3)
     await turns()
     resolve()
-    expect((await messages).filter(({ kind }) => kind !== 'events')).toEqual([{ kind: 'caughtUp', position: 5 }])
+    expect((await messages).filter(({ kind }) => kind !== 'events')).toEqual([{ kind: 'caughtUp', position: 5, fingerprint }])
     expect(positionsOf(await messages)).toEqual([1, 2, 3, 4, 5])
   })
 
@@ -43,7 +45,7 @@ describe('a subscription', () => {
     await turns()
     await append(node, 'a', 3)
     Object.assign(node.log, { isolated: false, state: 'serving' })
-    expect((await messages).at(-1)).toEqual({ kind: 'caughtUp', position: 5 })
+    expect((await messages).at(-1)).toEqual({ kind: 'caughtUp', position: 5, fingerprint })
   })
 
   test('delivers events from the read side and from memory', async () => {
@@ -53,7 +55,7 @@ describe('a subscription', () => {
     await append(node, 'b', 5)
     const messages = await take(node.store.subscribe({ from: 4 }), isCaughtUp)
     expect(positionsOf(messages)).toEqual(Array.from({ length: 32 }, (_, at) => at + 4))
-    expect(messages.at(-1)).toEqual({ kind: 'caughtUp', position: 35 })
+    expect(messages.at(-1)).toEqual({ kind: 'caughtUp', position: 35, fingerprint })
   })
 
   test('to a stream delivers only its events, even if the stream does not exist yet', async () => {
@@ -105,7 +107,7 @@ describe('a subscription', () => {
     await append(node, 'busy', 8)
     const messages = await moved
     expect(positionsOf(messages)).toEqual([1])
-    expect(messages.at(-1)).toEqual({ kind: 'checkpoint', position: 9 })
+    expect(messages.at(-1)).toEqual({ kind: 'checkpoint', position: 9, fingerprint })
   })
 
   test('falls behind if its reader stops, reports it, and catches up without a gap', async () => {

@@ -191,9 +191,9 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
   }
 
   /**
-   * Called when the log has refused the saved checkpoint. Overwrites it with a checkpoint that no log accepts. This is
-   * needed if the log has lost its last events: new events will soon take their positions, and the log would then
-   * wrongly accept the old checkpoint.
+   * Called when the log has refused the saved checkpoint. Overwrites it with a checkpoint that no log accepts. If the
+   * log has lost its last events, it could otherwise accept the old checkpoint later, after it has reclaimed the new
+   * event at that position.
    */
   async #markAsLost(lease: ProjectionLease<Db>, signal: AbortSignal): Promise<void> {
     const { position, checkpoint } = lease.start

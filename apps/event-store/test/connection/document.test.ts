@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { bytesToHex, hexToBytes } from '@synod/codec'
 import { nodeFrameWriter, readClientFrame, readNodeFrame, type ClientMessage, type NodeMessage } from '@synod/client-protocol'
-import { decodeRecord, encodeRecord } from '@synod/event-record'
+import { decodeRecord, encodeRecord, fingerprintOf } from '@synod/event-record'
 import { encode } from './frame-client.ts'
 
 const page = readFileSync(join(import.meta.dirname, '../../../../docs/client-protocol.md'), 'utf8')
@@ -62,7 +62,7 @@ const said: readonly [string, Uint8Array][] = [
     'The node, in the same turn or the next',
     nodeFrame(
       { kind: 'events', request: 2, events: [{ stream: 'course-1', revision: 0, position: 42, record: stamped }] },
-      { kind: 'caughtUp', request: 2, position: 42 },
+      { kind: 'caughtUp', request: 2, position: 42, fingerprint: fingerprintOf(stamped) },
     ),
   ],
   ['The client, when it has used the event', encode({ kind: 'credit', request: 2, bytes: sent.length })],

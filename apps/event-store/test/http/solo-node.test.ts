@@ -158,7 +158,7 @@ describe('filters', () => {
     }
     controller.abort()
     const last = Number(body.position)
-    expect([...text.matchAll(/^id: (\d+)@[0-9a-f]+\nevent: (\w+)$/gm)].map(([, id, kind]) => [Number(id), kind])).toEqual([
+    expect([...text.matchAll(/^id: (\d+)@[0-9a-f]+:[0-9a-f]+\nevent: (\w+)$/gm)].map(([, id, kind]) => [Number(id), kind])).toEqual([
       [last - 1, 'event'],
       [last, 'caughtUp'],
       [last, 'checkpoint'],

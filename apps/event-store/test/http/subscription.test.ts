@@ -27,7 +27,7 @@ describe('a subscription', () => {
     const messages = (await response.text()).split('\n\n').filter((part) => part !== '' && !part.startsWith(':'))
     const page = await (await fetch(`${served.url}/events`)).text()
     const event = page.slice('{"events":['.length, -2)
-    expect(messages).toEqual([`id: 42@0c\nevent: event\ndata: ${event}`, 'id: 42@0c\nevent: caughtUp\ndata: {"position":42}'])
+    expect(messages).toEqual([`id: 42@0c:5a1e9572\nevent: event\ndata: ${event}`, 'id: 42@0c\nevent: caughtUp\ndata: {"position":42}'])
   })
 
   test('refuses to resume after a message of another log', async () => {
@@ -56,6 +56,7 @@ describe('a subscription', () => {
     ['/streams/s/subscription?from=5', { 'last-event-id': '9' }, { stream: 's', afterPosition: 9 }],
     ['/events/subscription?from=5', { 'last-event-id': '0' }, { afterPosition: 0 }],
     ['/events/subscription', { 'last-event-id': '42@0c' }, { afterPosition: 42 }],
+    ['/events/subscription', { 'last-event-id': '42@0c:f1' }, { afterPosition: 42, fingerprint: 'f1' }],
     ['/events/subscription?from=5', { 'last-event-id': '' }, { from: 5 }],
   ])('%s with %j', async (path, headers, expected) => {
     await (await fetch(served.url + path, { headers })).text()

@@ -8,7 +8,7 @@
  * A page reports how far the read got, as a position or a revision. It may hold fewer events than asked for, or none,
  * if many are hidden or few pass the filter.
  */
-import { streamMatches } from '@synod/event-record'
+import { fingerprintedBytes, fingerprintOf, streamMatches } from '@synod/event-record'
 import type { OrderedLog } from '@synod/log'
 import type { EventFilter, RecordedEvent } from '../event-store.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
@@ -148,6 +148,18 @@ export class EventReader {
       // positions at a time.
       wanted = Math.min(1024, Math.max(limit - found.length, wanted * 2, passes === undefined && visibility.hidesNothing ? 1 : 64))
     }
+  }
+
+  /**
+   * Returns the fingerprint of the event at a position between 1 and the head, even if the event is hidden. Returns
+   * undefined if its record has been reclaimed.
+   */
+  async fingerprint(position: number): Promise<string | undefined> {
+    const { tail, readSide } = this.#index
+    if (position >= tail.first) return fingerprintOf(tail.event(position).record)
+    const places = placesAt(await readSide.slotsHolding(position, position), [position])
+    const [start] = await this.#log.slices(places.map(({ slot, offset }) => ({ slot, offset, length: fingerprintedBytes })))
+    return start && fingerprintOf(start)
   }
 
   /** Returns events from memory in ascending order, and stops when the page is full. */

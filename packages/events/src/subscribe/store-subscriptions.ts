@@ -4,6 +4,7 @@ import { CheckpointClock } from './checkpoint-clock.ts'
 import { checkFilter } from '../read/event-filter.ts'
 import type { EventFilter, SubscribeOptions, SubscriptionMessage } from '../event-store.ts'
 import { EventStoreError } from '../event-store-error.ts'
+import { Fingerprints } from './fingerprints.ts'
 import { PageBudget } from '../read/page-budget.ts'
 import type { StoreParts } from '../store-parts.ts'
 import { readFailure } from '../read/store-reads.ts'
@@ -51,7 +52,7 @@ export class StoreSubscriptions {
 
   async *#messages(options: SubscribeOptions, filter: EventFilter | undefined): AsyncGenerator<SubscriptionMessage, void, undefined> {
     this.#proposing.checkOpen()
-    const { room = oneEvent, releaseRoom, signal } = options
+    const { room = oneEvent, releaseRoom, signal, afterPosition = 0, fingerprint } = options
     const { subscriptionsMax } = this.#parts.limits
     if (this.#subscriptions.size >= subscriptionsMax) {
       throw new EventStoreError(
@@ -68,11 +69,14 @@ export class StoreSubscriptions {
     let subscription: Subscription | undefined
     try {
       const range = { ...(await this.#rangeOf(options, ending.signal)), filter }
+      const fingerprints = new Fingerprints(this.#parts.reader)
+      if (fingerprint !== undefined) await fingerprints.require(afterPosition, fingerprint)
       subscription = new Subscription(this.#parts, range, { room, releaseRoom }, ending.signal, isCurrent)
       for (;;) {
         const message = subscription.ready() ?? (await subscription.next())
         if (message === undefined) return
-        yield message
+        if (message.kind === 'events') fingerprints.onDelivered(message.events.at(-1)!)
+        yield message.kind === 'events' ? message : { ...message, fingerprint: await fingerprints.at(message.position) }
       }
     } catch (error) {
       if (!ending.signal.aborted) throw readFailure(error)

@@ -2,6 +2,7 @@
  * A subscriber that connects to any node and records what it receives. If the connection breaks, it resumes at a random
  * node, after its last event or from the last checkpoint.
  */
+import { fingerprintOf, type Fingerprinted } from '@synod/event-record'
 import type { EventFilter, SubscribeOptions } from '@synod/events'
 import type { SubscriptionHistory, SubscriptionSeen } from '../checkers/subscriptions.ts'
 import type { Violation } from '../checkers/violation.ts'
@@ -26,12 +27,16 @@ export interface SubscriberOptions {
   readonly onViolation: (violation: Violation) => void
 }
 
+interface Resumption extends Fingerprinted {
+  readonly afterPosition: number
+}
+
 export class Subscriber {
   readonly #options: SubscriberOptions
   readonly connections: SubscriptionHistory[] = []
-  /** The position of the last event that arrived. */
-  #position = 0
-  #checkpoint = 0
+  /** The last event that arrived. */
+  #event: Resumption = { afterPosition: 0 }
+  #checkpoint: Resumption = { afterPosition: 0 }
   #break: () => void = () => {}
   #isSlow = true
 
@@ -42,7 +47,7 @@ export class Subscriber {
 
   /** The subscriber has received everything up to this position. */
   get considered(): number {
-    return Math.max(this.#position, this.#checkpoint)
+    return Math.max(this.#event.afterPosition, this.#checkpoint.afterPosition)
   }
 
   get stream(): string | undefined {
@@ -71,11 +76,11 @@ export class Subscriber {
     const { serving } = node
     if (serving?.events === undefined || !serving.life.isAlive) return
     const { life, events } = serving
-    const afterPosition = dice.chance(0.5) ? this.#position : this.#checkpoint
+    const { afterPosition, fingerprint } = dice.chance(0.5) ? this.#event : this.#checkpoint
     const options: SubscribeOptions = {
       ...(stream === undefined ? {} : { stream }),
       ...(filter === undefined ? {} : { filter }),
-      ...(afterPosition === 0 ? { from: 0 } : { afterPosition }),
+      ...(afterPosition === 0 ? { from: 0 } : { afterPosition, fingerprint }),
     }
     const messages: SubscriptionSeen[] = []
     this.connections.push({
@@ -91,19 +96,21 @@ export class Subscriber {
       this.#options.onViolation({ kind: 'subscription', message: `${name} at ${life.name}: ${String(error)}` })
     await visit({ world, life, expected: ['unavailable', 'busy', 'stream_tombstoned'], onOther }, ({ signal, isOpen, leave }) => {
       this.#break = leave
-      const take = (message: SubscriptionSeen): void => {
+      const take = (message: SubscriptionSeen & Fingerprinted): void => {
         if (!isOpen()) return
         messages.push(message)
         tally.add('subscription messages')
-        if (message.kind === 'event') this.#position = message.event.position
-        else if (message.kind !== 'fellBehind') this.#checkpoint = message.position
+        if (message.kind === 'event') this.#event = { afterPosition: message.event.position, fingerprint: message.fingerprint }
+        else if (message.kind !== 'fellBehind') this.#checkpoint = { afterPosition: message.position, fingerprint: message.fingerprint }
         if (dice.chance(0.002) && this.#isSlow) leave()
       }
       return async () => {
         let arrival = 0
         for await (const message of events.subscribe({ ...options, signal })) {
-          const told: readonly SubscriptionSeen[] =
-            message.kind === 'events' ? message.events.map((event) => ({ kind: 'event', event: seen(event) })) : [message]
+          const told: readonly (SubscriptionSeen & Fingerprinted)[] =
+            message.kind === 'events'
+              ? message.events.map((event) => ({ kind: 'event', event: seen(event), fingerprint: fingerprintOf(event.record) }))
+              : [message]
           arrival = Math.max(arrival, world.now + dice.exponential(1))
           for (const one of told) world.at(arrival, () => take(one))
           if (this.#isSlow && this.#options.slowMs > 0) await life.sleep(dice.exponential(this.#options.slowMs))

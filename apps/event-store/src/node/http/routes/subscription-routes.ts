@@ -8,6 +8,7 @@ import type { ServerResponse } from 'node:http'
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import { z } from 'zod'
 import { checkpointText, parseCheckpoint } from '@synod/client-protocol'
+import { fingerprintOf } from '@synod/event-record'
 import type { SubscribeOptions, SubscriptionMessage } from '@synod/events'
 import type { HttpLimits } from '../../../config/node-config.ts'
 import type { NodeView } from '../../node-view.ts'
@@ -39,7 +40,7 @@ const common = {
   answers: {
     200: {
       description:
-        'Server-sent events. `id:` is a position followed by `@` and the identity of its log, `event:` is event, caughtUp, fellBehind or checkpoint, and `data:` is one line of JSON, which is a RecordedEvent for `event: event`. The last message of a subscription that fails is `event: refused`. It has an Error and no id.',
+        'Server-sent events. `id:` is a checkpoint, which begins with a position and `@`, `event:` is event, caughtUp, fellBehind or checkpoint, and `data:` is one line of JSON, which is a RecordedEvent for `event: event`. The last message of a subscription that fails is `event: refused`. It has an Error and no id.',
       type: 'text/event-stream',
     },
   },
@@ -113,14 +114,14 @@ export function subscriptionRoutes(app: App, node: NodeView, limits: HttpLimits,
 }
 
 /** Returns the position after which to resume, if the client named one. @throws HttpError 400, 409 */
-function resumption({ headers }: FastifyRequest, log: string): { readonly afterPosition: number } | undefined {
+function resumption({ headers }: FastifyRequest, log: string): Pick<SubscribeOptions, 'afterPosition' | 'fingerprint'> | undefined {
   const last = headers['last-event-id']
   if (last === undefined || last === '') return undefined
   const checkpoint = typeof last === 'string' ? parseCheckpoint(last) : undefined
   if (checkpoint === undefined)
     throw invalidArgument('Last-Event-ID must be the id of a message, or a position from 0 to 2^53 - 1', { parameter: 'Last-Event-ID' })
   requireLog(checkpoint.log, log)
-  return { afterPosition: checkpoint.position }
+  return { afterPosition: checkpoint.position, fingerprint: checkpoint.fingerprint }
 }
 
 async function waitForRefusal(first: Promise<unknown>): Promise<void> {
@@ -191,12 +192,16 @@ function encodeMessage(message: SubscriptionMessage, log: string): Buffer {
   if (message.kind === 'events') {
     return Buffer.concat(
       message.events.flatMap((event) => [
-        Buffer.from(`id: ${checkpointText(event.position, log)}\nevent: event\ndata: `),
+        Buffer.from(
+          `id: ${checkpointText({ position: event.position, log, fingerprint: fingerprintOf(event.record) })}\nevent: event\ndata: `,
+        ),
         encodeEvent(event),
         Buffer.from('\n\n'),
       ]),
     )
   }
-  const { kind, ...data } = message
-  return Buffer.from(`id: ${checkpointText(message.position, log)}\nevent: ${kind}\ndata: ${JSON.stringify(data)}\n\n`)
+  const { kind, fingerprint, ...data } = message
+  return Buffer.from(
+    `id: ${checkpointText({ position: data.position, log, fingerprint })}\nevent: ${kind}\ndata: ${JSON.stringify(data)}\n\n`,
+  )
 }

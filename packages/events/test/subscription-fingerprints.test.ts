@@ -1,0 +1,79 @@
+/** A subscriber saves a checkpoint, the log loses its last events, and new events take their positions. */
+import { fingerprintOf } from '@synod/event-record'
+import type { EventStore, SubscribeOptions } from '@synod/events'
+import { describe, expect, test } from 'vitest'
+import { appendEvents, event, eventsOf, openNode, take, uuid, type TestNode } from './node.ts'
+import { freshRemains, ReclaimingNode } from './reclaiming-node.ts'
+import { isCaughtUp, positionsOf } from './subscribing.ts'
+
+async function append(store: EventStore, stream: string, ...ids: readonly number[]): Promise<void> {
+  for (const id of ids) await appendEvents(store, { stream, events: [event('x', 'x'.repeat(1000), { id: uuid(id) })] })
+}
+
+/** Returns the options to resume after the `caughtUp` of a new subscription. */
+async function checkpointOf(store: EventStore, range: SubscribeOptions): Promise<SubscribeOptions> {
+  const last = (await take(store.subscribe(range), isCaughtUp)).at(-1)
+  if (last?.kind !== 'caughtUp') throw new Error('the subscription has ended')
+  return { ...range, afterPosition: last.position, fingerprint: last.fingerprint }
+}
+
+const resume = async (store: EventStore, options: SubscribeOptions): Promise<number[]> =>
+  positionsOf(await take(store.subscribe(options), isCaughtUp))
+
+const refusal = { code: 'unknown_position', message: expect.stringMatching(/^position 3 now holds another event.*start again/) as string }
+
+describe.each([
+  ['in memory', {}],
+  ['in storage', { tailBytesMax: 1 }],
+])('with the events %s', (_where, machine) => {
+  /** Returns a node that has the events 1 to 3, and one that has lost the events 2 and 3. */
+  async function beforeAndAfter(now?: () => number): Promise<readonly [TestNode, TestNode]> {
+    const before = await openNode({ machine })
+    await append(before.store, 'a', 1)
+    const after = await openNode({ machine, slots: [...before.log.slots], ...(now && { now }) })
+    await append(before.store, 'b', 2, 3)
+    await before.machine.flush()
+    return [before, after]
+  }
+
+  test.each([{}, { stream: 'a' }, { filter: { categories: ['a'] } }])('a subscription to %j skips no new event', async (range) => {
+    const [before, after] = await beforeAndAfter()
+    const lost = await checkpointOf(before.store, range)
+    const kept = await checkpointOf(after.store, range)
+    await append(after.store, 'a', 4, 5, 6)
+    await after.machine.flush()
+    await expect(resume(after.store, lost)).rejects.toMatchObject(refusal)
+    expect(await resume(after.store, kept)).toEqual([2, 3, 4])
+    expect(await resume(before.store, lost)).toEqual([])
+  })
+
+  test('a lost event that is appended again counts as another event', async () => {
+    const [before, after] = await beforeAndAfter(() => 1_700_000_000_001)
+    await append(after.store, 'b', 4, 3)
+    await after.machine.flush()
+    await expect(resume(after.store, await checkpointOf(before.store, {}))).rejects.toMatchObject(refusal)
+  })
+
+  test('a notice has the fingerprint of the event at its position, even if that event is hidden', async () => {
+    const [{ store }] = await beforeAndAfter()
+    const last = eventsOf(await take(store.subscribe({}), isCaughtUp)).at(-1)!
+    await store.retention.delete('b', {})
+    expect(await checkpointOf(store, {})).toEqual({ afterPosition: 3, fingerprint: fingerprintOf(last.record) })
+  })
+})
+
+test('a subscription resumes after an event that has been reclaimed', async () => {
+  const node = await ReclaimingNode.open(freshRemains())
+  try {
+    await append(node.store, 'b', 1, 2, 3)
+    const saved = await checkpointOf(node.store, {})
+    await append(node.store, 'a', 4, 5, 6, 7)
+    await node.store.retention.delete('b', {})
+    await node.reclaimAll()
+    expect(await resume(node.store, saved)).toEqual([4, 5, 6, 7])
+    // The node can no longer tell whether the fingerprint is right.
+    expect(await resume(node.store, { ...saved, fingerprint: '0' })).toEqual([4, 5, 6, 7])
+  } finally {
+    await node.close()
+  }
+})
