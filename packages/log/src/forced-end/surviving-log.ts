@@ -43,25 +43,33 @@ export interface SurvivingLog {
  * in one go at the next start.
  */
 const bytesMax = 256 * 1024 * 1024
+/**
+ * The maximum number of surviving slots. A Map cannot hold the hashes of more. The limit is checked before any slot is
+ * listed, because an absurd number in a survivor's state would exhaust the memory.
+ */
+const slotsMax = 2 ** 24 - 1
 const pageBytesMax = 2 * 1024 * 1024
 
 /**
  * Collects the surviving slots from the survivors' stores. Rejects with a LogError: `refused` if two survivors have
- * applied different entries, `unavailable` if a survivor stops answering or has voted again, or if the entries exceed
- * `bytesMax`.
+ * applied different entries or a survivor's slots are malformed, `unavailable` if a survivor stops answering or has
+ * voted again, or if the entries exceed `bytesMax` or `slotsMax`.
  */
 export async function readSurvivingLog(options: SurvivingLogOptions): Promise<SurvivingLog> {
   const { self, record: epochRecord, rules, states } = options
+  // This comes first, because it checks all headers. The rules would throw a MalformedError for an invalid one.
+  const pages = new HeldPages(options)
   const own = states.get(self)!
   const voters = epochRecord.configuration.voters.map(({ node }) => node)
   const [furthest, { applied, stored }] = [...states].reduce((best, next) => (next[1].applied > best[1].applied ? next : best), [self, own])
   const decided = applied - epochRecord.base
+  for (const [node, state] of states)
+    if (Math.max(state.applied, epochRecord.base + pages.lastVote(node)) - own.applied > slotsMax) throw tooFarBehind(self, node)
   const header = stored.find(({ index }) => index === decided)?.header
   const above = new Map([...states].map(([node, state]) => [node, state.stored.filter(({ index }) => index >= decided)]))
   const held: HeldEntry[] = []
   for (let index = own.applied - epochRecord.base + 1; index <= decided; index++) held.push({ node: furthest, index })
   const chosen = rules.mayBeChosen({ voters, decided: { index: decided, ...(header !== undefined && { header }) }, stored: above })
-  const pages = new HeldPages(options)
   const slots: SurvivingLog['slots'][number][] = []
   const hashes = new Map([[own.applied, own.hash]])
   let size = 0
@@ -74,7 +82,7 @@ export async function readSurvivingLog(options: SurvivingLogOptions): Promise<Su
     slots.push({ slot, header: found?.header ?? new Uint8Array(0), entry })
     hashes.set(slot, nextHash(hashes.get(slot - 1)!, slot, entry))
     size += entry.length
-    if (size > bytesMax) throw new LogError('unavailable', `${self} is too far behind ${furthest}: try again when it has applied more`)
+    if (size > bytesMax) throw tooFarBehind(self, furthest)
   }
   for (const [node, state] of states) {
     const hash = hashes.get(state.applied)
@@ -98,6 +106,10 @@ export async function readSurvivingLog(options: SurvivingLogOptions): Promise<Su
   return { slots, taken: { from: decided + 1, digests: new Map(digests) } }
 }
 
+function tooFarBehind(self: NodeId, other: NodeId): LogError {
+  return new LogError('unavailable', `${self} is too far behind ${other}: try again when it has applied more`)
+}
+
 /**
  * Reads entries from the survivors' stores. The entries are needed in ascending order, so it fetches a whole page at a
  * time.
@@ -113,7 +125,12 @@ class HeldPages {
 
   constructor(options: SurvivingLogOptions) {
     this.#options = options
-    this.#votes = new Map([...options.states].map(([node, { stored }]) => [node, this.#votesIn(stored)]))
+    this.#votes = new Map([...options.states].map(([node, { stored }]) => [node, this.#votesIn(node, stored)]))
+  }
+
+  /** Returns the highest index at which the survivor has reported a vote, or 0 if there is none. */
+  lastVote(node: NodeId): Index {
+    return [...this.#votes.get(node)!].reduce((last, [index, vote]) => (vote === undefined ? last : Math.max(last, index)), 0)
   }
 
   async read({ node, index }: HeldEntry): Promise<StoredSlot> {
@@ -122,8 +139,8 @@ class HeldPages {
     const { self, exchange, store, record: epochRecord } = this.#options
     const question = encode(slotsFromShape, { epoch: epochRecord.configuration.epoch, from: index })
     const page = node === self ? await answerHeld(store, question) : await exchange.ask(node, 'held', question, answerMs)
-    const slots = unlessMalformed(() => decode(slotsShape, page)) ?? []
-    const votes = this.#votesIn(slots)
+    const slots = this.#decoded(node, () => decode(slotsShape, page))
+    const votes = this.#votesIn(node, slots)
     const asSaid = new Map(
       slots.filter((slot) => votes.get(slot.index) === this.#votes.get(node)!.get(slot.index)).map((slot) => [slot.index, slot]),
     )
@@ -133,10 +150,19 @@ class HeldPages {
     return slot
   }
 
-  #votesIn(stored: readonly StoredHeader[]): ReadonlyMap<Index, string | undefined> {
+  #votesIn(node: NodeId, stored: readonly StoredHeader[]): ReadonlyMap<Index, string | undefined> {
     const { record: epochRecord, rules } = this.#options
     const voters = epochRecord.configuration.voters.map(({ node }) => node)
-    return new Map(stored.map(({ index, header }) => [index, rules.vote(header, voters)]))
+    return this.#decoded(node, () => new Map(stored.map(({ index, header }) => [index, rules.vote(header, voters)])))
+  }
+
+  #decoded<T>(node: NodeId, read: () => T): T {
+    const value = unlessMalformed(read)
+    if (value !== undefined) return value
+    throw new LogError(
+      'refused',
+      `${this.#options.self} cannot read the slots of ${node}: run the same build on all nodes, and try again. Abandon ${node} (--without ${node}) only if its store is damaged`,
+    )
   }
 }
 
