@@ -124,12 +124,12 @@ test('a node can start although its last decided slot is damaged, if that slot i
   expect(cluster.node('n2').list).toEqual(cluster.node('n1').list)
 })
 
-/** Reclaims the first piece, except for a few bytes of each slot. Returns the last slot of the piece. */
-async function reclaim(id: string): Promise<number> {
+/** Reclaims the first piece, except for a few bytes of each slot from `keptFrom` on. Returns the piece's last slot. */
+async function reclaim(id: string, keptFrom = 1): Promise<number> {
   const { space } = cluster.node(id).log
   await cluster.until(() => space.pieces(space.reclaimableThrough()).length > 0)
   const [piece] = space.pieces(space.reclaimableThrough())
-  const slots = Array.from({ length: piece!.to - piece!.from + 1 }, (_, at) => piece!.from + at)
+  const slots = Array.from({ length: piece!.to - keptFrom + 1 }, (_, at) => keptFrom + at)
   const keep = async function* () {
     await Promise.resolve()
     yield slots.map((index) => ({ index, parts: [{ offset: 2, length: 6 }] }))
@@ -174,6 +174,20 @@ test('a slot that no peer could provide counts as repaired once its piece is rep
   await cluster.scheduler.run(1_000)
   expect(await partOf('n2', 4)).toEqual(right)
   expect(cluster.node('n2').log.counters()).toMatchObject({ damagedSlots: 1, repairedSlots: 1 })
+})
+
+test('a slot that no peer could provide is forgotten once it is reclaimed, so that later damage in its piece is counted', async () => {
+  await filled({ pieceBytes: 1024 })
+  const { log } = cluster.node('n2')
+  for (const id of ['n1', 'n3']) await cluster.crash(id)
+  damage('n2', [4])
+  await expect(partOf('n2', 4)).rejects.toMatchObject({ code: 'damaged' })
+  for (const id of ['n1', 'n3']) await cluster.start(id)
+  await cluster.scheduler.run(1_000)
+  await reclaim('n2', 5)
+  damage('n2', [5])
+  await partOf('n2', 5)
+  expect(log.counters()).toMatchObject({ damagedSlots: 2, repairedSlots: 1 })
 })
 
 // A peer may have dropped parts that the snapshot's older state still needs.

@@ -167,6 +167,7 @@ export class RepairingLogStore implements LogStore {
   async reclaim(epoch: Epoch, piece: Piece, keep: AsyncIterable<readonly KeptSlot[]>): Promise<void> {
     try {
       await this.#store.reclaim(epoch, piece, keep)
+      this.#forgetLost(epoch, piece)
     } catch (error) {
       if (!isDamage(error)) throw error
       const { from, to, keptBytes } = piece
@@ -300,9 +301,9 @@ export class RepairingLogStore implements LogStore {
       throw why
     }
     // The new piece also replaces the parts that were lost earlier, and those have already been counted as damaged.
-    const lost = [...this.#lost].filter(([, at]) => at.epoch === epoch && at.index >= piece.from && at.index <= piece.to)
-    for (const [each] of lost) this.#countRepair(each)
-    if (lost.length === 0) this.#countRepair(what)
+    const lost = this.#forgetLost(epoch, piece)
+    this.#counters.repairedSlots += lost
+    if (lost === 0) this.#countRepair(what)
     warn?.(`the kept parts of ${slots} were damaged, and were restored from the peers: check the disk (${why.message})`)
   }
 
@@ -316,6 +317,13 @@ export class RepairingLogStore implements LogStore {
     this.#lost.set(what, { epoch, index })
     this.#counters.damagedSlots++
     this.#options.warn?.(`${what} is damaged, and no peer has it at the moment (${why.message})`)
+  }
+
+  /** Forgets the lost parts of a piece that has been rewritten. Returns how many there were. */
+  #forgetLost(epoch: Epoch, { from, to }: Piece): number {
+    const lost = [...this.#lost].filter(([, at]) => at.epoch === epoch && at.index >= from && at.index <= to)
+    for (const [what] of lost) this.#lost.delete(what)
+    return lost.length
   }
 
   #countRepair(what: string): void {
