@@ -24,7 +24,8 @@ import {
 } from '@synod/log'
 import { Pieces } from './pieces.ts'
 
-const version = 1
+/** Raise this number whenever the tables or their checksums change. */
+const version = 2
 const schema = `
   CREATE TABLE node (id INTEGER PRIMARY KEY, boot INTEGER NOT NULL, genesis TEXT) STRICT;
   INSERT INTO node VALUES (1, 0, NULL);
@@ -47,7 +48,7 @@ export class LogFile {
   /** The undecided slots that were found to be damaged during recovery. The first write after that deletes them. */
   #lost: { readonly epoch: Epoch; readonly index: Index }[] = []
 
-  /** Throws a StoreError `newer_schema` if a newer build has written the file. May also throw a SQLite error. */
+  /** Throws a StoreError `newer_schema` if the file has another version. May also throw a SQLite error. */
   constructor(path: string, pieceBytes: number) {
     this.#database = new DatabaseSync(path, { timeout: 5000 })
     this.pieces = new Pieces((text) => this.#sql(text), pieceBytes)
@@ -56,10 +57,10 @@ export class LogFile {
     this.transaction(() => {
       const { user_version: found } = this.#sql('PRAGMA user_version').get() as { user_version: number }
       if (found === 0) this.#database.exec(schema)
-      if (found > version)
+      else if (found !== version)
         throw new StoreError(
           'newer_schema',
-          `${path} has version ${found}, but this build only knows version ${version}: use a newer build`,
+          `${path} has version ${found}, but this build only knows version ${version}: start the build that wrote it`,
         )
     })
   }

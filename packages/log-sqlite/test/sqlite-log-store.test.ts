@@ -40,10 +40,10 @@ it('reports the limit of its outstanding bytes', () => {
   expect(sqliteLogStore({ file: newFile() }).counters()).toMatchObject({ outstanding_bytes: 0, outstanding_bytes_max: 512 * 1024 * 1024 })
 })
 
-it('refuses the file of a newer build', async () => {
+it.for([1, 3])('refuses a file of version %i, which another build has written', async (version) => {
   const file = newFile()
   const database = new DatabaseSync(file)
-  database.exec('PRAGMA user_version = 2')
+  database.exec(`PRAGMA user_version = ${version}`)
   database.close()
   await expect(sqliteLogStore({ file }).open('n1')).rejects.toMatchObject({ name: 'StoreError', code: 'newer_schema' })
 })
