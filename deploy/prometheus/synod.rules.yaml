@@ -111,6 +111,12 @@ groups:
         for: 5m
         labels: { severity: page }
         annotations: { summary: 'The disk with the {{ $labels.of }} of {{ $labels.instance }} is nearly full' }
+      - alert: SynodReclaimFails
+        # A new snapshot can cause a single failure, so the alert fires only if the failures continue.
+        expr: increase(synod_package_number{package="events", name="reclaimFailures"}[15m]) > 0
+        for: 1h
+        labels: { severity: ticket }
+        annotations: { summary: '{{ $labels.instance }} keeps failing to reclaim disk space' }
       - alert: SynodBackupFailed
         expr: synod_backup_failed == 1
         for: 30m
