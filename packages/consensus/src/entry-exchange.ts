@@ -38,10 +38,10 @@ interface Wanted {
   readonly partBytes: number
   /**
    * The offsets of the parts that are still needed. Those in `missing` have not been requested yet. Those in `asked`
-   * have been requested, but have not arrived.
+   * have been requested, but have not arrived. `asked` has the time of each request, in the order of the requests.
    */
-  missing: number[]
-  readonly asked: Set<number>
+  readonly missing: number[]
+  readonly asked: Map<number, number>
   /** `progressAt` is when the last part arrived. `silentSince` is when a part last arrived or was requested. */
   progressAt: number
   silentSince: number
@@ -85,7 +85,10 @@ const partBytesMax = 128 * 1024
  * requested.
  */
 const askedBytesMax = 512 * 1024
-/** If no part arrives for this long, the missing parts are requested again. */
+/**
+ * The missing parts are requested again if no part arrives for this long. A part is also requested again if it has been
+ * missing for this long when a part that was requested later arrives. A slow link alone never causes that.
+ */
 const replyMs = 1000
 /** If no part arrives for this long, this node gives up on the entry. */
 const giveUpMs = 10_000
@@ -205,7 +208,7 @@ export class EntryExchange {
         this.#forget(key, wanted)
         continue
       }
-      wanted.missing = [...wanted.asked, ...wanted.missing]
+      wanted.missing.unshift(...wanted.asked.keys())
       wanted.asked.clear()
       wanted.silentSince = now
       this.#ask(wanted)
@@ -240,7 +243,7 @@ export class EntryExchange {
     const now = this.#scheduler.now()
     const partBytes = Math.min(partBytesMax, this.#network.bodyBytesMax)
     const missing = Array.from({ length: Math.ceil(name.length / partBytes) }, (_, at) => at * partBytes)
-    const common = { partBytes, missing, asked: new Set<number>(), progressAt: now, silentSince: now }
+    const common = { partBytes, missing, asked: new Map<number, number>(), progressAt: now, silentSince: now }
     const wanted = { name, source, entry: new Uint8Array(name.length), ...common }
     this.#wanted.set(key, wanted)
     this.#wantedBytes += name.length
@@ -251,7 +254,7 @@ export class EntryExchange {
     const share = askedBytesMax / [...this.#wanted.values()].filter((other) => other.source === source).length
     while (missing.length > 0 && (asked.size === 0 || (asked.size + 1) * partBytes <= share)) {
       const from = missing.shift()!
-      asked.add(from)
+      asked.set(from, this.#scheduler.now())
       const to = Math.min(from + partBytes, name.length)
       this.#network.send(source, wantChannel, new ByteWriter(hashBytes + 8).raw(name.hash).u32(from).u32(to).finish())
     }
@@ -308,9 +311,16 @@ export class EntryExchange {
     // Ignore duplicates, which can arrive if a part was requested twice. Also ignore a part with the wrong length,
     // because it cannot be one that was requested.
     if (wanted === undefined || part.bytes.length !== Math.min(wanted.partBytes, wanted.name.length - part.from)) return
-    if (!wanted.asked.delete(part.from)) return
+    if (!wanted.asked.has(part.from)) return
+    const now = this.#scheduler.now()
+    for (const [from, askedAt] of wanted.asked) {
+      if (from === part.from || now - askedAt <= replyMs) break
+      wanted.asked.delete(from)
+      wanted.missing.unshift(from)
+    }
+    wanted.asked.delete(part.from)
     wanted.entry.set(part.bytes, part.from)
-    wanted.progressAt = wanted.silentSince = this.#scheduler.now()
+    wanted.progressAt = wanted.silentSince = now
     if (wanted.missing.length > 0 || wanted.asked.size > 0) return this.#ask(wanted)
     this.#forget(key, wanted)
     this.#onEntry(wanted)

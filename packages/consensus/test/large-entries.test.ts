@@ -10,7 +10,7 @@ import { clusterIdentity, longestStore, PeerNetwork, type Configuration, type Lo
 import { memoryLogStore } from '@synod/log/memory'
 import { memoryNetwork } from '@synod/transport/memory'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 
 type Message = { readonly kind: 'beat'; readonly at: number } | { readonly kind: 'entry'; readonly entry: Bytes }
 
@@ -118,6 +118,20 @@ describe('a large entry', () => {
       await rig.scheduler.runUntil(() => rig.entries.length > 0, 30_000)
     }
     expect(isLarge(rig.entries[0])).toBe(true)
+  })
+
+  it('is not slowed down for long by lost parts, even while other parts keep arriving', async () => {
+    const rig = new Rig()
+    const [n1] = [rig.open('n1'), rig.open('n2')]
+    rig.network.faults.set({}, { delayMsMin: 50, delayMsMax: 50 })
+    const network = rig.peers.get('n1')!
+    const send = network.send.bind(network)
+    let lost = 0
+    vi.spyOn(network, 'send').mockImplementation((...frame) => (frame[1] === partChannel && lost++ < 3 ? undefined : send(...frame)))
+    void n1.offer(large)
+    // Four parts are requested at a time. If the lost ones kept their places, the others would need 6 s, one by one.
+    expect(await rig.scheduler.runUntil(() => rig.entries.length > 0, 4_000)).toBe(true)
+    expect(n1.counters()['entryPartsSent']).toBe(large.length / (128 * 1024) + 3)
   })
 
   it('is only accepted if it is the entry that was announced', async () => {

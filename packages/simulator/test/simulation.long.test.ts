@@ -116,6 +116,7 @@ describe('simulation', () => {
     ['basic', 31491, 'a late append reaches the subscribers during the final checks'],
     ['jetstream', 31049, 'a node reclaims an event, and then loses the change that has hidden it'],
     ['basic', 33430, 'a peer needs longer to read a full answer than a learner waits for it'],
+    ['basic', 48075, 'a trickle of late parts of a large entry does not keep a node from requesting the others again'],
   ] as const)('%s %i: %s', async (mode, seed, _why) => {
     expect((await runSeed({ mode, seed, isShort: true })).violations).toEqual([])
   })
