@@ -161,7 +161,7 @@ export async function* subscription(url: string, headers: Record<string, string>
 }
 
 function messageOf(part: string): Message {
-  const found = /^id: (\d+)@[0-9a-f]+\nevent: (\w+)\ndata: (.*)$/.exec(part)
+  const found = /^id: (\d+)@[0-9a-f]+(?::[0-9a-f]+)?\nevent: (\w+)\ndata: (.*)$/.exec(part)
   if (found === null) throw new Error(`not a message: ${part}`)
   return { id: Number(found[1]), event: found[2] ?? '', data: JSON.parse(found[3] ?? '') as Message['data'] }
 }
