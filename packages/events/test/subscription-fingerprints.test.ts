@@ -1,7 +1,8 @@
 /** A subscriber saves a checkpoint, the log loses its last events, and new events take their positions. */
 import { fingerprintOf } from '@synod/event-record'
 import type { EventStore, SubscribeOptions } from '@synod/events'
-import { describe, expect, test } from 'vitest'
+import { StoreError } from '@synod/log'
+import { describe, expect, test, vi } from 'vitest'
 import { appendEvents, event, eventsOf, openNode, take, uuid, type TestNode } from './node.ts'
 import { freshRemains, ReclaimingNode } from './reclaiming-node.ts'
 import { isCaughtUp, positionsOf } from './subscribing.ts'
@@ -60,6 +61,18 @@ describe.each([
     await store.retention.delete('b', {})
     expect(await checkpointOf(store, {})).toEqual({ afterPosition: 3, fingerprint: fingerprintOf(last.record) })
   })
+})
+
+test('subscriptions that resume together after a restart share the reads for their fingerprint', async () => {
+  const before = await openNode()
+  await append(before.store, 'a', 1, 2, 3)
+  const saved = await checkpointOf(before.store, {})
+  await before.machine.flush()
+  const { store, log } = await openNode({ storage: before.storage, slots: before.log.slots })
+  const slices = vi.spyOn(log, 'slices').mockRejectedValueOnce(new StoreError('unavailable', 'the database is down'))
+  await expect(resume(store, saved)).rejects.toMatchObject({ code: 'unavailable' })
+  expect(await Promise.all(Array.from({ length: 100 }, () => resume(store, saved)))).toEqual(Array.from({ length: 100 }, () => []))
+  expect(slices).toHaveBeenCalledTimes(2)
 })
 
 test('a subscription resumes after an event that has been reclaimed', async () => {

@@ -57,6 +57,11 @@ const chunkEvents = 4096
 export class EventReader {
   readonly #index: EventIndex
   readonly #log: Pick<OrderedLog<unknown>, 'slices'>
+  /**
+   * The fingerprints that are being read from storage, by position. After a restart, thousands of subscriptions may ask
+   * for the same one at once.
+   */
+  readonly #fingerprintReads = new Map<number, Promise<string | undefined>>()
 
   constructor(index: EventIndex, log: Pick<OrderedLog<unknown>, 'slices'>) {
     this.#index = index
@@ -155,9 +160,16 @@ export class EventReader {
    * undefined if its record has been reclaimed.
    */
   async fingerprint(position: number): Promise<string | undefined> {
-    const { tail, readSide } = this.#index
+    const { tail } = this.#index
     if (position >= tail.first) return fingerprintOf(tail.event(position).record)
-    const places = placesAt(await readSide.slotsHolding(position, position), [position])
+    const reads = this.#fingerprintReads
+    const read = reads.get(position) ?? this.#readFingerprint(position).finally(() => reads.delete(position))
+    reads.set(position, read)
+    return read
+  }
+
+  async #readFingerprint(position: number): Promise<string | undefined> {
+    const places = placesAt(await this.#index.readSide.slotsHolding(position, position), [position])
     const [start] = await this.#log.slices(places.map(({ slot, offset }) => ({ slot, offset, length: fingerprintedBytes })))
     return start && fingerprintOf(start)
   }
