@@ -173,7 +173,7 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
     writeFileSync(file, JSON.stringify({ stream: 'kept', checkpoint: '1@0badc0de' }))
     expect(await synod(resume)).toMatchObject({
       code: 1,
-      err: expect.stringMatching(/is a checkpoint of another log: remove it.*0badc0de/),
+      err: expect.stringMatching(/refuses the checkpoint in .*position.json: remove the file.*0badc0de/),
     })
     writeFileSync(file, 'something else')
     expect(await synod(resume)).toMatchObject({ code: 1, err: expect.stringMatching(/is not a checkpoint file/) })

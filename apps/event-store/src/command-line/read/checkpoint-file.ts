@@ -16,8 +16,8 @@ const content = z.strictObject({
   /** The filter from the options. A checkpoint is only valid for the filter it was made with. */
   filter: z.record(z.string(), z.unknown()).optional(),
   /**
-   * The checkpoint of the last message that was printed. It includes the identity of the log, so a node that has a
-   * different log rejects the checkpoint.
+   * The checkpoint of the last message that was printed. A node refuses it if it has a different log, or a different
+   * event at that position.
    */
   checkpoint: z.string(),
 })

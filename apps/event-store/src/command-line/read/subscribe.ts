@@ -46,7 +46,7 @@ export function subscribe(stream: string | undefined, options: SubscribeCommandO
     } catch (error) {
       if (checkpoint?.checkpoint === undefined || !(error instanceof UnknownPositionError)) throw error
       throw new InputError(
-        `${options.checkpointFile} is a checkpoint of another log: remove it to start again from the beginning (${error.message})`,
+        `the cluster refuses the checkpoint in ${options.checkpointFile}: remove the file to start again from the beginning (${error.message})`,
       )
     } finally {
       await keeper?.end()
