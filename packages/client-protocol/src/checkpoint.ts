@@ -1,7 +1,7 @@
 import type { Fingerprinted } from '@synod/event-record'
 
 /**
- * The place after which a subscriber resumes. The subscriber saves it as text, for example `17@5ca1…:9f3a01bc`. The
+ * The place after which a subscriber resumes. The subscriber saves it as text, for example `17@5ca1…:1f3a01bc`. The
  * position alone is not enough: if the cluster has been re-created or has lost its last events, other events may have
  * taken the positions up to it, and the subscriber would skip them without noticing. So a node also checks the log and
  * the fingerprint, if they are present.

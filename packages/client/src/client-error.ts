@@ -67,9 +67,9 @@ export class ConditionTooBroadError extends ClientError {
 }
 
 /**
- * The log has not reached this position or revision, or the checkpoint belongs to another log. You probably saved it
- * before the cluster was re-created or restored from a backup. Nothing was read or written. Start again from the
- * beginning and rebuild whatever you derived from the events.
+ * The log has not reached this position or revision, or the checkpoint names a different log or event. You probably
+ * saved it before the cluster was re-created, was restored from a backup, or lost its last events. Nothing was read or
+ * written. Start again from the beginning and rebuild whatever you derived from the events.
  */
 export class UnknownPositionError extends ClientError {
   readonly code = 'unknown_position'

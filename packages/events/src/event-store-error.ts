@@ -67,7 +67,7 @@ export function unknownPosition(position: number, head: number): EventStoreError
 export function replacedEvent(position: number): EventStoreError {
   return new EventStoreError(
     'unknown_position',
-    `position ${position} now holds another event than when the checkpoint was saved, because the cluster has lost events: start again from the beginning, and rebuild whatever was built from the events`,
+    `the cluster has lost the checkpoint's event, and a different event now has position ${position}: start again from the beginning, and rebuild whatever was built from the events`,
   )
 }
 

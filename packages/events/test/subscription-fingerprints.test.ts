@@ -21,7 +21,7 @@ async function checkpointOf(store: EventStore, range: SubscribeOptions): Promise
 const resume = async (store: EventStore, options: SubscribeOptions): Promise<number[]> =>
   positionsOf(await take(store.subscribe(options), isCaughtUp))
 
-const refusal = { code: 'unknown_position', message: expect.stringMatching(/^position 3 now holds another event.*start again/) as string }
+const refusal = { code: 'unknown_position', message: expect.stringMatching(/different event now has position 3: start again/) as string }
 
 describe.each([
   ['in memory', {}],
