@@ -134,8 +134,8 @@ export type SubscriptionNotice<N extends number | bigint = number> =
 /** The part of a checkpoint that identifies the event at its position. */
 export interface Fingerprinted {
   /**
-   * The fingerprint of the event at `position` (`fingerprintOf`). Absent if the position is 0, or if the event's space
-   * has been reclaimed.
+   * The fingerprint of the event at `position` (`fingerprintOf`). Absent if the position is 0, or if the node no longer
+   * has the event.
    */
   readonly fingerprint?: string | undefined
 }

@@ -75,6 +75,18 @@ test('subscriptions that resume together after a restart share the reads for the
   expect(slices).toHaveBeenCalledTimes(2)
 })
 
+test('a subscription does not fail because of a damaged event that it does not deliver', async () => {
+  const before = await openNode()
+  await append(before.store, 'a', 1, 2, 3)
+  const saved = await checkpointOf(before.store, {})
+  await before.machine.flush()
+  const { store, log } = await openNode({ storage: before.storage, slots: before.log.slots })
+  vi.spyOn(log, 'slices').mockRejectedValue(new StoreError('damaged', 'no peer has the slot'))
+  expect(await checkpointOf(store, { stream: 'b' })).toEqual({ stream: 'b', afterPosition: 3 })
+  await append(store, 'a', 4)
+  expect(await resume(store, saved)).toEqual([4])
+})
+
 test('a subscription resumes after an event that has been reclaimed', async () => {
   const node = await ReclaimingNode.open(freshRemains())
   try {

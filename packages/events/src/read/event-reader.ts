@@ -9,7 +9,7 @@
  * if many are hidden or few pass the filter.
  */
 import { fingerprintedBytes, fingerprintOf, streamMatches } from '@synod/event-record'
-import type { OrderedLog } from '@synod/log'
+import { StoreError, type OrderedLog } from '@synod/log'
 import type { EventFilter, RecordedEvent } from '../event-store.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
 import { withRecords, type Found } from './event-payloads.ts'
@@ -157,7 +157,7 @@ export class EventReader {
 
   /**
    * Returns the fingerprint of the event at a position between 1 and the head, even if the event is hidden. Returns
-   * undefined if its record has been reclaimed.
+   * undefined if its record has been reclaimed, or is damaged and cannot be repaired.
    */
   async fingerprint(position: number): Promise<string | undefined> {
     const { tail } = this.#index
@@ -170,8 +170,14 @@ export class EventReader {
 
   async #readFingerprint(position: number): Promise<string | undefined> {
     const places = placesAt(await this.#index.readSide.slotsHolding(position, position), [position])
-    const [start] = await this.#log.slices(places.map(({ slot, offset }) => ({ slot, offset, length: fingerprintedBytes })))
-    return start && fingerprintOf(start)
+    try {
+      const [start] = await this.#log.slices(places.map(({ slot, offset }) => ({ slot, offset, length: fingerprintedBytes })))
+      return start && fingerprintOf(start)
+    } catch (error) {
+      // The log reports the damage itself. Failing here would block subscribers that do not need the event.
+      if (error instanceof StoreError && error.code === 'damaged') return undefined
+      throw error
+    }
   }
 
   /** Returns events from memory in ascending order, and stops when the page is full. */

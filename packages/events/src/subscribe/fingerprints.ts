@@ -26,7 +26,7 @@ export class Fingerprints {
     this.#fingerprint = fingerprintOf(record)
   }
 
-  /** Returns undefined for position 0, and if the event has been reclaimed. */
+  /** Returns undefined for position 0, and if the node no longer has the event. */
   async at(position: number): Promise<string | undefined> {
     if (position !== this.#position) this.#fingerprint = await this.#reader.fingerprint(position)
     this.#position = position
