@@ -63,12 +63,17 @@ describe.each([
   })
 })
 
-test('subscriptions that resume together after a restart share the reads for their fingerprint', async () => {
+/** Returns a node that has three events, none of them in memory, and the checkpoint after them. */
+async function restartedNode(): Promise<TestNode & { readonly saved: SubscribeOptions }> {
   const before = await openNode()
   await append(before.store, 'a', 1, 2, 3)
   const saved = await checkpointOf(before.store, {})
   await before.machine.flush()
-  const { store, log } = await openNode({ storage: before.storage, slots: before.log.slots })
+  return { ...(await openNode({ storage: before.storage, slots: before.log.slots })), saved }
+}
+
+test('subscriptions that resume together after a restart share the reads for their fingerprint', async () => {
+  const { store, log, saved } = await restartedNode()
   const slices = vi.spyOn(log, 'slices').mockRejectedValueOnce(new StoreError('unavailable', 'the database is down'))
   await expect(resume(store, saved)).rejects.toMatchObject({ code: 'unavailable' })
   expect(await Promise.all(Array.from({ length: 100 }, () => resume(store, saved)))).toEqual(Array.from({ length: 100 }, () => []))
@@ -76,11 +81,7 @@ test('subscriptions that resume together after a restart share the reads for the
 })
 
 test('a subscription does not fail because of a damaged event that it does not deliver', async () => {
-  const before = await openNode()
-  await append(before.store, 'a', 1, 2, 3)
-  const saved = await checkpointOf(before.store, {})
-  await before.machine.flush()
-  const { store, log } = await openNode({ storage: before.storage, slots: before.log.slots })
+  const { store, log, saved } = await restartedNode()
   vi.spyOn(log, 'slices').mockRejectedValue(new StoreError('damaged', 'no peer has the slot'))
   expect(await checkpointOf(store, { stream: 'b' })).toEqual({ stream: 'b', afterPosition: 3 })
   await append(store, 'a', 4)
