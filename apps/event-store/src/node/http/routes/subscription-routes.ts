@@ -7,7 +7,7 @@ import { once } from 'node:events'
 import type { ServerResponse } from 'node:http'
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import { z } from 'zod'
-import { checkpointText, parseCheckpoint } from '@synod/client-protocol'
+import { checkpointText, parseCheckpoint, type Checkpoint } from '@synod/client-protocol'
 import { fingerprintOf } from '@synod/event-record'
 import type { SubscribeOptions, SubscriptionMessage } from '@synod/events'
 import type { HttpLimits } from '../../../config/node-config.ts'
@@ -40,7 +40,7 @@ const common = {
   answers: {
     200: {
       description:
-        'Server-sent events. `id:` is a checkpoint, which begins with a position and `@`, `event:` is event, caughtUp, fellBehind or checkpoint, and `data:` is one line of JSON, which is a RecordedEvent for `event: event`. The last message of a subscription that fails is `event: refused`. It has an Error and no id.',
+        'Server-sent events. `id:` is a checkpoint, which begins with a position and `@`. `event:` is event, caughtUp, fellBehind or checkpoint. `data:` is one line of JSON, which is a RecordedEvent for `event: event`. The last message of a subscription that fails is `event: refused`. It has an Error and no id.',
       type: 'text/event-stream',
     },
   },
@@ -113,7 +113,7 @@ export function subscriptionRoutes(app: App, node: NodeView, limits: HttpLimits,
   )
 }
 
-/** Returns the position after which to resume, if the client named one. @throws HttpError 400, 409 */
+/** Returns the checkpoint after which to resume, if the client named one. @throws HttpError 400, 409 */
 function resumption({ headers }: FastifyRequest, log: string): Pick<SubscribeOptions, 'afterPosition' | 'fingerprint'> | undefined {
   const last = headers['last-event-id']
   if (last === undefined || last === '') return undefined
@@ -192,16 +192,16 @@ function encodeMessage(message: SubscriptionMessage, log: string): Buffer {
   if (message.kind === 'events') {
     return Buffer.concat(
       message.events.flatMap((event) => [
-        Buffer.from(
-          `id: ${checkpointText({ position: event.position, log, fingerprint: fingerprintOf(event.record) })}\nevent: event\ndata: `,
-        ),
+        Buffer.from(fieldsBeforeData('event', { position: event.position, log, fingerprint: fingerprintOf(event.record) })),
         encodeEvent(event),
         Buffer.from('\n\n'),
       ]),
     )
   }
   const { kind, fingerprint, ...data } = message
-  return Buffer.from(
-    `id: ${checkpointText({ position: data.position, log, fingerprint })}\nevent: ${kind}\ndata: ${JSON.stringify(data)}\n\n`,
-  )
+  return Buffer.from(`${fieldsBeforeData(kind, { position: data.position, log, fingerprint })}${JSON.stringify(data)}\n\n`)
+}
+
+function fieldsBeforeData(kind: string, checkpoint: Checkpoint): string {
+  return `id: ${checkpointText(checkpoint)}\nevent: ${kind}\ndata: `
 }
