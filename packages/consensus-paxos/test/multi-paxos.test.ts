@@ -134,6 +134,20 @@ test('an acceptor keeps a limited number of slots above its prefix, and always a
   expect(lab.packets('accepted').flatMap(({ message }) => message.indexes)).toEqual([2, 3, 4, 5, 1])
 })
 
+test('a leader does not back off while an acceptor with a full window takes one slot after another', () => {
+  const lab = new Lab({ windowMax: 8, heldMax: 8 })
+  lab.elect('n1')
+  // Later slots fill the window of n2, and n3 is down.
+  for (let index = 21; index <= 28; index++)
+    lab.inject('n1', 'n2', { kind: 'accept', ballot: ballot(1, 'n1'), commit: 0, slots: [{ index, entry: value('x') }] })
+  for (let index = 1; index <= 8; index++) lab.node('n1').offer(value(`v${index}`))
+  for (let ms = 0; ms < 2_000; ms += 20) {
+    lab.flow(({ to }) => to !== 'n3')
+    lab.tick(20, ['n1', 'n2'])
+  }
+  expect(lab.decided(8)).toBe('v8')
+})
+
 test('a leader that is asked to step down finishes its work, refuses more, and the most complete node takes over at once', () => {
   const lab = new Lab({})
   lab.elect('n1')

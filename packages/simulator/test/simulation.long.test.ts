@@ -117,6 +117,7 @@ describe('simulation', () => {
     ['jetstream', 31049, 'a node reclaims an event, and then loses the change that has hidden it'],
     ['basic', 33430, 'a peer needs longer to read a full answer than a learner waits for it'],
     ['basic', 48075, 'a trickle of late parts of a large entry does not keep a node from requesting the others again'],
+    ['multi', 49626, 'a new leader soon fills the gaps in windows that are full of later slots'],
   ] as const)('%s %i: %s', async (mode, seed, _why) => {
     expect((await runSeed({ mode, seed, isShort: true })).violations).toEqual([])
   })
