@@ -5,7 +5,7 @@
  * slot is decided. Only then can the offer move to another slot, so an offer is never in two undecided slots.
  */
 import type { Bytes, NodeId } from '@synod/codec'
-import { duelMs, duelMsMin, noBallot, sameBallot, slownessMs, type Ballot } from '@synod/consensus/core-parts'
+import { duelMs, duelMsMin, endBackOff, noBallot, sameBallot, slownessMs, type Ballot } from '@synod/consensus/core-parts'
 import type { Index } from '@synod/log'
 import type { Core, Offer } from './core.ts'
 import { fastRound, forcedVote, type Vote } from './forced-vote.ts'
@@ -91,6 +91,8 @@ export class SlotRounds {
   end(index: Index): Offer | undefined {
     const offer = this.#state.rounds.get(index)?.offer
     this.#state.rounds.delete(index)
+    const next = this.#state.rounds.get(this.#core.window.decidedThrough + 1)
+    if (next !== undefined && next.phase !== 'Fast') endBackOff(this.#core, next, slownessMs(next.entry.length))
     return offer
   }
 

@@ -220,3 +220,15 @@ test('an unused slot is closed if it holds up an entry that is too large for any
   }
   expect(lab.node('n1').offers.get(offer)).toBe('offered')
 })
+
+test('a node repairs one slot after another without backing off, although the window of its peer is full', () => {
+  const lab = new FastLab(undefined, { windowMax: 8, heldMax: 8 })
+  // Later slots fill the window of n2, and n3 is down.
+  const ballot = { round: 2, node: 'n3', boot: 1 }
+  for (let index = 21; index <= 28; index++) lab.inject('n3', 'n2', { kind: 'accept', ballot, index, entry: value(`v${index}`) })
+  for (let ms = 0; ms < 8_000; ms += 20) {
+    lab.flow(({ to }) => to !== 'n3')
+    lab.tick(20, ['n1', 'n2'])
+  }
+  expect(lab.decided(20)).toBe(name(noop))
+})

@@ -7,7 +7,7 @@
  * early if a peer knows the decision.
  */
 import { type Bytes, bytesEqual, drawRandom, type NodeId } from '@synod/codec'
-import { type Ballot, ballotText, compareBallots, duelMs, noBallot, type Role, sameBallot } from '@synod/consensus/core-parts'
+import { type Ballot, ballotText, compareBallots, duelMs, endBackOff, noBallot, type Role, sameBallot } from '@synod/consensus/core-parts'
 import type { Index } from '@synod/log'
 import type { Core, Mode } from './core.ts'
 import type { PaxosMessage } from './messages.ts'
@@ -152,6 +152,7 @@ export class BasicPaxos implements Mode {
   onLearned(index: Index, entry: Bytes): void {
     const state = this.#state
     if (state.rounds.delete(index)) this.#core.outbox.trace('roundEnds', { index })
+    endBackOff(this.#core, state.rounds.get(this.#core.window.decidedThrough + 1))
     const [offer] = state.offers
     if (index !== state.offerIndex || offer === undefined) return
     state.offerIndex = undefined

@@ -12,6 +12,7 @@ import { type Bytes, bytesEqual, type NodeId } from '@synod/codec'
 import {
   type Ballot,
   ballotText,
+  endBackOff,
   invariant,
   Leadership,
   type LeadershipState,
@@ -179,7 +180,7 @@ export class Leader {
     if (proposal.origin !== undefined) this.#answerOffer(leading, proposal.origin, isOurs)
     if (!isOurs) return this.#stepDown('another value was decided')
     if (proposal.later.length > 0) leading.behind.push({ index, entry, to: proposal.later })
-    this.#endBackOff(leading)
+    endBackOff(this.#core, leading.proposals.get(this.#core.window.decidedThrough + 1))
   }
 
   onTick(): void {
@@ -301,19 +302,6 @@ export class Leader {
       if (slots.length > 0) outbox.sendSoon({ kind: 'accept', ballot: leading.ballot, commit: window.decidedThrough, slots }, [node])
     }
     leading.behind = []
-  }
-
-  /**
-   * Called after a decision. An acceptor whose window is full ignores every slot but the next one to be decided. So if
-   * that slot has already been resent in vain, it is resent soon. The short wait lets a heartbeat tell the acceptor
-   * about the decision, and lets a vote that is already on its way arrive.
-   */
-  #endBackOff({ proposals }: LeaderState): void {
-    const { clock, settings, window } = this.#core
-    const next = proposals.get(window.decidedThrough + 1)
-    if (next === undefined || next.waitMs <= settings.retransmitMs) return
-    next.sentAt = clock.now
-    next.waitMs = settings.heartbeatMs
   }
 
   #retransmit(leading: LeaderState): void {

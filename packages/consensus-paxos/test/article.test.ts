@@ -154,3 +154,16 @@ test('an entry that was accepted but not decided is decided in the end, even if 
   expect([lab.node('n1').delivered, lab.node('n2').delivered]).toEqual([101, 101])
   expect(lab.decided(101)).toBe('v101')
 })
+
+test('a node repairs one slot after another without backing off, although the window of its peer is full', () => {
+  const lab = new Lab({ mode: 'basic', windowMax: 8, heldMax: 8 })
+  // Later slots fill the window of n2, and n3 is down.
+  const ballot = { round: 2, node: 'n3', boot: 1 }
+  for (let index = 21; index <= 28; index++)
+    lab.inject('n3', 'n2', { kind: 'accept', ballot, commit: 0, slots: [{ index, entry: value(`v${index}`) }] })
+  for (let ms = 0; ms < 8_000; ms += 20) {
+    lab.flow(({ to }) => to !== 'n3')
+    lab.tick(20, ['n1', 'n2'])
+  }
+  expect(lab.decided(20)).toBe(name(noop))
+})

@@ -1,4 +1,5 @@
 /** The parts that protocol cores share. Like a core, they have no clock, no randomness and no I/O. */
+export { endBackOff } from './back-off.ts'
 export { anyBallot, ballotText, compareBallots, noBallot, proposedBallot, sameBallot, slotIndex, type Ballot } from './ballot.ts'
 export { duelMs, duelMsMin } from './duel.ts'
 export { invariant } from './invariant.ts'
