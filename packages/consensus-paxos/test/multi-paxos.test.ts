@@ -148,6 +148,33 @@ test('a leader does not back off while an acceptor with a full window takes one 
   expect(lab.decided(8)).toBe('v8')
 })
 
+test('decisions of later slots do not delay the resending of a slot, even if heartbeats are rarer than resends', () => {
+  const lab = new Lab({ heartbeatMs: 250, retransmitMs: 100 })
+  lab.elect('n1')
+  for (let ms = 0; ms < 400; ms += 20) {
+    lab.node('n1').offer(value(`v${ms}`))
+    // Slot 1 is lost when it is first sent, and when it is first resent.
+    lab.flow(({ message }) => ms > 200 || message.kind !== 'accept' || message.slots.every(({ index }) => index > 1))
+    lab.pool = []
+    lab.tick(20)
+  }
+  expect(lab.decided(1)).toBe('v0')
+})
+
+test('a decision does not make the leader resend the next slot more often than every retransmitMs', () => {
+  const lab = new Lab({})
+  lab.elect('n1')
+  for (const entry of ['a', 'b']) lab.node('n1').offer(value(entry))
+  const [first] = lab.packets('accept').filter(({ to }) => to === 'n2')
+  // The followers are far away, so both slots are resent before the first one is decided.
+  lab.tick(400, ['n1'])
+  lab.pool = [first!]
+  lab.flow()
+  expect([lab.decided(1), lab.decided(2)]).toEqual(['a', undefined])
+  lab.tick(380, ['n1'])
+  expect(lab.packets('accept').filter(({ message }) => message.slots.some(({ index }) => index === 2))).toEqual([])
+})
+
 test('a leader that is asked to step down finishes its work, refuses more, and the most complete node takes over at once', () => {
   const lab = new Lab({})
   lab.elect('n1')

@@ -38,7 +38,7 @@ interface Wanted {
   readonly partBytes: number
   /**
    * The offsets of the parts that are still needed. Those in `missing` have not been requested yet. Those in `asked`
-   * have been requested, but have not arrived. `asked` has the time of each request, in the order of the requests.
+   * have been requested, but have not arrived. `asked` maps each offset to the time of its request, oldest first.
    */
   readonly missing: number[]
   readonly asked: Map<number, number>
@@ -86,8 +86,8 @@ const partBytesMax = 128 * 1024
  */
 const askedBytesMax = 512 * 1024
 /**
- * The missing parts are requested again if no part arrives for this long. A part is also requested again if it has been
- * missing for this long when a part that was requested later arrives. A slow link alone never causes that.
+ * The missing parts are requested again if no part arrives for this long. A single part is also requested again if its
+ * request is older than this and a later part has overtaken it.
  */
 const replyMs = 1000
 /** If no part arrives for this long, this node gives up on the entry. */
