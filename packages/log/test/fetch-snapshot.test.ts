@@ -1,48 +1,85 @@
-import { bytesToHex, type NodeId } from '@synod/codec'
-import { clusterIdentity, EpochChain, isInstalling, SnapshotSource } from '@synod/log'
+import { bytesToHex, type Bytes, type NodeId } from '@synod/codec'
+import { clusterIdentity, EpochChain, isInstalling, SnapshotSource, type Recovered } from '@synod/log'
 import { memoryLogStore } from '@synod/log/memory'
-import { systemScheduler } from '@synod/scheduler'
-import { expect, it } from 'vitest'
+import { systemScheduler, type Scheduler } from '@synod/scheduler'
+import { expect, it, onTestFinished } from 'vitest'
 import { fetchSnapshot } from '../src/snapshot/fetch-snapshot.ts'
+import { decodeRequest } from '../src/snapshot/snapshot-messages.ts'
 import type { LogPeers } from '../src/peers/log-peers.ts'
 import { ListMachine } from './support/list-machine.ts'
 import { emptyDisks, genesis, openNode } from './support/open-node.ts'
 import { Sequencer } from './support/sequencer.ts'
 
-it('if a peer cannot take a snapshot, the node gets one from another peer', async () => {
+/** Shortens every pause between two attempts to a millisecond. */
+const hurried: Scheduler = { ...systemScheduler, at: (_time, run) => systemScheduler.at(systemScheduler.now() + 1, run) }
+
+/** Returns two sources for a log with one entry. One of them cannot take a snapshot. */
+async function openSources() {
   const from = await openNode(new Sequencer(), emptyDisks())
   await from.log.propose({ version: 1, principal: '', body: new Uint8Array(1), blobs: [] })
   from.machine.flush()
   const cluster = bytesToHex(clusterIdentity(genesis.configuration))
-  const whole = { cluster, store: from.store, machine: from.machine.snapshots, workShareMax: 1 }
-  const able = new SnapshotSource({ ...whole, chain: () => EpochChain.begin(genesis.configuration) })
+  const common = { cluster, store: from.store, workShareMax: 1, chain: () => EpochChain.begin(genesis.configuration) }
+  const able = new SnapshotSource({ ...common, machine: from.machine.snapshots })
   const unable = new SnapshotSource({
-    ...whole,
+    ...common,
     machine: { ...from.machine.snapshots, take: () => Promise.reject(new Error('a damaged page')) },
-    chain: () => EpochChain.begin(genesis.configuration),
   })
-  const asked: NodeId[] = []
+  onTestFinished(async () => {
+    for (const each of [able, unable, from.log]) await each.close()
+  })
+  return { able, unable }
+}
+
+/** Starts a learner with an empty store, whose peers n2 and n3 reply through `answer`. */
+async function startLearner(answer: (peer: NodeId, request: Bytes) => Promise<Bytes>): Promise<Recovered> {
   const peers = {
     network: { peers: ['n2', 'n3'] },
-    exchange: {
-      ask: (peer: NodeId, _topic: string, request: Uint8Array) => {
-        asked.push(peer)
-        return (peer === 'n2' ? unable : able).answer(request)
-      },
-    },
+    exchange: { ask: (peer: NodeId, _topic: string, request: Bytes) => answer(peer, request) },
   } as unknown as LogPeers
   const disks = emptyDisks()
   const store = memoryLogStore(disks.log)
+  onTestFinished(() => store.close())
   const learner = { ...genesis, incarnation: 'ef'.repeat(16) }
   await store.writeGenesis(learner)
-  const options = { store, machine: new ListMachine(disks.list), scheduler: systemScheduler } as unknown as Parameters<
+  const options = { store, machine: new ListMachine(disks.list), scheduler: hurried } as unknown as Parameters<
     typeof fetchSnapshot<number>
   >[0]
-  const recovered = await fetchSnapshot(options, learner, await store.open('n1'), peers)
-  expect(new Set(asked)).toEqual(new Set(['n2', 'n3']))
+  return fetchSnapshot(options, learner, await store.open('n1'), peers)
+}
+
+function expectInstalled(recovered: Recovered): void {
   expect(isInstalling(recovered)).toBe(false)
   expect(recovered.epochs.find(({ epoch }) => epoch === 1)?.decidedThrough).toBe(1)
-  for (const each of [able, unable, from.log, store]) await each.close()
+}
+
+it('if a peer cannot take a snapshot, the node gets one from another peer', async () => {
+  const { able, unable } = await openSources()
+  const asked = new Set<NodeId>()
+  const recovered = await startLearner((peer, request) => {
+    asked.add(peer)
+    return (peer === 'n2' ? unable : able).answer(request)
+  })
+  expect(asked).toEqual(new Set(['n2', 'n3']))
+  expectInstalled(recovered)
+})
+
+it('if no peer sends a snapshot, a new node soon starts without one', async () => {
+  let requests = 0
+  const recovered = await startLearner(() => Promise.reject(new Error(`request ${++requests} was lost`)))
+  expect(recovered.epochs).toEqual([])
+  expect(requests).toBeLessThan(10)
+})
+
+it('once the installation has begun, a new node outlasts a long silence of its peers', async () => {
+  const { able } = await openSources()
+  let lost = 0
+  const recovered = await startLearner((_peer, request) => {
+    const isSilent = lost < 30 && (lost > 0 || decodeRequest(request).kind === 'log')
+    return isSilent ? Promise.reject(new Error(`request ${++lost} was lost`)) : able.answer(request)
+  })
+  expect(lost).toBe(30)
+  expectInstalled(recovered)
 })
 
 it('if the store has forgotten that a snapshot is being restored, the next start continues the restoration', async () => {

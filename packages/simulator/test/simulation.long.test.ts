@@ -87,12 +87,12 @@ describe('simulation', () => {
     expect((await runSeed({ mode, seed })).violations).toEqual([])
   })
 
-  test('raft 816: a node that was removed a moment ago does not ask itself to join again', async () => {
-    expect((await runSeed({ mode: 'raft', seed: 816 })).violations).toEqual([])
-  })
-
-  test('basic 346: a damaged piece that the peers have reclaimed is reclaimed here, too, without a warning', async () => {
-    expect((await runSeed({ mode: 'basic', seed: 346 })).violations).toEqual([])
+  test.each([
+    ['raft', 816, 'a node that was removed a moment ago does not ask itself to join again'],
+    ['basic', 346, 'a damaged piece that the peers have reclaimed is reclaimed here, too, without a warning'],
+    ['multi', 688, 'a new node whose peers fall silent during the installation of a snapshot keeps asking'],
+  ] as const)('%s %i: %s', async (mode, seed, _why) => {
+    expect((await runSeed({ mode, seed })).violations).toEqual([])
   })
 
   test.each([

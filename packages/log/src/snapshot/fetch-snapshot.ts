@@ -2,19 +2,13 @@ import { bytesToHex } from '@synod/codec'
 import { clusterIdentity, hasVote, type Genesis } from '../members/configuration.ts'
 import { answerMs } from '../peers/log-exchange.ts'
 import type { LogPeers } from '../peers/log-peers.ts'
-import type { LogStore, Recovered } from '../log-store.ts'
-import { installingKey } from '../store/log-values.ts'
+import type { Recovered } from '../log-store.ts'
 import { installSnapshot, isInstalling } from './install-snapshot.ts'
 import { SnapshotError } from './snapshot-error.ts'
 import type { CompleteOptions } from '../virtual-log-options.ts'
 
 /** How long to wait for a page to start arriving. The peer may first have to read several megabytes. */
 const pageMs = 5_000
-/**
- * A node stops asking for a snapshot after more than this many failed requests without progress, because its peers may
- * be unable to create one. The limit applies only if the node can catch up from the log instead.
- */
-const optionalFailuresMax = 5
 
 /**
  * Installs a snapshot in three cases: the store is empty and the node has no vote, the node found before its restart
@@ -27,37 +21,26 @@ export async function fetchSnapshot<O>(
   recovered: Recovered,
   { network, exchange }: LogPeers,
 ): Promise<Recovered> {
-  const isBegun = isInstalling(recovered)
+  const isNeeded = isInstalling(recovered)
   const isNew = recovered.epochs.length === 0 && !hasVote(genesis.configuration, genesis)
-  if (machine.snapshots === undefined || !(isBegun || isNew)) return recovered
+  if (machine.snapshots === undefined || !(isNeeded || isNew)) return recovered
   let turn = 0
-  try {
-    return await installSnapshot({
-      cluster: bytesToHex(clusterIdentity(genesis.configuration)),
-      store,
-      recovered,
-      machine: machine.snapshots,
-      scheduler,
-      // The node keeps asking the same peer as long as that peer answers, because another peer would have a different
-      // snapshot with different pages.
-      ask: (request, kind) => {
-        const peer = network.peers[turn % network.peers.length]
-        if (peer === undefined) return Promise.reject(new SnapshotError('unavailable', 'this node knows of no peers'))
-        return exchange.ask(peer, 'snapshot', request, kind === 'latest' ? answerMs : pageMs)
-      },
-      onRefused: () => turn++,
-      ...(!isBegun && { failuresMax: optionalFailuresMax }),
-      ...(signal !== undefined && { signal }),
-      ...(onInstall !== undefined && { onProgress: onInstall }),
-    })
-  } catch (error) {
-    // If nothing has been installed yet, the node can still catch up from the log instead.
-    if (error instanceof SnapshotError && error.code === 'unavailable' && !isBegun && !(await hasBegun(store))) return recovered
-    throw error
-  }
-}
-
-async function hasBegun(store: LogStore): Promise<boolean> {
-  const meta = await store.meta(0)
-  return (meta.get(installingKey)?.length ?? 0) > 0
+  return installSnapshot({
+    cluster: bytesToHex(clusterIdentity(genesis.configuration)),
+    store,
+    recovered,
+    machine: machine.snapshots,
+    scheduler,
+    // The node keeps asking the same peer as long as that peer answers, because another peer would have a different
+    // snapshot with different pages.
+    ask: (request, kind) => {
+      const peer = network.peers[turn % network.peers.length]
+      if (peer === undefined) return Promise.reject(new SnapshotError('unavailable', 'this node knows of no peers'))
+      return exchange.ask(peer, 'snapshot', request, kind === 'latest' ? answerMs : pageMs)
+    },
+    onRefused: () => turn++,
+    isOptional: !isNeeded,
+    ...(signal !== undefined && { signal }),
+    ...(onInstall !== undefined && { onProgress: onInstall }),
+  })
 }

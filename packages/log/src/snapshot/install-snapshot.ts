@@ -19,6 +19,9 @@ import type { LogPageDigest, Manifest } from './manifest.ts'
 import { inTurn, PeerSnapshot, type AskForSnapshot } from './peer-snapshot.ts'
 import { SnapshotError } from './snapshot-error.ts'
 
+/** Replaces `failuresMax` until an optional installation has begun. The peers may be unable to create a snapshot. */
+const optionalFailuresMax = 5
+
 export interface InstallProgress {
   readonly slot: Slot
   /** The total number of pages, both of the log and of the machine. */
@@ -48,6 +51,11 @@ export interface InstallSnapshotOptions {
    * seconds after each failure. Default 60.
    */
   readonly failuresMax?: number
+  /**
+   * Whether the node can catch up from the log instead. If so, and no peer offers a snapshot within a few attempts, the
+   * store is left as it is. That is no longer possible once the installation has begun.
+   */
+  readonly isOptional?: boolean
   /** Called if a request got no answer, or an unusable one. The next request should go to a different peer. */
   readonly onRefused?: () => void
   readonly signal?: AbortSignal
@@ -70,7 +78,7 @@ export function isInstalling(recovered: Recovered): boolean {
  * kept, and the next call continues from there.
  */
 export async function installSnapshot(options: InstallSnapshotOptions): Promise<Recovered> {
-  const { scheduler = systemScheduler, failuresMax = 60, signal, ask } = options
+  const { scheduler = systemScheduler, failuresMax = 60, isOptional = false, signal, ask } = options
   const installation = new Installation(options)
   const peer = new PeerSnapshot(ask)
   for (let [failures, best] = [0, 0]; ;) {
@@ -84,7 +92,11 @@ export async function installSnapshot(options: InstallSnapshotOptions): Promise<
       // snapshot, they count as progress only when they outnumber those of every earlier attempt.
       if (installation.furthest > best) failures = 0
       best = installation.furthest
-      if (++failures > failuresMax) throw error
+      const canSkip = isOptional && !installation.hasBegun
+      if (++failures > (canSkip ? optionalFailuresMax : failuresMax)) {
+        if (canSkip && error.code === 'unavailable') return options.recovered
+        throw error
+      }
     }
     const pauseMs = Math.min(2000, 50 * 2 ** Math.min(failures, 10))
     await pause(scheduler, pauseMs)
@@ -94,7 +106,8 @@ export async function installSnapshot(options: InstallSnapshotOptions): Promise<
 class Installation {
   readonly #options: InstallSnapshotOptions
   readonly #epochs: Map<Epoch, RecoveredEpoch>
-  #isMarked: boolean
+  /** Whether the store has been marked as installing. From then on, the node cannot run without a snapshot. */
+  hasBegun: boolean
   /**
    * A measure of progress. It is the number of log pages installed, plus the number of machine pages installed. If
    * machine pages came from several snapshots, only the snapshot that got furthest counts.
@@ -106,7 +119,7 @@ class Installation {
   constructor(options: InstallSnapshotOptions) {
     this.#options = options
     this.#epochs = new Map(options.recovered.epochs.map((known) => [known.epoch, known]))
-    this.#isMarked = !bytesEqual(logValue(options.recovered, installingKey) ?? snapshotNeeded, snapshotNeeded)
+    this.hasBegun = !bytesEqual(logValue(options.recovered, installingKey) ?? snapshotNeeded, snapshotNeeded)
   }
 
   recovered(): Recovered {
@@ -121,10 +134,10 @@ class Installation {
     const manifest = await peer.latest()
     if (manifest === undefined) return false
     this.#check(manifest)
-    if (!this.#isMarked) {
+    if (!this.hasBegun) {
       await this.#compareLog(peer, manifest)
       await this.#writeMeta(new Map([[installingKey, this.#options.mark ?? Uint8Array.of(1)]]))
-      this.#isMarked = true
+      this.hasBegun = true
     }
     await this.#installLog(peer, manifest)
     await this.#installMachine(peer, manifest)
