@@ -152,7 +152,7 @@ export class FastPaxos implements Protocol<FastPaxosMessage> {
       case 'durable':
         return outbox.onDurable(input.token)
       case 'learn':
-        return learner.learn(input.index, input.entry)
+        return learner.onFetched(input.index, input.entry)
       case 'stepDown':
         // Nothing to do, because Fast Paxos has no leader.
         return

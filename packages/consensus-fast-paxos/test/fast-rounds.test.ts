@@ -232,3 +232,19 @@ test('a node repairs one slot after another without backing off, although the wi
   }
   expect(lab.decided(20)).toBe(name(noop))
 })
+
+test('if the only node that knows many decisions dies, the others wait for it once, and then repair all of these slots', () => {
+  const lab = new FastLab(undefined, { repairsMax: 4 })
+  for (let index = 1; index <= 200; index++) lab.node('n3').offer(value(`v${index}`))
+  lab.flow(({ message }) => message.kind !== 'chosen')
+  // The others learn how many slots n3 has decided, but not the decisions.
+  lab.pool = []
+  lab.tick(100, ['n3'])
+  lab.flow()
+  lab.node('n3').crash()
+  for (let ms = 0; ms < 5_000; ms += 20) {
+    lab.tick(20)
+    lab.flow()
+  }
+  expect([lab.node('n1').delivered, lab.node('n2').delivered]).toEqual([200, 200])
+})

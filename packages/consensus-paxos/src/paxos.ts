@@ -119,7 +119,7 @@ export class Paxos implements Protocol<PaxosMessage> {
       case 'durable':
         return outbox.onDurable(input.token)
       case 'learn':
-        return learner.learn(input.index, input.entry)
+        return learner.onFetched(input.index, input.entry)
       case 'stepDown':
         return this.#mode.onStepDown()
     }

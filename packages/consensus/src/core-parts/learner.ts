@@ -38,13 +38,12 @@ export interface LearnerState {
   stuckSince: number
   fetchedTo: Index
   fetchedAt: number
-  /** The number of consecutive fetches without a result. */
-  fruitless: number
+  isFruitless: boolean
 }
 
 export function startLearner(decidedThrough: Index): LearnerState {
   const commit = { ballot: noBallot, index: 0 }
-  return { commit, target: 0, peer: undefined, seenThrough: decidedThrough, stuckSince: 0, fetchedTo: 0, fetchedAt: 0, fruitless: 0 }
+  return { commit, target: 0, peer: undefined, seenThrough: decidedThrough, stuckSince: 0, fetchedTo: 0, fetchedAt: 0, isFruitless: false }
 }
 
 export class Learner {
@@ -77,6 +76,12 @@ export class Learner {
     this.#followCommit()
   }
 
+  /** Records a decision that the runtime has fetched from a peer. */
+  onFetched(index: Index, entry: Bytes): void {
+    if (!this.#window.isDecided(index)) this.#state.isFruitless = false
+    this.learn(index, entry)
+  }
+
   onCommit(ballot: Ballot, index: Index, peer: NodeId): void {
     const { commit } = this.#state
     const order = compareBallots(ballot, commit.ballot)
@@ -100,9 +105,12 @@ export class Learner {
     return Math.max(this.#state.target, this.#window.decidedThrough)
   }
 
-  /** Whether the last fetch returned nothing. */
+  /**
+   * Whether the last fetch returned nothing, and its slots are still missing. A slot that is decided in another way
+   * does not end this state. Otherwise, a node that repairs slots would wait for a dead peer again after each repair.
+   */
   get isFruitless(): boolean {
-    return this.#state.fruitless > 0
+    return this.#state.isFruitless
   }
 
   onTick(): void {
@@ -112,14 +120,14 @@ export class Learner {
     if (state.seenThrough !== decidedThrough) {
       state.seenThrough = decidedThrough
       state.stuckSince = now
-      state.fruitless = 0
     }
-    if (state.target <= decidedThrough) return
     const running = state.fetchedTo > decidedThrough
+    if (!running) state.isFruitless = false
+    if (state.target <= decidedThrough) return
     if (running && now - Math.max(state.fetchedAt, state.stuckSince) < this.#times.electionTimeoutMs) return
     if (!running && now - state.stuckSince < this.#times.heartbeatMs) return
-    if (running) state.fruitless++
-    this.fetch(state.target, state.fruitless > 0 ? undefined : state.peer)
+    state.isFruitless = running
+    this.fetch(state.target, running ? undefined : state.peer)
   }
 
   /** Fetches the missing slots up to `to` now, unless a fetch for them was started within the last `heartbeatMs`. */
