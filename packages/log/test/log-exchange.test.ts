@@ -61,6 +61,30 @@ it('a node gives up after a minute, even if parts still arrive', async () => {
   expect(await outcome(7000)).toMatch(/^n2 did not answer/)
 })
 
+it('large answers to later questions do not keep a lost question open', async () => {
+  const { scheduler, faults, answerer, ask } = openPair()
+  answerer.answer('entries', () => new Uint8Array(300_000))
+  faults.set({}, { cut: true })
+  const lost = ask(5000)
+  expect(await lost(100)).toBeUndefined()
+  faults.set({}, { cut: false })
+  for (let round = 0; round < 3; round++) {
+    await scheduler.run(3000)
+    expect(await ask()(100)).toBe(300_000)
+  }
+  expect(await lost(0)).toMatch(/^n2 did not answer/)
+})
+
+it('a node waits for an answer that is queued behind the answer to a later question', async () => {
+  const { scheduler, faults, answerer, ask } = openPair()
+  faults.set({}, { bytesPerSecond: 1_000_000 })
+  const readMs = [3000, 0]
+  answerer.answer('entries', () => pause(scheduler, readMs.shift()!).then(() => new Uint8Array(3_000_000)))
+  const earlier = ask()
+  await scheduler.run(2000)
+  expect([await ask()(3100), await earlier(3100)]).toEqual([3_000_000, 3_000_000])
+})
+
 it('a node waits for a peer that works on the answer for longer than the timeout', async () => {
   expect(await slowPeer(3000).ask()(3100)).toBe(7)
 })

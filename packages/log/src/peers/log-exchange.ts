@@ -6,7 +6,8 @@
  * An answer may hold many megabytes, and a slow link may take longer to carry it than any sensible timeout. If the
  * asker gave up and asked again, the copies would fill the link and no answer would ever arrive in time. So large
  * answers are sent in parts. Each part restarts the timeouts of all questions to that peer, because their answers may
- * be queued behind it.
+ * be queued behind it. The exception is a question that was overtaken: the peer has answered a much later question, and
+ * has sent no notice for this one. Then the question or its answer was lost.
  *
  * In the same way, a slow disk may always need longer to read an answer than the timeout allows. So a node that is
  * still working on an answer says so at short intervals, and each of these notices restarts the question's timeout.
@@ -103,6 +104,8 @@ export class LogExchange {
   readonly #questions = new Map<number, Question>()
   /** When the latest part of a large message arrived from each peer. */
   readonly #partAt = new Map<NodeId, number>()
+  /** For each peer, when the newest question that it has answered was asked. */
+  readonly #answeredUpTo = new Map<NodeId, number>()
   /** How long notices can keep a question open, by peer and topic, if `firstWorkMs` was too short. */
   readonly #slowWork = new Map<string, { readonly workMs: number; slowAt: number }>()
   /** The id of the last question. */
@@ -176,7 +179,8 @@ export class LogExchange {
   #heardAt({ peer, askedAt, workMs, noticeAt }: Question): number {
     const workingAt = Math.min(noticeAt, askedAt + workMs)
     const partAt = this.#partAt.get(peer) ?? askedAt
-    return partAt - askedAt < answerMsMax ? Math.max(workingAt, partAt) : workingAt
+    const isOvertaken = (this.#answeredUpTo.get(peer) ?? askedAt) > noticeAt + answerMs
+    return partAt - askedAt < answerMsMax && !isOvertaken ? Math.max(workingAt, partAt) : workingAt
   }
 
   #giveUp(question: Question): void {
@@ -228,6 +232,8 @@ export class LogExchange {
     const reader = new ByteReader(bytes)
     const question = this.#questions.get(reader.u53())
     if (question === undefined) return
+    const { peer, askedAt } = question
+    this.#answeredUpTo.set(peer, Math.max(askedAt, this.#answeredUpTo.get(peer) ?? askedAt))
     this.#noteSpeed(question)
     this.#end(question, reader.u8() === 1 ? reader.raw(reader.remaining) : new LogError('refused', reader.string(whyBytesMax)))
   }

@@ -34,11 +34,10 @@ interface Answer<T> {
 /** The longest time to wait for an answer to start arriving. */
 const answerMs = 5_000
 const firstAnswerMs = 1_500
-/** If no answer has come after this time, the next peer is asked too. */
-const nextPeerMs = 300
+/** If no answer has come after this time, the next peer is asked too, and so is each peer whose question has failed. */
+const turnMs = 300
 /** How long to keep asking. This is enough for peers that were started together with this node on slow machines. */
 const patienceMs = 30_000
-const pauseMs = 250
 /** After a search has failed, any new search within this time fails immediately. */
 const restMs = 1_000
 
@@ -103,9 +102,10 @@ export class SlotSource {
   }
 
   /**
-   * Keeps asking all peers until one of them has the slots, for at most `patienceMs`. If a peer answers that it has
-   * reclaimed a slot, the search continues, because another peer may still have the slot. The search ends early if all
-   * peers give such an answer in the same round.
+   * Keeps asking all peers until one of them has the slots. No new question is asked after `patienceMs`. Each peer has
+   * at most one open question, and is asked again without waiting for the other peers. If a peer answers that it has
+   * reclaimed a slot, the search continues, because another peer may still have the slot. The search ends early once
+   * all peers have given such an answer.
    */
   async #ask<T>(
     topic: Topic,
@@ -113,35 +113,29 @@ export class SlotSource {
     decode: (answer: Bytes) => T | undefined,
     isOver: () => Promise<boolean> = () => Promise.resolve(false),
   ): Promise<Answer<T> | undefined> {
-    const { peers, scheduler } = this.#options
-    if (scheduler.now() < this.#restsUntil) return undefined
-    const giveUpAt = scheduler.now() + patienceMs
-    for (let forMs = firstAnswerMs; scheduler.now() < giveUpAt; forMs = Math.min(forMs * 2, answerMs)) {
-      const refusals: Answer<T>[] = []
-      const isFound = Promise.withResolvers<void>()
-      let found: Answer<T> | undefined
-      const asked = peers().map(async (peer, at) => {
-        // Stagger the requests. Usually the first peer answers in time, and the other peers are never asked.
-        await this.#pause(at * nextPeerMs)
-        if (found !== undefined) return
-        const bytes = await this.#options.exchange.ask(peer, topic, question, forMs).catch(() => undefined)
-        const answer = bytes && unlessMalformed(() => decode(bytes))
-        if (typeof answer === 'string') refusals.push({ peer, answer })
-        else if (answer !== undefined) found ??= { peer, answer }
-        if (found !== undefined) isFound.resolve()
-      })
-      await Promise.race([isFound.promise, Promise.all(asked)])
-      if (found !== undefined) return found
-      if (refusals.length > 0 && refusals.length === peers().length) return refusals[0]
-      await this.#pause(pauseMs)
+    const { exchange, peers, scheduler } = this.#options
+    const startedAt = scheduler.now()
+    if (startedAt < this.#restsUntil) return undefined
+    const found = Promise.withResolvers<Answer<T>>()
+    const [open, refusing] = [new Set<NodeId>(), new Set<NodeId>()]
+    const askPeer = async (peer: NodeId, forMs: number): Promise<void> => {
+      open.add(peer)
+      const bytes = await exchange.ask(peer, topic, question, forMs).catch(() => undefined)
+      const answer = bytes && unlessMalformed(() => decode(bytes))
+      if (typeof answer === 'string') refusing.add(peer)
+      if (answer === undefined || (typeof answer === 'string' && peers().some((each) => !refusing.has(each)))) open.delete(peer)
+      else found.resolve({ peer, answer })
+    }
+    for (let turn = 1, searchedMs = 0; searchedMs < patienceMs || open.size > 0; turn++, searchedMs = scheduler.now() - startedAt) {
+      // Each turn includes one more peer. Usually the first peer answers in time, and the others are never asked.
+      const due = searchedMs < patienceMs ? peers().slice(0, turn) : []
+      for (const peer of due) if (!open.has(peer)) askPeer(peer, Math.min(firstAnswerMs + searchedMs, answerMs)).catch(found.reject)
+      const answer = await Promise.race([found.promise, pause(scheduler, turnMs)])
+      if (answer !== undefined) return answer
       if (await isOver()) return undefined
     }
     this.#restsUntil = scheduler.now() + restMs
     return undefined
-  }
-
-  #pause(ms: number): Promise<void> {
-    return ms === 0 ? Promise.resolve() : pause(this.#options.scheduler, ms)
   }
 }
 

@@ -1,0 +1,73 @@
+import type { Bytes, NodeId } from '@synod/codec'
+import { EpochChain } from '@synod/log'
+import { pause } from '@synod/scheduler'
+import { VirtualScheduler } from '@synod/scheduler/virtual'
+import { expect, it } from 'vitest'
+import { answerEntries } from '../src/epochs/decided-entries.ts'
+import { StoreError } from '../src/log-store.ts'
+import { SlotSource } from '../src/repair/slot-source.ts'
+import { genesis } from './support/open-node.ts'
+
+/** What a peer does with one question: after `afterMs`, it sends the slot, has reclaimed it, or the question times out. */
+interface Reaction {
+  readonly afterMs: number
+  readonly act: 'sends' | 'reclaimed' | 'timeout'
+}
+
+/**
+ * Searches for slot 1 among n2 and n3. Each peer reacts to its questions as listed, and repeats its last reaction.
+ * Returns the peer that sent the slot or the other outcome, how long the search took, and the number of questions.
+ */
+async function search(reactions: Record<NodeId, readonly Reaction[]>) {
+  const scheduler = new VirtualScheduler()
+  const chain = EpochChain.begin(genesis.configuration)
+  const asked: Record<NodeId, number> = { n2: 0, n3: 0 }
+  const ask = async (peer: NodeId, _topic: string, question: Bytes): Promise<Bytes> => {
+    const { afterMs, act } = reactions[peer]![asked[peer]!++] ?? reactions[peer]!.at(-1)!
+    await pause(scheduler, afterMs)
+    if (act === 'timeout') throw new Error(`${peer} did not answer`)
+    async function* read() {
+      if (act === 'reclaimed') throw new StoreError('reclaimed', 'slot 1 was reclaimed')
+      yield await Promise.resolve([{ index: 1, header: new Uint8Array(0), entry: Uint8Array.of(7) }])
+    }
+    return answerEntries({ read }, chain, 1, question, scheduler)
+  }
+  const source = new SlotSource({ exchange: { ask }, peers: () => ['n2', 'n3'], scheduler })
+  let ended: { outcome: string | undefined; ms: number } | undefined
+  void source
+    .fetch(chain, 1, 1, () => Promise.resolve(false))
+    .then((fetched) => (ended = { outcome: typeof fetched === 'object' ? fetched.peer : fetched, ms: scheduler.now() }))
+  await scheduler.runUntil(() => ended !== undefined, 120_000)
+  return { ...ended!, asked }
+}
+
+it('if the first peer answers quickly, no other peer is asked', async () => {
+  const quick = [{ afterMs: 10, act: 'sends' }] as const
+  expect(await search({ n2: quick, n3: quick })).toEqual({ outcome: 'n2', ms: 10, asked: { n2: 1, n3: 0 } })
+})
+
+it('a peer whose question stays open does not delay the next question to another peer', async () => {
+  const { outcome, ms, asked } = await search({
+    n2: [
+      { afterMs: 1_500, act: 'timeout' },
+      { afterMs: 10, act: 'sends' },
+    ],
+    n3: [{ afterMs: 60_000, act: 'timeout' }],
+  })
+  expect({ outcome, asked }).toEqual({ outcome: 'n2', asked: { n2: 2, n3: 1 } })
+  expect(ms).toBeLessThan(2_500)
+})
+
+it('an answer that is still arriving when the search would end is waited for', async () => {
+  const found = await search({ n2: [{ afterMs: 1_500, act: 'timeout' }], n3: [{ afterMs: 45_000, act: 'sends' }] })
+  expect(found.outcome).toBe('n3')
+})
+
+it('a slot counts as reclaimed only if every peer says so', async () => {
+  const reclaimed = [{ afterMs: 10, act: 'reclaimed' }] as const
+  expect((await search({ n2: reclaimed, n3: reclaimed })).outcome).toBe('reclaimed')
+  expect((await search({ n2: reclaimed, n3: [{ afterMs: 5_000, act: 'sends' }] })).outcome).toBe('n3')
+  const { outcome, ms } = await search({ n2: reclaimed, n3: [{ afterMs: 1_500, act: 'timeout' }] })
+  expect(outcome).toBeUndefined()
+  expect(ms).toBeGreaterThanOrEqual(30_000)
+})
