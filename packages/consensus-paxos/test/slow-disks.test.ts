@@ -1,7 +1,7 @@
 /** Tests with peers that always need longer to read an answer than a node waits for a silent peer. */
 import type { LogError } from '@synod/log'
 import { afterEach, expect, test } from 'vitest'
-import { LogCluster } from './log-cluster.ts'
+import { LogCluster, to } from './log-cluster.ts'
 
 let cluster: LogCluster
 
@@ -68,4 +68,16 @@ test('a new member gets a snapshot and the later entries from slow peers', async
   await cluster.startEmpty('n4')
   await cluster.wait(cluster.node('n1').log.reconfigure({ kind: 'add', node: 'n4', address: 'n4', url: 'http://n4' }), 120_000)
   await cluster.until(() => cluster.node('n4').list.length === 7)
+})
+
+test('a member that has missed the end of an epoch fetches the rest from slow peers, and does not restart', async () => {
+  cluster = await LogCluster.open()
+  await slowDown(['n1', 'n2'], 0)
+  await cluster.crash('n3')
+  await cluster.change('n1', to('basic'))
+  await cluster.propose('n1', 'later')
+  for (const id of ['n1', 'n2']) cluster.readMs.set(id, 6000)
+  await cluster.wait(cluster.start('n3'))
+  const { list } = cluster.node('n3')
+  await cluster.until(() => list.length === 1, 40_000)
 })

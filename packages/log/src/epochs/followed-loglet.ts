@@ -6,7 +6,7 @@
 import { type NodeId, unlessMalformed } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
 import { decodeEntriesAnswer, encodeEntriesQuestion, type AskedEpoch } from './decided-entries.ts'
-import { answerMs, type LogExchange } from '../peers/log-exchange.ts'
+import { answerMs, SlowPeerError, type LogExchange } from '../peers/log-exchange.ts'
 import type { LogStore, StoreOperation } from '../log-store.ts'
 import type { DecidedEntry, Loglet, LogletStatus } from '../loglet.ts'
 import { LogError } from '../ordered-log.ts'
@@ -98,9 +98,11 @@ export class FollowedLoglet implements Loglet {
     const known = peers()
     const peer = known[this.#peer % known.length]
     if (peer === undefined) return []
-    const answer = await exchange.ask(peer, 'entries', encodeEntriesQuestion(this.#options, from), answerMs).catch(() => undefined)
-    this.#checkSource(peer, answer !== undefined)
-    const entries = answer === undefined ? undefined : unlessMalformed(() => decodeEntriesAnswer(answer, from))
+    const question = encodeEntriesQuestion(this.#options, from)
+    const answer = await exchange.ask(peer, 'entries', question, answerMs).catch((error: Error) => error)
+    // A peer that is still reading is not silent. The next question waits longer for it, but not after a restart.
+    this.#checkSource(peer, answer instanceof Uint8Array || answer instanceof SlowPeerError)
+    const entries = answer instanceof Uint8Array ? unlessMalformed(() => decodeEntriesAnswer(answer, from)) : undefined
     if (entries !== undefined && typeof entries !== 'string' && entries.length > 0) return entries
     if (entries === 'ended' && !this.#closed) onGivenUp()
     this.#peer++
@@ -110,10 +112,10 @@ export class FollowedLoglet implements Loglet {
     return []
   }
 
-  #checkSource(peer: NodeId, hasAnswered: boolean): void {
+  #checkSource(peer: NodeId, isHeard: boolean): void {
     const { source, scheduler } = this.#options
     if (this.#closed || peer !== source?.peer) return
-    if (hasAnswered) this.#sourceHeardAt = scheduler.now()
+    if (isHeard) this.#sourceHeardAt = scheduler.now()
     else if (scheduler.now() - this.#sourceHeardAt >= sourceSilentMs) source.onSilent()
   }
 
