@@ -82,6 +82,18 @@ it('once the installation has begun, a new node outlasts a long silence of its p
   expectInstalled(recovered)
 })
 
+it('a lost page is requested again from the same peer, so that the pages that have arrived stay useful', async () => {
+  const { able } = await openSources()
+  const asked = new Set<NodeId>()
+  let pages = 0
+  const recovered = await startLearner((peer, request) => {
+    asked.add(peer)
+    return decodeRequest(request).kind === 'machine' && ++pages === 1 ? Promise.reject(new Error('lost')) : able.answer(request)
+  })
+  expect(asked).toEqual(new Set(['n2']))
+  expectInstalled(recovered)
+})
+
 it('if the store has forgotten that a snapshot is being restored, the next start continues the restoration', async () => {
   const disks = emptyDisks()
   disks.list.restoring = { name: 'one', pages: [] }

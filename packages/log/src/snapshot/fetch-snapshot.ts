@@ -1,4 +1,4 @@
-import { bytesToHex } from '@synod/codec'
+import { bytesToHex, type Bytes } from '@synod/codec'
 import { clusterIdentity, hasVote, type Genesis } from '../members/configuration.ts'
 import { answerMs } from '../peers/log-exchange.ts'
 import type { LogPeers } from '../peers/log-peers.ts'
@@ -36,7 +36,10 @@ export async function fetchSnapshot<O>(
     ask: (request, kind) => {
       const peer = network.peers[turn % network.peers.length]
       if (peer === undefined) return Promise.reject(new SnapshotError('unavailable', 'this node knows of no peers'))
-      return exchange.ask(peer, 'snapshot', request, kind === 'latest' ? answerMs : pageMs)
+      if (kind === 'latest') return exchange.ask(peer, 'snapshot', request, answerMs)
+      // A page is requested a second time, so that one lost frame does not make the node start over with another peer.
+      const askForPage = (): Promise<Bytes> => exchange.ask(peer, 'snapshot', request, pageMs)
+      return askForPage().catch((error: Error) => (signal?.aborted === true ? Promise.reject(error) : askForPage()))
     },
     onRefused: () => turn++,
     isOptional: !isNeeded,
