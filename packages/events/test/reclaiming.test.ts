@@ -5,6 +5,7 @@
 import fc from 'fast-check'
 import { afterEach, expect, test, vi } from 'vitest'
 import type { RecordedEvent, StreamMetadata } from '@synod/events'
+import { StoreError } from '@synod/log'
 import { visibleParts } from '../src/reclaim/visible-parts.ts'
 import { appendEvents, event, openNode, take } from './node.ts'
 import { freshRemains, ReclaimingNode, type NodeRemains } from './reclaiming-node.ts'
@@ -165,6 +166,20 @@ test('a failure in one piece is reported, and does not affect the others', async
   await node.reclaimAll()
   expect(node.logStore.pieces(1, 1000).some(({ keptBytes }) => keptBytes !== undefined)).toBe(true)
   await vi.waitFor(() => expect(node.passes).toBeGreaterThan(0))
+})
+
+test('a piece that waits for its repair does not keep the later pieces from being reclaimed', async () => {
+  const node = await start()
+  const reclaim = node.logStore.reclaim.bind(node.logStore)
+  // This is how a RepairingLogStore refuses a damaged piece that no peer can provide.
+  node.logStore.reclaim = (epoch, piece, keep) =>
+    piece.from === 1 ? Promise.reject(new StoreError('unavailable', 'the piece is damaged')) : reclaim(epoch, piece, keep)
+  await append(node, 's', 60)
+  await node.store.retention.setMetadata('s', { maxCount: 1 })
+  await node.machine.flush()
+  await node.storeSlots()
+  await vi.waitFor(() => expect(node.logStore.pieces(1, 1000)[1]?.keptBytes).toBe(0), 5000)
+  expect(node.warnings).toEqual([])
 })
 
 const stream = fc.constantFrom('a', 'b', 'c')

@@ -48,7 +48,8 @@ const changedShare = 0.05
 const rememberedMax = 65_536
 const pauseMsMax = 10_000
 
-const passing: readonly string[] = ['fenced', 'closed', 'unavailable']
+/** The codes of the store errors after which the store can no longer be used. */
+const fatal: readonly string[] = ['fenced', 'closed']
 
 /** The result of the last check of a piece. */
 interface Found {
@@ -119,19 +120,20 @@ class Reclaimer implements Reclaiming {
     this.#counters.reclaimFailures++
     // These errors need no warning. Either the store is closed or fenced, which the node already knows, or it is
     // unavailable, and the next pass tries again.
-    if (error instanceof StoreError && passing.includes(error.code)) return
+    if (error instanceof StoreError && (fatal.includes(error.code) || error.code === 'unavailable')) return
     this.#options.warn(`space could not be reclaimed; the next pass will try again: ${String(error)}`)
   }
 
   /**
    * Checks one piece. A failure is reported instead of thrown, so that the other pieces are still checked. Only
-   * `Stopped` and the store errors in `passing` end the pass.
+   * `Stopped` and the store errors in `fatal` end the pass. `unavailable` does not, because it may concern only this
+   * piece: a damaged piece is unavailable until it has been repaired, which may never happen.
    */
   async #tryPiece(piece: Piece): Promise<void> {
     try {
       await this.#look(piece)
     } catch (error) {
-      if (error instanceof Stopped || (error instanceof StoreError && passing.includes(error.code))) throw error
+      if (error instanceof Stopped || (error instanceof StoreError && fatal.includes(error.code))) throw error
       this.#onFailure(error)
     }
   }
