@@ -16,9 +16,10 @@ interface Reaction {
 
 /**
  * Searches for slot 1 among n2 and n3. Each peer reacts to its questions as listed, and repeats its last reaction.
+ * Each read of the node's own damaged copy takes `ownReadMs`.
  * Returns the peer that sent the slot or the other outcome, how long the search took, and the number of questions.
  */
-async function search(reactions: Record<NodeId, readonly Reaction[]>) {
+async function search(reactions: Record<NodeId, readonly Reaction[]>, ownReadMs = 0) {
   const scheduler = new VirtualScheduler()
   const chain = EpochChain.begin(genesis.configuration)
   const asked: Record<NodeId, number> = { n2: 0, n3: 0 }
@@ -35,7 +36,7 @@ async function search(reactions: Record<NodeId, readonly Reaction[]>) {
   const source = new SlotSource({ exchange: { ask }, peers: () => ['n2', 'n3'], scheduler })
   let ended: { outcome: string | undefined; ms: number } | undefined
   void source
-    .fetch(chain, 1, 1, () => Promise.resolve(false))
+    .fetch(chain, 1, 1, () => pause(scheduler, ownReadMs).then(() => false))
     .then((fetched) => (ended = { outcome: typeof fetched === 'object' ? fetched.peer : fetched, ms: scheduler.now() }))
   await scheduler.runUntil(() => ended !== undefined, 120_000)
   return { ...ended!, asked }
@@ -56,6 +57,11 @@ it('a peer whose question stays open does not delay the next question to another
   })
   expect({ outcome, asked }).toEqual({ outcome: 'n2', asked: { n2: 2, n3: 1 } })
   expect(ms).toBeLessThan(2_500)
+})
+
+it('a slow read of the damaged copy delays neither the next question nor the result', async () => {
+  const found = await search({ n2: [{ afterMs: 1_500, act: 'timeout' }], n3: [{ afterMs: 10, act: 'sends' }] }, 30_000)
+  expect(found).toMatchObject({ outcome: 'n3', ms: 310 })
 })
 
 it('an answer that is still arriving when the search would end is waited for', async () => {

@@ -59,7 +59,7 @@ export class SlotSource {
   /**
    * Resolves with the slot at `from`, and perhaps some of the following ones. Resolves with `reclaimed` if no peer has
    * the complete slot any more, or with undefined if no peer sends the slot within half a minute. A disk failure may be
-   * temporary, so `isOver` is called between attempts to check whether this node can read its own copy again. If it
+   * temporary, so `isOver` is called during the search to check whether this node can read its own copy again. If it
    * can, the search stops.
    */
   async fetch(
@@ -116,8 +116,9 @@ export class SlotSource {
     const { exchange, peers, scheduler } = this.#options
     const startedAt = scheduler.now()
     if (startedAt < this.#restsUntil) return undefined
-    const found = Promise.withResolvers<Answer<T>>()
+    const found = Promise.withResolvers<Answer<T> | undefined>()
     const [open, refusing] = [new Set<NodeId>(), new Set<NodeId>()]
+    let checking: Promise<void> | undefined
     const askPeer = async (peer: NodeId, forMs: number): Promise<void> => {
       open.add(peer)
       const bytes = await exchange.ask(peer, topic, question, forMs).catch(() => undefined)
@@ -130,9 +131,12 @@ export class SlotSource {
       // Each turn includes one more peer. Usually the first peer answers in time, and the others are never asked.
       const due = searchedMs < patienceMs ? peers().slice(0, turn) : []
       for (const peer of due) if (!open.has(peer)) askPeer(peer, Math.min(firstAnswerMs + searchedMs, answerMs)).catch(found.reject)
-      const answer = await Promise.race([found.promise, pause(scheduler, turnMs)])
-      if (answer !== undefined) return answer
-      if (await isOver()) return undefined
+      if (await Promise.race([found.promise.then(() => true), pause(scheduler, turnMs)])) return found.promise
+      // The search does not wait for this check, because a failing disk may need many seconds for each read.
+      checking ??= isOver().then((isReadable) => {
+        checking = undefined
+        if (isReadable) found.resolve(undefined)
+      }, found.reject)
     }
     this.#restsUntil = scheduler.now() + restMs
     return undefined
