@@ -163,6 +163,16 @@ test('if only this node still has a whole slot and the slot is damaged, its piec
   expect(cluster.disks('n2').log.pieces(1, 100)[0]?.keptBytes).toBeGreaterThan(0)
 })
 
+test('a dead node that was removed from the cluster does not prevent the repair of a reclaimed slot', async () => {
+  await filled({ pieceBytes: 1024 })
+  const right = await partOf('n1', 4)
+  await cluster.crash('n3')
+  await cluster.change('n1', { kind: 'remove', node: 'n3' })
+  await reclaim('n1')
+  damage('n2', [4])
+  expect(await partOf('n2', 4)).toEqual(right)
+})
+
 test('a slot that no peer could provide counts as repaired once its piece is replaced', async () => {
   await filled({ pieceBytes: 1024 })
   const right = await partOf('n1', 4)

@@ -6,7 +6,19 @@
  * If the chain in a store shows an epoch as sealed, that store also contains every slot of the epoch.
  */
 import { hash } from 'node:crypto'
-import { ByteReader, ByteWriter, bytesEqual, list, MalformedError, optional, record, u53, type Bytes, encode } from '@synod/codec'
+import {
+  ByteReader,
+  ByteWriter,
+  bytesEqual,
+  list,
+  MalformedError,
+  optional,
+  record,
+  u53,
+  type Bytes,
+  type NodeId,
+  encode,
+} from '@synod/codec'
 import { configurationShape, type Configuration } from '../members/configuration.ts'
 import { fixed } from '../shapes.ts'
 import type { Epoch, Index, Slot } from '../slot.ts'
@@ -91,6 +103,12 @@ export class EpochChain {
   /** The last epoch that began because an operator ended the one before it by force. 0 if there is none. */
   get lastForced(): Epoch {
     return this.#records.findLast(({ taken }) => taken !== undefined)?.configuration.epoch ?? 0
+  }
+
+  /** Whether the node was a voter in an earlier epoch, but is none in the current one. */
+  hasRemoved(node: NodeId): boolean {
+    const isVoter = ({ configuration }: EpochRecord): boolean => configuration.voters.some((voter) => voter.node === node)
+    return !isVoter(this.current) && this.#records.some(isVoter)
   }
 
   /** Whether one of the two chains is a prefix of the other. */

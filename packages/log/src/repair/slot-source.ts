@@ -76,7 +76,7 @@ export class SlotSource {
       const slots = decodeEntriesAnswer(answer, from)
       return typeof slots !== 'string' && slots.length === 0 ? undefined : slots
     }
-    const found = await this.#ask('entries', question, decode, isOver)
+    const found = await this.#ask(chain, 'entries', question, decode, isOver)
     if (found === undefined) return undefined
     return typeof found.answer === 'string' ? 'reclaimed' : { peer: found.peer, slots: found.answer }
   }
@@ -89,7 +89,7 @@ export class SlotSource {
     const { branch } = chain.of(epoch)!
     for (let next = from; next <= to;) {
       const question = encode(keptShape, { epoch, branch, from: next, to })
-      const found = await this.#ask('kept', question, (answer) => {
+      const found = await this.#ask(chain, 'kept', question, (answer) => {
         const page = decodeLogPage(answer)
         return page.epoch === epoch && page.from === next && page.to >= next && page.to <= to ? page : undefined
       })
@@ -105,9 +105,11 @@ export class SlotSource {
    * Keeps asking all peers until one of them has the slots. No new question is asked after `patienceMs`. Each peer has
    * at most one open question, and is asked again without waiting for the other peers. If a peer answers that it has
    * reclaimed a slot, the search continues, because another peer may still have the slot. The search ends early once
-   * all peers have given such an answer.
+   * all peers have given such an answer. A node that was removed from the cluster is asked too, but it need not
+   * answer, because it has probably been shut down for good.
    */
   async #ask<T>(
+    chain: EpochChain,
     topic: Topic,
     question: Bytes,
     decode: (answer: Bytes) => T | undefined,
@@ -123,7 +125,7 @@ export class SlotSource {
       open.add(peer)
       const bytes = await exchange.ask(peer, topic, question, forMs).catch(() => undefined)
       const answer = bytes && unlessMalformed(() => decode(bytes))
-      if (typeof answer === 'string') refusing.add(peer)
+      if (typeof answer === 'string' || (answer === undefined && chain.hasRemoved(peer))) refusing.add(peer)
       if (answer === undefined || (typeof answer === 'string' && peers().some((each) => !refusing.has(each)))) open.delete(peer)
       else found.resolve({ peer, answer })
     }
