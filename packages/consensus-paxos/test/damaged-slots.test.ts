@@ -173,6 +173,17 @@ test('a dead node that was removed from the cluster does not prevent the repair 
   expect(await partOf('n2', 4)).toEqual(right)
 })
 
+test('a node that is shutting down does not wait for the repair of a slot that it has to apply', async () => {
+  await filled()
+  for (const id of cluster.members) await cluster.crash(id)
+  Object.assign(cluster.disks('n1').machine, { slot: 0, list: [] })
+  damage('n1', [4])
+  await cluster.wait(cluster.start('n1'))
+  await cluster.scheduler.run(1_000)
+  await cluster.wait(cluster.node('n1').log.close(), 1_000)
+  expect(cluster.warnings).toEqual([])
+})
+
 test('a slot that no peer could provide counts as repaired once its piece is replaced', async () => {
   await filled({ pieceBytes: 1024 })
   const right = await partOf('n1', 4)

@@ -7,7 +7,7 @@ import { pause, type Scheduler } from '@synod/scheduler'
 import { decodeEntriesAnswer, encodeEntriesQuestion, type EntriesAnswer } from '../epochs/decided-entries.ts'
 import { branchBytes, type EpochChain } from '../epochs/epoch-chain.ts'
 import type { LogExchange, Topic } from '../peers/log-exchange.ts'
-import type { KeptSlot, Piece } from '../log-store.ts'
+import { StoreError, type KeptSlot, type Piece } from '../log-store.ts'
 import type { DecidedEntry } from '../loglet.ts'
 import { LogError } from '../ordered-log.ts'
 import { fixed } from '../shapes.ts'
@@ -123,7 +123,7 @@ export class SlotSource {
     let checking: Promise<void> | undefined
     const askPeer = async (peer: NodeId, forMs: number): Promise<void> => {
       open.add(peer)
-      const bytes = await exchange.ask(peer, topic, question, forMs).catch(() => undefined)
+      const bytes = await exchange.ask(peer, topic, question, forMs).catch(throwIfClosed)
       const answer = bytes && unlessMalformed(() => decode(bytes))
       if (typeof answer === 'string' || (answer === undefined && chain.hasRemoved(peer))) refusing.add(peer)
       if (answer === undefined || (typeof answer === 'string' && peers().some((each) => !refusing.has(each)))) open.delete(peer)
@@ -143,6 +143,11 @@ export class SlotSource {
     this.#restsUntil = scheduler.now() + restMs
     return undefined
   }
+}
+
+/** Ends a search if the log is closing. After any other failure of a question, the peer is asked again. */
+function throwIfClosed(error: unknown): undefined {
+  if (error instanceof LogError && error.code === 'closed') throw new StoreError('closed', 'the node is shutting down')
 }
 
 /** Answers with a page of the log that begins at `from`. Throws a LogError if this node does not have these slots. */
