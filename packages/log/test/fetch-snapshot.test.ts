@@ -32,7 +32,7 @@ async function openSources() {
 }
 
 /** Starts a learner with an empty store, whose peers n2 and n3 reply through `answer`. */
-async function startLearner(answer: (peer: NodeId, request: Bytes) => Promise<Bytes>): Promise<Recovered> {
+async function startLearner(answer: (peer: NodeId, request: Bytes) => Promise<Bytes | undefined>): Promise<Recovered> {
   const peers = {
     network: { peers: ['n2', 'n3'] },
     exchange: { ask: (peer: NodeId, _topic: string, request: Bytes) => answer(peer, request) },
