@@ -79,7 +79,7 @@ export class EventSubscription extends LongRequest<StoredRecord | Note, Subscrip
   protected open(item: StoredRecord | Note): readonly SubscriptionMessage[] | Promise<readonly SubscriptionMessage[]> {
     if ('kind' in item) return [item]
     this.giveCredit(item.record.length)
-    const checkpoint = checkpointOf(item, this.#received?.log)
+    const checkpoint = { position: item.position, log: this.#received?.log, fingerprint: fingerprintOf(item.record) }
     const events = this.#codec.decode(item, this.#range.filter)
     return events instanceof Promise
       ? events.then((decoded) => this.#toMessages(decoded, checkpoint))
@@ -122,7 +122,8 @@ export class EventSubscription extends LongRequest<StoredRecord | Note, Subscrip
           `it sent position ${position}, revision ${revision} of stream ${JSON.stringify(stored.stream)}, after position ${this.#position}`,
         )
       }
-      this.#received = checkpointOf(stored, this.log)
+      // The subscription can only resume after a whole message, so only the last event needs its fingerprint here.
+      this.#received = { position, log: this.log, fingerprint: stored === events.at(-1) ? fingerprintOf(stored.record) : undefined }
       if (stream !== undefined) this.#lastRevision = revision
       this.#buffer.addEvent(stored)
     }
@@ -141,8 +142,4 @@ export class EventSubscription extends LongRequest<StoredRecord | Note, Subscrip
   get #position(): number {
     return this.#received?.position ?? 0
   }
-}
-
-function checkpointOf({ position, record }: StoredRecord, log: string | undefined): Checkpoint {
-  return { position, log, fingerprint: fingerprintOf(record) }
 }
