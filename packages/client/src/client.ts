@@ -6,6 +6,7 @@ import type { ClientStatus } from './client-status.ts'
 import type { ConsumerGroups } from './consumer-groups.ts'
 import type { Decided, DecideOptions, QueryDecider, StreamDecider } from './decision.ts'
 import type { EventType, NewEvent, OnlyTypes, RecordedEvent, Selected } from './event-types.ts'
+import type { SignalOption } from './signal-option.ts'
 import type {
   DeleteStreamOptions,
   ForgottenSubject,
@@ -158,7 +159,7 @@ export interface Client<In extends EventType = EventType, Out extends EventType 
    * @throws WrongExpectedRevisionError, ConditionFailedError, ConditionTooBroadError, EventHiddenError,
    * UnknownPositionError, and everything else that an append to one stream throws
    */
-  append(request: AppendRequest<In>, options?: { readonly signal?: AbortSignal | undefined }): Promise<Appended>
+  append(request: AppendRequest<In>, options?: SignalOption): Promise<Appended>
   /**
    * Reads a stream, folds its events into a state, decides, and appends the decision. If somebody else has appended in
    * the meantime, `decide` starts again (see decision.ts).
@@ -208,11 +209,7 @@ export interface Client<In extends EventType = EventType, Out extends EventType 
    * hidden.
    * @throws StreamTombstonedError; UnavailableError under the same conditions as `deleteStream`
    */
-  setStreamMetadata(
-    stream: string,
-    metadata: StreamMetadata,
-    options?: { readonly signal?: AbortSignal | undefined },
-  ): Promise<StreamMetadataState>
+  setStreamMetadata(stream: string, metadata: StreamMetadata, options?: SignalOption): Promise<StreamMetadataState>
   /**
    * Hides all events of a stream. The name can be used again, and its revisions continue where they left off. With
    * `isHard`, the name can never be used again.
@@ -227,7 +224,7 @@ export interface Client<In extends EventType = EventType, Out extends EventType 
    * without events is not an error, but it is recorded as forgotten too.
    * @throws UnavailableError, BusyError: try again, because the key may not have been destroyed
    */
-  forgetSubject(subject: string, options?: { readonly signal?: AbortSignal | undefined }): Promise<ForgottenSubject>
+  forgetSubject(subject: string, options?: SignalOption): Promise<ForgottenSubject>
   /** Consumer groups: several consumers share one subscription. */
   readonly groups: ConsumerGroups<Out>
   /**

@@ -5,6 +5,7 @@
  */
 import type * as shared from '@synod/event-record'
 import type { EventType, RecordedEvent } from './event-types.ts'
+import type { SignalOption } from './signal-option.ts'
 
 export type GroupDefinition = shared.GroupDefinition<bigint>
 export type GroupSummary = shared.GroupSummary<bigint>
@@ -93,15 +94,15 @@ export interface ConsumerGroups<E extends EventType = EventType> {
    * when a stored event is upcast to several events, because it must skip the ones that do not match.
    * @throws GroupExistsError if any other setting differs
    */
-  put(group: string, definition?: GroupDefinition, options?: { readonly signal?: AbortSignal | undefined }): Promise<GroupStatus>
+  put(group: string, definition?: GroupDefinition, options?: SignalOption): Promise<GroupStatus>
   /** @throws GroupNotFoundError, as do all methods below that take a group name */
-  get(group: string, options?: { readonly signal?: AbortSignal | undefined }): Promise<GroupStatus>
-  list(options?: { readonly signal?: AbortSignal | undefined }): Promise<readonly GroupSummary[]>
+  get(group: string, options?: SignalOption): Promise<GroupStatus>
+  list(options?: SignalOption): Promise<readonly GroupSummary[]>
   /**
    * @throws UnavailableError if the outcome is unknown: check whether the group still exists, and delete it again if
    * necessary
    */
-  delete(group: string, options?: { readonly signal?: AbortSignal | undefined }): Promise<void>
+  delete(group: string, options?: SignalOption): Promise<void>
   /** Lists the parked events by position. Reading begins when you iterate; pages are fetched as needed. */
   parked(group: string, options?: ParkedOptions): AsyncIterable<ParkedEvent>
   /**
@@ -109,10 +110,7 @@ export interface ConsumerGroups<E extends EventType = EventType> {
    * events are replayed.
    * @throws UnavailableError under the same conditions as `delete`
    */
-  replay(
-    group: string,
-    options?: { readonly positions?: readonly bigint[]; readonly signal?: AbortSignal | undefined },
-  ): Promise<{ readonly replayed: number }>
+  replay(group: string, options?: SignalOption & { readonly positions?: readonly bigint[] }): Promise<{ readonly replayed: number }>
   /**
    * Joins the group when you iterate and leaves it when you leave the loop. If its node goes away, the consumer joins
    * again at another node, and events that were not settled are delivered again.

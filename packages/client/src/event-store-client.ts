@@ -35,6 +35,7 @@ import type { NodeConnection } from './node-connection.ts'
 import { PageRequest, type PageQuery } from './page-request.ts'
 import type { PendingRequest } from './pending-request.ts'
 import { RequestLane } from './request-lane.ts'
+import type { SignalOption } from './signal-option.ts'
 import { StreamCalls } from './stream-calls.ts'
 import { Ticker, tickMilliseconds } from './ticker.ts'
 import type { Appended, EventFilter, EventQuery } from './vocabulary.ts'
@@ -129,11 +130,11 @@ export class EventStoreClient extends StreamCalls implements Client {
   }
 
   append(stream: string, events: NewEvent | readonly NewEvent[], options?: AppendOptions): Promise<Appended>
-  append(request: AppendRequest, options?: { readonly signal?: AbortSignal | undefined }): Promise<Appended>
+  append(request: AppendRequest, options?: SignalOption): Promise<Appended>
   append(target: string | AppendRequest, second: unknown, options: AppendOptions = {}): Promise<Appended> {
     // The casts are safe, because the overloads allow only matching combinations of arguments.
     return typeof target === 'object'
-      ? this.#appends.append(target, (second as { readonly signal?: AbortSignal | undefined } | undefined)?.signal)
+      ? this.#appends.append(target, (second as SignalOption | undefined)?.signal)
       : this.#appends.toStream(target, second as NewEvent | readonly NewEvent[], options)
   }
 

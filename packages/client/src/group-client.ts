@@ -26,11 +26,8 @@ import { GroupHandling } from './group-handling.ts'
 import { GroupIteration } from './group-iteration.ts'
 import type { WaitingDelivery } from './group-membership.ts'
 import { toArray, toFilter, toPlace, toLimit, toName, toObject } from './arguments.ts'
+import type { SignalOption } from './signal-option.ts'
 import type { EventFilter } from './vocabulary.ts'
-
-interface SignalOption {
-  readonly signal?: AbortSignal | undefined
-}
 
 type Join = (
   group: string,
@@ -92,7 +89,7 @@ export class GroupClient implements ConsumerGroups {
 
   async replay(
     group: string,
-    options: { readonly positions?: readonly bigint[]; readonly signal?: AbortSignal | undefined } = {},
+    options: SignalOption & { readonly positions?: readonly bigint[] } = {},
   ): Promise<{ readonly replayed: number }> {
     const positions = options.positions && toArray(options.positions, 'positions').map((position) => toPlace(position, 'a position'))
     const json = await this.#askGroup('replayParked', group, { positions }, 'once', options.signal)

@@ -20,6 +20,7 @@ export type {
 } from './event-types.ts'
 export type { ConnectOptions, SchemaOptions, Token, UpcastOptions } from './options.ts'
 export { handleEvent } from './handle-event.ts'
+export type { SignalOption } from './signal-option.ts'
 export type * from './stream-facts.ts'
 export type * from './vocabulary.ts'
 export { withMetadata, type AddedMetadata } from './with-metadata.ts'

@@ -9,6 +9,7 @@ import type { Call } from './call-request.ts'
 import { InvalidArgumentError } from './client-error.ts'
 import type { EventCodec, EventJson } from './event-codec.ts'
 import { requireNothingElse, toChoice, toExpected, toLimit, toObject, toPlace, toStream, toText } from './arguments.ts'
+import type { SignalOption } from './signal-option.ts'
 import type {
   DeleteStreamOptions,
   ForgottenSubject,
@@ -71,18 +72,14 @@ export abstract class StreamCalls {
     return toMetadataState(await this.#read('streamMetadata', { stream: toStream(stream) }, options))
   }
 
-  async setStreamMetadata(
-    stream: string,
-    metadata: StreamMetadata,
-    { signal }: { readonly signal?: AbortSignal | undefined } = {},
-  ): Promise<StreamMetadataState> {
+  async setStreamMetadata(stream: string, metadata: StreamMetadata, { signal }: SignalOption = {}): Promise<StreamMetadataState> {
     const { maxCount, maxAgeSeconds, truncateBefore, custom, ...rest } = toObject(metadata, 'metadata', '{ maxCount: 100 }')
     requireNothingElse(rest, 'metadata', 'maxCount, maxAgeSeconds, truncateBefore and custom')
     const given = { maxCount, maxAgeSeconds, truncateBefore: toPlace(truncateBefore, 'truncateBefore'), custom }
     return this.#change('setStreamMetadata', stream, { metadata: given }, signal)
   }
 
-  async forgetSubject(subject: string, { signal }: { readonly signal?: AbortSignal | undefined } = {}): Promise<ForgottenSubject> {
+  async forgetSubject(subject: string, { signal }: SignalOption = {}): Promise<ForgottenSubject> {
     if (toText(subject, 'subject') === '') throw new InvalidArgumentError('subject must not be empty')
     const call: Call = { method: 'forgetSubject', argument: { subject }, effect: 'repeatable' }
     const { position } = JSON.parse(await this.ask(call, signal)) as { readonly position: number }
