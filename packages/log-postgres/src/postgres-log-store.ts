@@ -263,7 +263,7 @@ class PostgresLogStore implements LogStore {
   }
 
   #migrate(): Promise<void> {
-    return migrate(this.#reader.pool, this.#settings.schema, migrations, (message) => new StoreError('newer_schema', message))
+    return migrate(this.#reader.pool, this.#settings.schema, migrations, (message) => new StoreError('unknown_version', message))
   }
 
   async #readAll(epoch: Epoch, from: Index, to: Index): Promise<StoredSlot[]> {

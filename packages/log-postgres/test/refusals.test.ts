@@ -205,7 +205,7 @@ describe('other refusals', () => {
     await openOn(database.connectionString, { schema })
     await run(database.connectionString, `insert into newer.migration (name, timestamp) values ('0999_future', '')`)
     await expect(openOn(database.connectionString, { schema })).rejects.toMatchObject({
-      code: 'newer_schema',
+      code: 'unknown_version',
       message: expect.stringContaining('0999_future'),
     })
   })

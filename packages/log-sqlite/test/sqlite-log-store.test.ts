@@ -45,7 +45,7 @@ it.for([1, 3])('refuses a file of version %i, which another build has written', 
   const database = new DatabaseSync(file)
   database.exec(`PRAGMA user_version = ${version}`)
   database.close()
-  await expect(sqliteLogStore({ file }).open('n1')).rejects.toMatchObject({ name: 'StoreError', code: 'newer_schema' })
+  await expect(sqliteLogStore({ file }).open('n1')).rejects.toMatchObject({ name: 'StoreError', code: 'unknown_version' })
 })
 
 it('refuses a file that is not a database, and a folder that does not exist', async () => {

@@ -87,8 +87,8 @@ export interface LogStore {
   genesis(): Promise<Genesis | undefined>
   /**
    * Takes over the store. This increases `boot`, so that the next write by any other process fails. Throws a
-   * StoreError: `wrong_node` or `wrong_cluster` (in which case nothing was changed), `unsafe_settings`, `newer_schema`,
-   * `damaged`, or `unavailable`.
+   * StoreError: `wrong_node` or `wrong_cluster` (in which case nothing was changed), `unsafe_settings`,
+   * `unknown_version`, `damaged`, or `unavailable`.
    */
   open(self: NodeId, cluster?: string): Promise<Recovered>
   /**
@@ -238,7 +238,7 @@ export class StoreError extends Error {
     | 'wrong_cluster'
     | 'already_founded'
     | 'unsafe_settings'
-    | 'newer_schema'
+    | 'unknown_version'
     | 'invalid_options'
     | 'fenced'
     | 'damaged'

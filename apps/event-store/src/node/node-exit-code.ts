@@ -12,7 +12,6 @@ const refusals = new Set([
   'already_founded',
   'other_settings',
   'unknown_version',
-  'newer_schema',
 ])
 
 /** These system errors may be transient. They do not mean that anything is wrong with the file being read. */

@@ -5,7 +5,7 @@ import { openCertificates } from '../../src/config/open-certificates.ts'
 import { nodeExitCode } from '../../src/node/node-exit-code.ts'
 
 test.each([
-  { what: 'a log of a newer build', error: new StoreError('newer_schema', ''), code: 78 },
+  { what: 'a log of a newer build', error: new StoreError('unknown_version', ''), code: 78 },
   { what: 'a read side of a newer build', error: new ReadSideError('unknown_version', ''), code: 78 },
   { what: 'a full disk', error: new StoreError('disk_full', ''), code: 70 },
   { what: 'a read side that was set back', error: new ReadSideError('set_back', ''), code: 70 },
