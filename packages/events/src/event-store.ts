@@ -146,15 +146,11 @@ export interface SubscribeOptions {
    */
   readonly from?: number
   /**
-   * An alternative to `from`: resume after this *position*, even when subscribing to a single stream. Nothing is
-   * delivered, not even `caughtUp`, until this node has reached the position.
+   * An alternative to `from`: resume after this checkpoint's *position*, even when subscribing to a single stream.
+   * Nothing is delivered, not even `caughtUp`, until this node has reached the position. If the checkpoint has a
+   * fingerprint, and this log has another event at the position, the subscription fails with `unknown_position`.
    */
-  readonly afterPosition?: number
-  /**
-   * The fingerprint of the event at `afterPosition`, as the subscriber received it. If this log has another event
-   * there, the subscription fails with `unknown_position`.
-   */
-  readonly fingerprint?: string | undefined
+  readonly after?: { readonly position: number } & Fingerprinted
   /**
    * Returns how many bytes of records the reader accepts in the next message. The store calls this function before each
    * message and waits for its answer. Events are added to the message until it reaches this size, or until no more are

@@ -187,9 +187,9 @@ class Follower {
   }
 }
 
-async function* subscribeIfOpen(store: EventStore, afterPosition: number): AsyncGenerator<SubscriptionMessage> {
+async function* subscribeIfOpen(store: EventStore, position: number): AsyncGenerator<SubscriptionMessage> {
   try {
-    yield* store.subscribe({ afterPosition })
+    yield* store.subscribe({ after: { position } })
   } catch (error) {
     // Ignore the error if the store was closed before the subscription began. The subscription on the next store takes
     // over.

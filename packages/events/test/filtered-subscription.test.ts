@@ -79,7 +79,7 @@ class Reader {
       const pause = this.#pauses[this.#pause++ % this.#pauses.length] ?? 0
       return pause === 0 ? 1 : wait(pause).then(() => pause * 60)
     }
-    this.#running = this.#read(this.#node.store.subscribe({ filter: this.filter, afterPosition: this.#place, room, signal }))
+    this.#running = this.#read(this.#node.store.subscribe({ filter: this.filter, after: { position: this.#place }, room, signal }))
   }
 
   async #read(messages: AsyncIterable<SubscriptionMessage>): Promise<void> {
@@ -213,7 +213,7 @@ describe('a filtered subscription moves its checkpoint', () => {
     expect(await words(node, { filter: quiet }, 0)).toEqual(['caughtUp:0', 'checkpoint:0'])
     await append(node, 5)
     expect(await words(node, { filter: quiet }, 5)).toEqual(['caughtUp:5', 'checkpoint:5'])
-    expect(await words(node, { filter: quiet, afterPosition: 3 }, 5)).toEqual(['caughtUp:5', 'checkpoint:5'])
+    expect(await words(node, { filter: quiet, after: { position: 3 } }, 5)).toEqual(['caughtUp:5', 'checkpoint:5'])
   })
 })
 

@@ -33,10 +33,10 @@ const doors: readonly (readonly [name: string, ask: (store: EventStore, place: n
   ['readStream atLeast', (store, place) => store.readStream('s', { ...read, atLeast: place })],
   ['streamInfo atLeast', (store, place) => store.streamInfo('s', { consistency: 'local', atLeast: place })],
   ['subscribe from', (store, place) => firstMessage(store, { from: place + 1 })],
-  ['subscribe after', (store, place) => firstMessage(store, { afterPosition: place })],
-  ['subscribe after, filtered', (store, place) => firstMessage(store, { afterPosition: place, filter: { categories: ['s'] } })],
+  ['subscribe after', (store, place) => firstMessage(store, { after: { position: place } })],
+  ['subscribe after, filtered', (store, place) => firstMessage(store, { after: { position: place }, filter: { categories: ['s'] } })],
   ['subscribe to a stream, from', (store, place) => firstMessage(store, { stream: 's', from: place })],
-  ['subscribe to a stream, after', (store, place) => firstMessage(store, { stream: 's', afterPosition: place })],
+  ['subscribe to a stream, after', (store, place) => firstMessage(store, { stream: 's', after: { position: place } })],
   ['a condition', (store, place) => appendUnless(store, { failIfEventsMatch: { items: [{ types: ['y'] }] }, after: place })],
   ['a group’s start', (store, place) => store.groups.put('g', { from: place + 1 })],
   ['parked events after', (store, place) => store.groups.put('g', {}).then(() => store.groups.parked('g', { after: place, limit: 5 }))],
@@ -113,7 +113,7 @@ describe('a place that a node has not reached yet', () => {
   test('is refused once a linearizable read is possible again, even if nothing is appended', async () => {
     const { store, log } = await openWith(1)
     log.isolated = true
-    const asked = firstMessage(store, { afterPosition: 2 })
+    const asked = firstMessage(store, { after: { position: 2 } })
     setTimeout(() => (log.isolated = false), 10)
     await expect(asked).rejects.toMatchObject({ code: 'unknown_position' })
   })

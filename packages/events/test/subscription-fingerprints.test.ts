@@ -15,7 +15,7 @@ async function append(store: EventStore, stream: string, ...ids: readonly number
 async function checkpointOf(store: EventStore, range: SubscribeOptions): Promise<SubscribeOptions> {
   const last = (await take(store.subscribe(range), isCaughtUp)).at(-1)
   if (last?.kind !== 'caughtUp') throw new Error('the subscription has ended')
-  return { ...range, afterPosition: last.position, fingerprint: last.fingerprint }
+  return { ...range, after: { position: last.position, fingerprint: last.fingerprint } }
 }
 
 const resume = async (store: EventStore, options: SubscribeOptions): Promise<number[]> =>
@@ -59,7 +59,7 @@ describe.each([
     const [{ store }] = await beforeAndAfter()
     const last = eventsOf(await take(store.subscribe({}), isCaughtUp)).at(-1)!
     await store.retention.delete('b', {})
-    expect(await checkpointOf(store, {})).toEqual({ afterPosition: 3, fingerprint: fingerprintOf(last.record) })
+    expect(await checkpointOf(store, {})).toEqual({ after: { position: 3, fingerprint: fingerprintOf(last.record) } })
   })
 })
 
@@ -83,7 +83,7 @@ test('subscriptions that resume together after a restart share the reads for the
 test('a subscription does not fail because of a damaged event that it does not deliver', async () => {
   const { store, log, saved } = await restartedNode()
   vi.spyOn(log, 'slices').mockRejectedValue(new StoreError('damaged', 'no peer has the slot'))
-  expect(await checkpointOf(store, { stream: 'b' })).toEqual({ stream: 'b', afterPosition: 3 })
+  expect(await checkpointOf(store, { stream: 'b' })).toEqual({ stream: 'b', after: { position: 3 } })
   await append(store, 'a', 4)
   expect(await resume(store, saved)).toEqual([4])
 })
@@ -98,7 +98,7 @@ test('a subscription resumes after an event that has been reclaimed', async () =
     await node.reclaimAll()
     expect(await resume(node.store, saved)).toEqual([4, 5, 6, 7])
     // The node can no longer tell whether the fingerprint is right.
-    expect(await resume(node.store, { ...saved, fingerprint: '0' })).toEqual([4, 5, 6, 7])
+    expect(await resume(node.store, { ...saved, after: { ...saved.after!, fingerprint: '0' } })).toEqual([4, 5, 6, 7])
   } finally {
     await node.close()
   }

@@ -30,7 +30,7 @@ describe('a subscription that resumes at a node that lags behind', () => {
   test.each([{}, { stream: 's' }])('%o continues after its position, and sends nothing below it', async (which) => {
     const node = await openLagging({ limits: { checkpointIntervalMs: 1 } })
     await append(node, 's', 4)
-    const words = said(node, { ...which, afterPosition: 6 }, 'events', 8)
+    const words = said(node, { ...which, after: { position: 6 } }, 'events', 8)
     for (let at = 0; at < 4; at++) {
       await turns()
       await append(node, 's', 1)
@@ -42,7 +42,7 @@ describe('a subscription that resumes at a node that lags behind', () => {
   test('has caught up as soon as the node has, where nothing happens in the stream too', async () => {
     const node = await openLagging()
     await append(node, 's', 1)
-    const words = said(node, { stream: 's', afterPosition: 3 }, 'caughtUp', 0)
+    const words = said(node, { stream: 's', after: { position: 3 } }, 'caughtUp', 0)
     await turns()
     await append(node, 'other', 2)
     expect(await words).toEqual(['caughtUp:3'])
@@ -50,16 +50,16 @@ describe('a subscription that resumes at a node that lags behind', () => {
 
   test('skips the events that it had seen, if the node applies them together with later ones', async () => {
     const node = await openLagging({ limits: { subscriptionPageEventsMax: 2 } })
-    const words = said(node, { stream: 's', afterPosition: 5 }, 'events', 7)
+    const words = said(node, { stream: 's', after: { position: 5 } }, 'events', 7)
     await turns()
     await appendEvents(node.store, { stream: 's', events: Array.from({ length: 7 }, () => event('x')), expected: 'any' })
     expect((await words).filter((word) => word.startsWith('events'))).toEqual(['events:6', 'events:7'])
   })
 
   test.each([
-    { afterPosition: Number.MAX_SAFE_INTEGER },
+    { after: { position: Number.MAX_SAFE_INTEGER } },
     { from: Number.MAX_SAFE_INTEGER },
-    { stream: 's', afterPosition: Number.MAX_SAFE_INTEGER },
+    { stream: 's', after: { position: Number.MAX_SAFE_INTEGER } },
     { stream: 's', from: Number.MAX_SAFE_INTEGER },
     { stream: 's', from: 6 },
     { stream: 'none', from: 1 },

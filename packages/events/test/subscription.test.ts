@@ -92,7 +92,7 @@ describe('a subscription', () => {
     for (let at = 0; at < 10; at++) await append(node, at % 2 === 0 ? 'a' : 'b')
     await node.machine.flush()
     for (let after = 0; after <= 10; after++) {
-      const messages = await take(node.store.subscribe({ stream: 'b', afterPosition: after }), isCaughtUp)
+      const messages = await take(node.store.subscribe({ stream: 'b', after: { position: after } }), isCaughtUp)
       expect(positionsOf(messages)).toEqual([2, 4, 6, 8, 10].filter((position) => position > after))
     }
   })
@@ -179,7 +179,7 @@ describe('a subscription', () => {
     await take(node.store.subscribe({}), isCaughtUp)
   })
 
-  test.each([{ from: -1 }, { from: 0.5 }, { afterPosition: -1 }, { from: 1, afterPosition: 1 }, { stream: '' }])(
+  test.each([{ from: -1 }, { from: 0.5 }, { after: { position: -1 } }, { from: 1, after: { position: 1 } }, { stream: '' }])(
     'with %o is refused',
     async (options) => {
       const { store } = await openNode()

@@ -86,7 +86,10 @@ describe('a subscription', () => {
     [{}, {}],
     [{ start: { kind: 'from', from: 5 } } as const, { from: 5 }],
     [{ stream: 'a/b', start: { kind: 'from', from: 0 } } as const, { stream: 'a/b', from: 0 }],
-    [{ stream: 's', start: { kind: 'afterPosition', position: 9 } } as const, { stream: 's', afterPosition: 9 }],
+    [
+      { stream: 's', start: { kind: 'afterPosition', position: 9 } } as const,
+      { stream: 's', after: { kind: 'afterPosition', position: 9 } },
+    ],
   ])('%o', async (asked, expected) => {
     client.send(subscribe(1, asked))
     await client.next('caughtUp')
@@ -99,7 +102,7 @@ describe('a subscription', () => {
     client.send({ kind: 'subscribeFiltered', request: 1, filter, start: { kind: 'afterPosition', position: 9 }, creditBytes: 1_000_000 })
     await client.next('caughtUp')
     const { signal: _signal, room: _room, releaseRoom: _releaseRoom, ...options } = served.store.subscriptions[0] ?? {}
-    expect(options).toEqual({ filter, afterPosition: 9 })
+    expect(options).toEqual({ filter, after: { kind: 'afterPosition', position: 9 } })
   })
 
   test.each([

@@ -58,7 +58,7 @@ describe('a filter', () => {
     const response = await fetch(`${served.url}/events/subscription?types=A&from=3`, { headers: { 'last-event-id': '9' } })
     await response.body?.cancel()
     const { signal: _signal, ...options } = served.store.subscriptions[0] ?? {}
-    expect(options).toEqual({ filter: { items: [{ types: ['A'] }] }, afterPosition: 9 })
+    expect(options).toEqual({ filter: { items: [{ types: ['A'] }] }, after: { position: 9 } })
   })
 })
 

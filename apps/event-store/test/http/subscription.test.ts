@@ -53,10 +53,10 @@ describe('a subscription', () => {
     ['/events/subscription', {}, {}],
     ['/events/subscription?from=5', {}, { from: 5 }],
     ['/streams/a%2Fb/subscription?from=5', {}, { stream: 'a/b', from: 5 }],
-    ['/streams/s/subscription?from=5', { 'last-event-id': '9' }, { stream: 's', afterPosition: 9 }],
-    ['/events/subscription?from=5', { 'last-event-id': '0' }, { afterPosition: 0 }],
-    ['/events/subscription', { 'last-event-id': '42@0c' }, { afterPosition: 42 }],
-    ['/events/subscription', { 'last-event-id': '42@0c:f1' }, { afterPosition: 42, fingerprint: 'f1' }],
+    ['/streams/s/subscription?from=5', { 'last-event-id': '9' }, { stream: 's', after: { position: 9 } }],
+    ['/events/subscription?from=5', { 'last-event-id': '0' }, { after: { position: 0 } }],
+    ['/events/subscription', { 'last-event-id': '42@0c' }, { after: { position: 42, log: '0c' } }],
+    ['/events/subscription', { 'last-event-id': '42@0c:f1' }, { after: { position: 42, log: '0c', fingerprint: 'f1' } }],
     ['/events/subscription?from=5', { 'last-event-id': '' }, { from: 5 }],
   ])('%s with %j', async (path, headers, expected) => {
     await (await fetch(served.url + path, { headers })).text()

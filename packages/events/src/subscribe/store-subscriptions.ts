@@ -29,14 +29,14 @@ export class StoreSubscriptions {
 
   subscribe(options: SubscribeOptions): AsyncIterable<SubscriptionMessage> {
     this.#proposing.checkOpen()
-    const { stream, from, afterPosition, filter } = options
+    const { stream, from, after, filter } = options
     const { limits } = this.#parts
     if (stream !== undefined) checkStreamName(stream, limits)
     if (stream !== undefined && filter !== undefined)
       throw invalid('a filter only applies to a subscription to all streams: give stream or filter, not both')
     if (from !== undefined) checkInteger('from', from)
-    if (afterPosition !== undefined) checkInteger('afterPosition', afterPosition)
-    if (from !== undefined && afterPosition !== undefined) throw invalid('give from or afterPosition, not both')
+    if (after !== undefined) checkInteger('after.position', after.position)
+    if (from !== undefined && after !== undefined) throw invalid('give from or after, not both')
     const checked = filter === undefined ? {} : checkFilter(filter, limits)
     return this.#messages(options, Object.keys(checked).length === 0 ? undefined : checked)
   }
@@ -52,7 +52,7 @@ export class StoreSubscriptions {
 
   async *#messages(options: SubscribeOptions, filter: EventFilter | undefined): AsyncGenerator<SubscriptionMessage, void, undefined> {
     this.#proposing.checkOpen()
-    const { room = oneEvent, releaseRoom, signal, afterPosition = 0, fingerprint } = options
+    const { room = oneEvent, releaseRoom, signal, after } = options
     const { subscriptionsMax } = this.#parts.limits
     if (this.#subscriptions.size >= subscriptionsMax) {
       throw new EventStoreError(
@@ -70,7 +70,7 @@ export class StoreSubscriptions {
     try {
       const range = { ...(await this.#rangeOf(options, ending.signal)), filter }
       const fingerprints = new Fingerprints(this.#parts.reader)
-      if (fingerprint !== undefined) await fingerprints.require(afterPosition, fingerprint)
+      if (after?.fingerprint !== undefined) await fingerprints.require(after.position, after.fingerprint)
       subscription = new Subscription(this.#parts, range, { room, releaseRoom }, ending.signal, isCurrent)
       for (;;) {
         const message = subscription.ready() ?? (await subscription.next())
@@ -91,19 +91,19 @@ export class StoreSubscriptions {
    * Returns where the subscription begins. If this node lags behind, it first waits until it has reached the requested
    * position or revision. Rejects if the log does not have that position or revision.
    */
-  async #rangeOf({ stream, from = 0, afterPosition }: SubscribeOptions, signal: AbortSignal): Promise<SubscriptionRange> {
+  async #rangeOf({ stream, from = 0, after }: SubscribeOptions, signal: AbortSignal): Promise<SubscriptionRange> {
     if (stream === undefined) {
-      const first = afterPosition === undefined ? Math.max(1, from) : afterPosition + 1
+      const first = after === undefined ? Math.max(1, from) : after.position + 1
       await this.#places.requirePosition(first - 1, signal)
       return { stream, from: first, considered: first - 1 }
     }
-    if (afterPosition === undefined) {
+    if (after === undefined) {
       await this.#places.requireRevision(stream, from - 1, signal)
       return { stream, from, considered: 0 }
     }
-    await this.#places.requirePosition(afterPosition, signal)
+    await this.#places.requirePosition(after.position, signal)
     const { index, reader } = this.#parts
     const state = await index.streams.find(stream)
-    return { stream, from: state === undefined ? 0 : await reader.revisionAfter(state, afterPosition), considered: afterPosition }
+    return { stream, from: state === undefined ? 0 : await reader.revisionAfter(state, after.position), considered: after.position }
   }
 }

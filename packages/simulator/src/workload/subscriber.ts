@@ -28,15 +28,15 @@ export interface SubscriberOptions {
 }
 
 interface Resumption extends Fingerprinted {
-  readonly afterPosition: number
+  readonly position: number
 }
 
 export class Subscriber {
   readonly #options: SubscriberOptions
   readonly connections: SubscriptionHistory[] = []
   /** The last event that arrived. */
-  #event: Resumption = { afterPosition: 0 }
-  #checkpoint: Resumption = { afterPosition: 0 }
+  #event: Resumption = { position: 0 }
+  #checkpoint: Resumption = { position: 0 }
   #break: () => void = () => {}
   #isSlow = true
 
@@ -47,7 +47,7 @@ export class Subscriber {
 
   /** The subscriber has received everything up to this position. */
   get considered(): number {
-    return Math.max(this.#event.afterPosition, this.#checkpoint.afterPosition)
+    return Math.max(this.#event.position, this.#checkpoint.position)
   }
 
   get stream(): string | undefined {
@@ -76,11 +76,11 @@ export class Subscriber {
     const { serving } = node
     if (serving?.events === undefined || !serving.life.isAlive) return
     const { life, events } = serving
-    const { afterPosition, fingerprint } = dice.chance(0.5) ? this.#event : this.#checkpoint
+    const after = dice.chance(0.5) ? this.#event : this.#checkpoint
     const options: SubscribeOptions = {
       ...(stream === undefined ? {} : { stream }),
       ...(filter === undefined ? {} : { filter }),
-      ...(afterPosition === 0 ? { from: 0 } : { afterPosition, fingerprint }),
+      ...(after.position === 0 ? { from: 0 } : { after }),
     }
     const messages: SubscriptionSeen[] = []
     this.connections.push({
@@ -88,7 +88,7 @@ export class Subscriber {
       ...(stream === undefined ? {} : { stream }),
       ...(filter === undefined ? {} : { filter }),
       from: 0,
-      afterPosition,
+      afterPosition: after.position,
       messages,
     })
     tally.add('subscriptions')
@@ -100,8 +100,8 @@ export class Subscriber {
         if (!isOpen()) return
         messages.push(message)
         tally.add('subscription messages')
-        if (message.kind === 'event') this.#event = { afterPosition: message.event.position, fingerprint: message.fingerprint }
-        else if (message.kind !== 'fellBehind') this.#checkpoint = { afterPosition: message.position, fingerprint: message.fingerprint }
+        if (message.kind === 'event') this.#event = { position: message.event.position, fingerprint: message.fingerprint }
+        else if (message.kind !== 'fellBehind') this.#checkpoint = { position: message.position, fingerprint: message.fingerprint }
         if (dice.chance(0.002) && this.#isSlow) leave()
       }
       return async () => {

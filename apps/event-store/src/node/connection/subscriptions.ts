@@ -187,5 +187,5 @@ class Consumption extends Feed {
 
 function startOptions(start: Start): SubscribeOptions {
   if (start.kind === 'beginning') return {}
-  return start.kind === 'from' ? { from: start.from } : { afterPosition: start.position, fingerprint: start.fingerprint }
+  return start.kind === 'from' ? { from: start.from } : { after: start }
 }

@@ -52,8 +52,9 @@ export function subscriptionRoutes(app: App, node: NodeView, limits: HttpLimits,
     // Stop if the client disconnected while its credential was being checked, because the 'close' listener below would
     // never be called.
     if (reply.raw.destroyed) return
-    const { from, ...followed } = given
-    const options = { ...followed, ...(resumption(request, node.log) ?? (from !== undefined && { from })) }
+    const { from: _from, ...followed } = given
+    const after = resumption(request, node.log)
+    const options = after === undefined ? given : { ...followed, after }
     const store = subscribedStore({ node, caller: request.caller })
     const controller = subscriptions.open()
     reply.raw.once('close', () => subscriptions.close(controller))
@@ -114,14 +115,14 @@ export function subscriptionRoutes(app: App, node: NodeView, limits: HttpLimits,
 }
 
 /** Returns the checkpoint after which to resume, if the client named one. @throws HttpError 400, 409 */
-function resumption({ headers }: FastifyRequest, log: string): Pick<SubscribeOptions, 'afterPosition' | 'fingerprint'> | undefined {
+function resumption({ headers }: FastifyRequest, log: string): Checkpoint | undefined {
   const last = headers['last-event-id']
   if (last === undefined || last === '') return undefined
   const checkpoint = typeof last === 'string' ? parseCheckpoint(last) : undefined
   if (checkpoint === undefined)
     throw invalidArgument('Last-Event-ID must be the id of a message, or a position from 0 to 2^53 - 1', { parameter: 'Last-Event-ID' })
   requireLog(checkpoint.log, log)
-  return { afterPosition: checkpoint.position, fingerprint: checkpoint.fingerprint }
+  return checkpoint
 }
 
 async function waitForRefusal(first: Promise<unknown>): Promise<void> {
