@@ -13,6 +13,7 @@ import {
   DiskSpace,
   GroupCommit,
   missingSlice,
+  readInBatches,
   StoreError,
   StoreOperationChecker,
   type Epoch,
@@ -160,19 +161,15 @@ class JournaledLogStore implements LogStore {
     return this.#enqueue(operations)
   }
 
-  async *read(epoch: Epoch, from: Index, to: Index): AsyncIterable<readonly StoredSlot[]> {
-    for (let next = from; next <= to;) {
+  read(epoch: Epoch, from: Index, to: Index): AsyncIterable<readonly StoredSlot[]> {
+    return readInBatches(from, to, async (next) => {
       this.#usable()
       // Read memory before the inner store. A slot is removed from memory as soon as the inner store has it. So in the
       // other order, a slot that is copied between the two reads would be missed.
       const unsaved = this.#unsaved.slots(epoch, next, to)
       const saved = await firstBatch(this.#inner.read(epoch, next, Math.min(to, this.#unsaved.voidFrom(epoch) - 1)))
-      const batch = merged(saved, unsaved)
-      const last = batch.at(-1)
-      if (last === undefined) return
-      yield batch
-      next = last.index + 1
-    }
+      return merged(saved, unsaved)
+    })
   }
 
   async slices(requests: readonly Slice[]): Promise<(Bytes | undefined)[]> {

@@ -8,6 +8,7 @@
 import type { Bytes } from '@synod/codec'
 import {
   DiskSpace,
+  readInBatches,
   StoreError,
   StoreOperationChecker,
   type Epoch,
@@ -122,15 +123,11 @@ class PostgresLogStore implements LogStore {
     return writer.write(operations)
   }
 
-  async *read(epoch: Epoch, from: Index, to: Index): AsyncIterable<readonly StoredSlot[]> {
-    for (let next = from; next <= to;) {
+  read(epoch: Epoch, from: Index, to: Index): AsyncIterable<readonly StoredSlot[]> {
+    return readInBatches(from, to, (next) => {
       this.#usable()
-      const batch = await this.#reader.batch(epoch, next, to)
-      const last = batch.at(-1)
-      if (last === undefined) return
-      yield batch
-      next = last.index + 1
-    }
+      return this.#reader.batch(epoch, next, to)
+    })
   }
 
   async slices(requests: readonly Slice[]): Promise<(Bytes | undefined)[]> {
@@ -158,15 +155,11 @@ class PostgresLogStore implements LogStore {
     }
   }
 
-  async *readKept(epoch: Epoch, from: Index, to: Index): AsyncIterable<readonly KeptEntry[]> {
-    for (let next = from; next <= to;) {
+  readKept(epoch: Epoch, from: Index, to: Index): AsyncIterable<readonly KeptEntry[]> {
+    return readInBatches(from, to, (next) => {
       this.#usable()
-      const batch = await this.#reader.keptBatch(epoch, next, to)
-      const last = batch.at(-1)
-      if (last === undefined) return
-      yield batch
-      next = last.index + 1
-    }
+      return this.#reader.keptBatch(epoch, next, to)
+    })
   }
 
   async writeKept(epoch: Epoch, range: Pick<Piece, 'from' | 'to'>, entries: readonly KeptEntry[]): Promise<void> {

@@ -12,6 +12,7 @@ import {
   GroupCommit,
   missingSlice,
   reclaimedError,
+  readInBatches,
   StoreError,
   StoreOperationChecker,
   type Epoch,
@@ -93,14 +94,8 @@ class SqliteLogStore implements LogStore {
     )
   }
 
-  async *read(epoch: Epoch, from: Index, to: Index): AsyncIterable<readonly StoredSlot[]> {
-    for (let next = from; next <= to;) {
-      const batch = this.#ask((file) => file.slots(epoch, next, to, readBatchBytesMax))
-      const last = batch.at(-1)
-      if (last === undefined) return
-      yield batch
-      next = last.index + 1
-    }
+  read(epoch: Epoch, from: Index, to: Index): AsyncIterable<readonly StoredSlot[]> {
+    return readInBatches(from, to, (next) => this.#ask((file) => file.slots(epoch, next, to, readBatchBytesMax)))
   }
 
   async slices(requests: readonly Slice[]): Promise<(Bytes | undefined)[]> {
@@ -142,14 +137,8 @@ class SqliteLogStore implements LogStore {
     return this.#ask((file) => file.meta(epoch))
   }
 
-  async *readKept(epoch: Epoch, from: Index, to: Index): AsyncIterable<readonly KeptEntry[]> {
-    for (let next = from; next <= to;) {
-      const batch = this.#ask((file) => file.kept(epoch, next, to, readBatchBytesMax))
-      const last = batch.at(-1)
-      if (last === undefined) return
-      yield batch
-      next = last.index + 1
-    }
+  readKept(epoch: Epoch, from: Index, to: Index): AsyncIterable<readonly KeptEntry[]> {
+    return readInBatches(from, to, (next) => this.#ask((file) => file.kept(epoch, next, to, readBatchBytesMax)))
   }
 
   async writeKept(epoch: Epoch, range: Pick<Piece, 'from' | 'to'>, entries: readonly KeptEntry[]): Promise<void> {

@@ -19,6 +19,7 @@ import {
 } from '../log-store.ts'
 import { MemoryDisk } from './memory-disk.ts'
 import type { Epoch, Index } from '../slot.ts'
+import { readInBatches } from '../store/read-in-batches.ts'
 import { StoreOperationChecker } from '../store/store-operation-checker.ts'
 
 interface MemoryLogStoreOptions {
@@ -95,15 +96,11 @@ class MemoryLogStore implements LogStore {
     return promise
   }
 
-  async *read(epoch: Epoch, from: Index, to: Index): AsyncIterable<readonly StoredSlot[]> {
-    for (let next = from; next <= to;) {
+  read(epoch: Epoch, from: Index, to: Index): AsyncIterable<readonly StoredSlot[]> {
+    return readInBatches(from, to, (next) => {
       this.#usable()
-      const batch = this.#disk.slots(epoch, next, to, this.#readBatchBytesMax)
-      const last = batch.at(-1)
-      if (last === undefined) return
-      yield batch
-      next = last.index + 1
-    }
+      return this.#disk.slots(epoch, next, to, this.#readBatchBytesMax)
+    })
   }
 
   async slices(requests: readonly Slice[]): Promise<(Bytes | undefined)[]> {
