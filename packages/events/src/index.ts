@@ -9,8 +9,24 @@ export { openEventStore, type OpenedEventStore } from './open-event-store.ts'
 export { clusterLimitsMax, eventLimits, type EventLimits } from './limits/event-limits.ts'
 export type { ClusterLimits, ClusterLimitsControl } from './limits/cluster-limits.ts'
 export type { Verdict } from './machine/verdict.ts'
-export { ReadSideError, rebuildHint } from './read-side/read-side.ts'
-export type * from './read-side/read-side.ts'
+export {
+  ReadSideError,
+  rebuildHint,
+  type Cell,
+  type EventRow,
+  type Flush,
+  type KeyRow,
+  type LastEventQuestion,
+  type Postings,
+  type PostingsQuestion,
+  type ReadSide,
+  type ReadSideFactory,
+  type ReadSideMark,
+  type SlotRow,
+  type SlotToFlush,
+  type StreamName,
+  type StreamRow,
+} from './read-side/read-side.ts'
 export { checkSnapshotHeader, incomplete, readSnapshotHeader, snapshotHeader } from './read-side/snapshot-header.ts'
 export { termOf, type Term } from './read-side/terms.ts'
 export type * from './groups/consumer-groups.ts'

@@ -13,7 +13,6 @@ import {
   BackupFolder,
   EpochChain,
   installSnapshot,
-  isInstalling,
   pagePath,
   SnapshotError,
   SnapshotSource,
@@ -28,6 +27,7 @@ import {
 import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
 import { systemScheduler } from '@synod/scheduler'
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
+import { isInstalling } from '../src/snapshot/install-snapshot.ts'
 import { LogPageHashes } from '../src/snapshot/log-page-hashes.ts'
 import { ListMachine } from './support/list-machine.ts'
 import { emptyDisks, genesis, openNode, type NodeDisks, type TestNode } from './support/open-node.ts'
