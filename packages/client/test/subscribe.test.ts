@@ -158,21 +158,21 @@ describe('subscribing', { concurrent: true }, () => {
 
   it.for(['an event', 'a notice'])('resumes on its own with the fingerprint of %s', async (last, { world }) => {
     const [node] = await world.nodes(1)
-    fill(node, 'a', 1)
+    fill(node, 'a', 2)
     const events = [...node.store.events]
     node.intercept = (message, connection) => {
       if (message.kind !== 'subscribe' || message.start.kind !== 'beginning') return false
       const { request } = message
       connection.send(
-        last === 'an event' ? { kind: 'events', request, events } : { kind: 'checkpoint', request, position: 1, fingerprint: 'f1' },
+        last === 'an event' ? { kind: 'events', request, events } : { kind: 'checkpoint', request, position: 2, fingerprint: 'f1' },
       )
       connection.refuse(request, 'unavailable')
       return true
     }
-    const [first] = await messages(world.client([node]).subscribe(), 2)
-    const fingerprint = last === 'an event' ? fingerprintOf(events[0]!.record) : 'f1'
-    expect(first?.checkpoint).toBe(`1@0c:${fingerprint}`)
-    expect(node.messages('subscribe')[1]?.start).toEqual({ kind: 'afterPosition', position: 1, log: '0c', fingerprint })
+    const received = await messages(world.client([node]).subscribe(), last === 'an event' ? 3 : 2)
+    const fingerprint = last === 'an event' ? fingerprintOf(events[1]!.record) : 'f1'
+    expect(received.at(-2)?.checkpoint).toBe(`2@0c:${fingerprint}`)
+    expect(node.messages('subscribe')[1]?.start).toEqual({ kind: 'afterPosition', position: 2, log: '0c', fingerprint })
   })
 
   it('moves from a node that does not serve to one that does', async ({ world }) => {
