@@ -38,11 +38,14 @@ interface Wanted {
   readonly partBytes: number
   /**
    * The offsets of the parts that are still needed. Those in `missing` have not been requested yet. Those in `asked`
-   * have been requested, but have not arrived. `asked` maps each offset to the time of its request, oldest first.
+   * have been requested, but have not arrived. `asked` maps each offset to the time of its request and the number of
+   * probes that were sent before it, oldest first.
    */
   readonly missing: number[]
-  readonly asked: Map<number, number>
-  /** `progressAt` is when the last part arrived. `silentSince` is when a part last arrived or was requested. */
+  readonly asked: Map<number, { readonly at: number; readonly probes: number }>
+  /** The number of probes so far. Probe number n requests the byte at offset n, which identifies its answer. */
+  probes: number
+  /** `progressAt` is when the last part arrived. `silentSince` is when a part last arrived or a probe was sent. */
   progressAt: number
   silentSince: number
 }
@@ -85,10 +88,9 @@ const partBytesMax = 128 * 1024
  * requested.
  */
 const askedBytesMax = 512 * 1024
-/**
- * The missing parts are requested again if no part arrives for this long. A single part is also requested again if its
- * request is older than this and a later part has overtaken it.
- */
+/** A probe is sent if no part arrives for this long. */
+const probeMs = 250
+/** A part is requested again if its request is older than this and a later part has overtaken it. */
 const replyMs = 1000
 /** If no part arrives for this long, this node gives up on the entry. */
 const giveUpMs = 10_000
@@ -201,18 +203,18 @@ export class EntryExchange {
       const isWithFew = without.size < (this.#network.peers.length + 1) / 2
       if (now - activeAt > (isWithFew ? idleMsOfFew : idleMs)) this.#endSpread(key)
     }
+    let quietest: Wanted | undefined
     for (const [key, wanted] of this.#wanted) {
-      if (now - wanted.silentSince <= replyMs) continue
       if (now - wanted.progressAt > giveUpMs) {
         this.#counters.entriesGivenUp++
         this.#forget(key, wanted)
-        continue
-      }
-      wanted.missing.unshift(...wanted.asked.keys())
-      wanted.asked.clear()
-      wanted.silentSince = now
-      this.#ask(wanted)
+      } else if (wanted.silentSince < (quietest?.silentSince ?? now - probeMs)) quietest = wanted
     }
+    // Only one probe is sent per tick. Otherwise the probes for many entries could fill the link themselves.
+    if (quietest === undefined) return
+    quietest.silentSince = now
+    const from = quietest.probes++ % quietest.name.length
+    this.#request(quietest, from, from + 1)
   }
 
   counters(): Readonly<Record<string, number>> {
@@ -243,21 +245,25 @@ export class EntryExchange {
     const now = this.#scheduler.now()
     const partBytes = Math.min(partBytesMax, this.#network.bodyBytesMax)
     const missing = Array.from({ length: Math.ceil(name.length / partBytes) }, (_, at) => at * partBytes)
-    const common = { partBytes, missing, asked: new Map<number, number>(), progressAt: now, silentSince: now }
+    const common = { partBytes, missing, asked: new Map(), probes: 0, progressAt: now, silentSince: now }
     const wanted = { name, source, entry: new Uint8Array(name.length), ...common }
     this.#wanted.set(key, wanted)
     this.#wantedBytes += name.length
     this.#ask(wanted)
   }
 
-  #ask({ name, source, partBytes, missing, asked }: Wanted): void {
+  #ask(wanted: Wanted): void {
+    const { name, source, partBytes, missing, asked, probes } = wanted
     const share = askedBytesMax / [...this.#wanted.values()].filter((other) => other.source === source).length
     while (missing.length > 0 && (asked.size === 0 || (asked.size + 1) * partBytes <= share)) {
       const from = missing.shift()!
-      asked.set(from, this.#scheduler.now())
-      const to = Math.min(from + partBytes, name.length)
-      this.#network.send(source, wantChannel, new ByteWriter(hashBytes + 8).raw(name.hash).u32(from).u32(to).finish())
+      asked.set(from, { at: this.#scheduler.now(), probes })
+      this.#request(wanted, from, Math.min(from + partBytes, name.length))
     }
+  }
+
+  #request({ name, source }: Wanted, from: number, to: number): void {
+    this.#network.send(source, wantChannel, new ByteWriter(hashBytes + 8).raw(name.hash).u32(from).u32(to).finish())
   }
 
   #onTake(peer: NodeId, body: Bytes): void {
@@ -293,7 +299,7 @@ export class EntryExchange {
     })
     const entry = want && this.#kept.get(bytesToHex(want.hash))
     if (entry === undefined || want === undefined || want.from >= want.to || want.to > entry.length) return
-    this.#counters.entryPartsSent++
+    if (want.to - want.from > 1) this.#counters.entryPartsSent++
     const spreading = this.#spreading.get(bytesToHex(want.hash))
     if (spreading !== undefined) spreading.activeAt = this.#scheduler.now()
     const head = new ByteWriter(hashBytes + 4).raw(want.hash).u32(want.from).finish()
@@ -308,13 +314,16 @@ export class EntryExchange {
     if (part === undefined) return
     const key = bytesToHex(part.hash)
     const wanted = this.#wanted.get(key)
+    if (wanted === undefined) return
     // Ignore duplicates, which can arrive if a part was requested twice. Also ignore a part with the wrong length,
-    // because it cannot be one that was requested.
-    if (wanted === undefined || part.bytes.length !== Math.min(wanted.partBytes, wanted.name.length - part.from)) return
-    if (!wanted.asked.has(part.from)) return
+    // unless it answers a probe.
+    if (!wanted.asked.has(part.from) || part.bytes.length !== Math.min(wanted.partBytes, wanted.name.length - part.from)) {
+      if (part.bytes.length === 1) this.#onProbeAnswer(wanted, part.from)
+      return
+    }
     const now = this.#scheduler.now()
-    for (const [from, askedAt] of wanted.asked) {
-      if (from === part.from || now - askedAt <= replyMs) break
+    for (const [from, { at }] of wanted.asked) {
+      if (from === part.from || now - at <= replyMs) break
       wanted.asked.delete(from)
       wanted.missing.unshift(from)
     }
@@ -324,6 +333,15 @@ export class EntryExchange {
     if (wanted.missing.length > 0 || wanted.asked.size > 0) return this.#ask(wanted)
     this.#forget(key, wanted)
     this.#onEntry(wanted)
+  }
+
+  /** Requests the parts again that were requested before this probe, and have still not arrived. */
+  #onProbeAnswer(wanted: Wanted, probe: number): void {
+    if (probe >= wanted.probes) return
+    const lost = [...wanted.asked].flatMap(([from, { probes }]) => (probes <= probe ? [from] : []))
+    for (const from of lost) wanted.asked.delete(from)
+    wanted.missing.unshift(...lost)
+    this.#ask(wanted)
   }
 
   #onEntry({ name, entry }: Wanted): void {

@@ -107,6 +107,28 @@ describe('a large entry', () => {
     expect(n1.counters()['entryPartsSent']).toBe((4 * length) / (128 * 1024))
   })
 
+  it('crosses a link only once, even if a single part takes seconds', async () => {
+    const rig = new Rig()
+    const [n1] = [rig.open('n1'), rig.open('n2')]
+    rig.network.faults.set({}, { bytesPerSecond: 50_000 })
+    void n1.offer(large.subarray(0, 9 * 128 * 1024))
+    // The link needs 24 s for one copy.
+    expect(await rig.scheduler.runUntil(() => rig.entries.length > 0, 30_000)).toBe(true)
+    expect(n1.counters()['entryPartsSent']).toBe(9)
+  })
+
+  it('is soon requested again if all requested parts are lost', async () => {
+    const rig = new Rig()
+    const [n1] = [rig.open('n1'), rig.open('n2')]
+    const network = rig.peers.get('n1')!
+    const send = network.send.bind(network)
+    let lost = 0
+    vi.spyOn(network, 'send').mockImplementation((...frame) => (frame[1] === partChannel && lost++ < 4 ? undefined : send(...frame)))
+    void n1.offer(large.subarray(0, 9 * 128 * 1024))
+    expect(await rig.scheduler.runUntil(() => rig.entries.length > 0, 700)).toBe(true)
+    expect(n1.counters()['entryPartsSent']).toBe(9 + 4)
+  })
+
   it('arrives over a network that loses and duplicates frames', async () => {
     const rig = new Rig()
     const [n1] = [rig.open('n1'), rig.open('n2'), rig.open('n3')]
