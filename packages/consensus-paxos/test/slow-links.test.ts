@@ -17,3 +17,12 @@ test('entries that are just small enough to stay in their messages are decided o
   await cluster.scheduler.runUntil(() => fates.length === 4, 10_000)
   expect(fates).toEqual(['answered', 'answered', 'answered', 'answered'])
 })
+
+test('a small entry is decided on links that need a second for each copy of it', async () => {
+  const cluster = await LogCluster.open()
+  onTestFinished(() => cluster.close())
+  await cluster.propose('n1', 'first')
+  const { log } = cluster.node(cluster.node('n1').log.status().leader!)
+  cluster.faults.set({}, { bytesPerSecond: 50_000, delayMsMin: 5, delayMsMax: 5 })
+  expect(await cluster.wait(log.propose(command('a'.repeat(50_000))), 30_000)).toMatchObject({ fate: 'answered' })
+})

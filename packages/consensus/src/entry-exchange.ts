@@ -12,7 +12,12 @@
  *
  * A medium entry (over 64 KiB) normally stays in its message, which saves a hash and a round trip. But on a slow link,
  * the protocol sends it again while the first copy is still on its way, and each copy makes the link slower. So once
- * the protocol has resent a medium entry, this node sends all medium entries separately for a while.
+ * the protocol has resent a medium entry, this node sends all medium entries separately for a while. Small
+ * entries can fill a very slow link in the same way, so only the first few copies of any entry stay in their messages.
+ *
+ * A timeout cannot tell a lost part from a part that is still on a slow link. So if no part arrives for a while, the
+ * receiver sends a probe: a request for a single byte. A link keeps its frames in order, so the parts that the answer
+ * overtakes are lost. Only those are requested again.
  *
  * `take` asks a peer to fetch an entry, and `taken` confirms that it has the entry. `want` requests a `part`.
  *
@@ -74,6 +79,14 @@ export const hashBytes = 32
 const inlineBytesMax = 1024 * 1024
 /** Entries above this size count as medium, unless they are large (`inlineBytesMax`). */
 const smallBytesMax = 64 * 1024
+/** Entries up to this size always stay in their messages. */
+const tinyBytesMax = 4 * 1024
+/**
+ * A small or medium entry stays in at most this many messages to the same peer. Lower limits would slow down the
+ * recovery from loss, because an entry that is sent separately needs another round trip.
+ */
+const smallCopiesMax = 3
+const mediumCopiesMax = 2
 /**
  * If an entry is resent to the same peer at least this long after it was first sent, the link may be slow. An earlier
  * resend says nothing about the link, because nodes that compete for a slot resend their entries at once.
@@ -112,8 +125,8 @@ export class EntryExchange {
   #keptBytes = 0
   /** Caches the hash and length of each entry, because hashing a large entry takes milliseconds. */
   readonly #names = new WeakMap<Bytes, EntryName>()
-  /** When each medium entry was first sent to each peer. */
-  readonly #sentAt = new WeakMap<Bytes, Map<NodeId, number>>()
+  /** When each entry was first sent to each peer, and how often. Tiny and large entries are left out. */
+  readonly #sent = new WeakMap<Bytes, Map<NodeId, { readonly at: number; copies: number }>>()
   #slowUntil = Number.NEGATIVE_INFINITY
   readonly #wanted = new Map<string, Wanted>()
   #wantedBytes = 0
@@ -135,23 +148,26 @@ export class EntryExchange {
   }
 
   /** Whether the data is so small that it is never sent separately. */
-  isSmall(bytes: Bytes): boolean {
-    return bytes.length <= smallBytesMax && !this.isLarge(bytes)
+  isTiny(bytes: Bytes): boolean {
+    return bytes.length <= tinyBytesMax && !this.isLarge(bytes)
   }
 
   /** Records that the entry is about to be sent to these peers. Returns whether to send it separately. */
   goesApart(entry: Bytes, to: readonly NodeId[]): boolean {
-    if (this.isSmall(entry)) return false
+    if (this.isTiny(entry)) return false
     if (this.isLarge(entry)) return true
     const now = this.#scheduler.now()
-    const sentAt = this.#sentAt.get(entry) ?? new Map<NodeId, number>()
-    this.#sentAt.set(entry, sentAt)
+    const isMedium = entry.length > smallBytesMax
+    const byPeer = this.#sent.get(entry) ?? new Map<NodeId, { readonly at: number; copies: number }>()
+    this.#sent.set(entry, byPeer)
+    let isSentOften = false
     for (const peer of to) {
-      const first = sentAt.get(peer)
-      if (first === undefined) sentAt.set(peer, now)
-      else if (now - first >= repeatMsMin) this.#slowUntil = now + slowMs
+      const sent = byPeer.get(peer) ?? { at: now, copies: 0 }
+      byPeer.set(peer, sent)
+      if (++sent.copies > (isMedium ? mediumCopiesMax : smallCopiesMax)) isSentOften = true
+      if (isMedium && now - sent.at >= repeatMsMin) this.#slowUntil = now + slowMs
     }
-    return now < this.#slowUntil
+    return isSentOften || (isMedium && now < this.#slowUntil)
   }
 
   /** Returns the name to send in place of the entry, and keeps the entry for peers that ask for it. */

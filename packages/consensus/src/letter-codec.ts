@@ -25,7 +25,7 @@ export class LetterCodec<M> {
   encode(message: M, to: readonly NodeId[] = []): Letter {
     const whole = this.#codec.encode(message)
     const names: EntryName[] = []
-    if (this.#entries.isSmall(whole)) return { message: whole, names }
+    if (this.#entries.isTiny(whole)) return { message: whole, names }
     const short = copyOf(message, (bytes) => {
       if (!this.#entries.goesApart(bytes, to) || names.length === namesMax) return bytes
       const name = this.#entries.name(bytes)

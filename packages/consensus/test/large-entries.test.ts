@@ -192,6 +192,21 @@ describe('a medium entry', () => {
   })
 })
 
+describe('an entry that the core sends many times at once', () => {
+  it.each([
+    { length: 1_000, named: 0 },
+    { length: 50_000, named: 7 },
+    { length: 100_000, named: 8 },
+  ])('is replaced by its hash in $named of 10 messages if it has $length bytes', async ({ length, named }) => {
+    const rig = new Rig()
+    const [n1] = [rig.open('n1', 10), rig.open('n2')]
+    void n1.offer(large.subarray(0, length))
+    await rig.scheduler.run(100)
+    expect(rig.entries.map((entry) => entry.length)).toEqual(Array.from({ length: 10 }, () => length))
+    expect(n1.counters()).toMatchObject({ entriesNamed: named, entryPartsSent: Math.min(named, 1) })
+  })
+})
+
 const recovered = { epoch: 1, meta: new Map<string, Bytes>(), decidedThrough: 0, window: [] }
 const options = { self: 'n1', epoch: 1, boot: 1, members, quorums: majority(members), recovered, seed: 1, noop: new Uint8Array(1) }
 
