@@ -4,6 +4,10 @@
  * of its disk, and needs little memory. A peer returns only entries that are decided and durable in its own store,
  * never entries that it has merely accepted.
  *
+ * A chunk that seems lost may still be on a slow link, and further copies would fill that link. So a peer that has not
+ * answered the last request first gets a probe: a request for a slot that cannot exist. A link keeps its frames in
+ * order, so the empty reply arrives behind the chunk, if there is one. Only then is the peer asked again.
+ *
  *   request = from u53 · to u53
  *   reply   = from u53 · count u32 · (header bytes · entry bytes)…
  */
@@ -54,6 +58,8 @@ interface Fetch {
   asked: NodeId[]
   askedAt: number
   waiting: boolean
+  /** When the last probe was sent. Defined only while the request is held back until `peer` answers. */
+  probedAt?: number | undefined
   /** True if all peers have been asked without success. A late answer is still used. */
   isOver: boolean
 }
@@ -67,6 +73,9 @@ const replyMs = 1000
 /** How long to wait for a peer that has been silent for `silentMs` and may be dead. It is used instead of `replyMs`. */
 const silentReplyMs = 300
 const silentMs = 2000
+const probeMs = 100
+/** A probe asks for this slot plus the number of the request that it follows, which identifies its reply. */
+const probeBase = 2 ** 52
 /**
  * A chunk ends once it reaches this size, so its last entry may exceed the limit. Chunks are small, because heartbeats
  * queue behind them on a slow link.
@@ -84,6 +93,8 @@ export class CatchUp {
   readonly #counters = { fetchesSent: 0, fetchesServed: 0, fetchesFailed: 0, entriesFetched: 0 }
   /** The time at which this node last heard from each peer. Silent peers may be dead, so they are asked last. */
   readonly #heardAt = new Map<NodeId, number>()
+  /** The peers that have not answered their last request, each with the slot that its probes ask for. */
+  readonly #unanswered = new Map<NodeId, Index>()
   #fetch: Fetch | undefined
   /**
    * The `persist` tokens for the writes of the last two chunks. The next chunk is requested once the older of the two
@@ -128,6 +139,7 @@ export class CatchUp {
     const now = this.#options.scheduler.now()
     const isSilent = now - (this.#heardAt.get(fetch.peer) ?? Number.NEGATIVE_INFINITY) > silentMs
     if (now - fetch.askedAt > (isSilent ? silentReplyMs : replyMs)) this.#askAnother()
+    else if (fetch.probedAt !== undefined && now - fetch.probedAt >= probeMs) this.#send(fetch)
   }
 
   onDurable(token: Token): void {
@@ -149,8 +161,17 @@ export class CatchUp {
     if (fetch === undefined || this.#closed || this.#chunkTokens[0] > this.#durable) return
     fetch.askedAt = this.#options.scheduler.now()
     fetch.waiting = true
-    this.#counters.fetchesSent++
-    this.#options.network.send(fetch.peer, requestChannel, new ByteWriter(16).u53(fetch.from).u53(fetch.to).finish())
+    this.#send(fetch)
+  }
+
+  /** Sends the request, or a probe if the peer's last reply may still be on its way. */
+  #send(fetch: Fetch): void {
+    const { network, scheduler } = this.#options
+    const probe = this.#unanswered.get(fetch.peer)
+    fetch.probedAt = probe === undefined ? undefined : scheduler.now()
+    if (probe === undefined) this.#unanswered.set(fetch.peer, probeBase + ++this.#counters.fetchesSent)
+    const request = new ByteWriter(16).u53(probe ?? fetch.from).u53(probe ?? fetch.to)
+    network.send(fetch.peer, requestChannel, request.finish())
   }
 
   #askAnother(): void {
@@ -178,7 +199,14 @@ export class CatchUp {
   #onReply(from: NodeId, body: Bytes): void {
     this.onHeard(from)
     const [letter] = decodeBatch(body) ?? []
-    unlessMalformed(() => letter && this.#replies.decode(from, letter, (reply) => this.#onSlots(from, reply)))
+    unlessMalformed(() => letter && this.#replies.decode(from, letter, (reply) => this.#onWholeReply(from, reply)))
+  }
+
+  #onWholeReply(from: NodeId, reply: Reply): void {
+    if (reply.from < probeBase || reply.from === this.#unanswered.get(from)) this.#unanswered.delete(from)
+    this.#onSlots(from, reply)
+    const fetch = this.#fetch
+    if (fetch?.waiting === true && fetch.probedAt !== undefined && !this.#unanswered.has(fetch.peer)) this.#ask()
   }
 
   /** Handles a reply with entries. A late reply is still used, even if another peer has been asked in the meantime. */
@@ -223,7 +251,7 @@ export class CatchUp {
       }
     }
     if (this.#closed) return
-    this.#counters.fetchesServed++
+    if (from < probeBase) this.#counters.fetchesServed++
     this.#options.network.send(peer, replyChannel, encodeBatch([this.#replies.encode({ from, slots })]))
   }
 }

@@ -212,6 +212,34 @@ describe('catch-up', () => {
     expect(rig.requests).toEqual(['n2', 'n3', 'n2'])
   })
 
+  it('asks a peer again only when a probe shows that its answer is not still on the link', async () => {
+    const rig = new Rig()
+    const slotsAsked = (): number[] => rig.heard.filter(({ peer }) => peer === 'n2').map(({ body }) => new ByteReader(body).u53())
+    const askAgain = async (): Promise<number> => {
+      await rig.scheduler.run(3000)
+      rig.fetch(1, 2, 'n2')
+      await rig.scheduler.run(50)
+      return slotsAsked().at(-1)!
+    }
+    const requestsAfterAnswerTo = async (probe: number): Promise<number> => {
+      rig.answer('n2', probe, [])
+      await rig.scheduler.run(1)
+      return slotsAsked().filter((slot) => slot === 1).length
+    }
+    rig.fetch(1, 2, 'n2')
+    await rig.open(0)
+    const first = await askAgain()
+    expect(first).not.toBe(1)
+    expect(await requestsAfterAnswerTo(first)).toBe(2)
+    // A late answer to an earlier probe says nothing about the second request.
+    const second = await askAgain()
+    expect(await requestsAfterAnswerTo(first)).toBe(2)
+    expect(await requestsAfterAnswerTo(second)).toBe(3)
+    rig.ask('n3', second, second)
+    await rig.scheduler.run(10)
+    expect(rig.served).toEqual([{ from: second, slots: 0 }])
+  })
+
   it('ignores answers to other questions, and repeated ones', async () => {
     const rig = new Rig()
     rig.fetch(1, 4, 'n2')
