@@ -2,6 +2,7 @@ import type { NodeId } from '@synod/codec'
 import { pause } from '@synod/scheduler'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
 import { expect, it } from 'vitest'
+import { answerEntries } from '../src/epochs/decided-entries.ts'
 import { EpochChain } from '../src/epochs/epoch-chain.ts'
 import { watchMissingSlots } from '../src/snapshot/missing-slots.ts'
 import { LogError } from '../src/ordered-log.ts'
@@ -67,4 +68,36 @@ it('the checks leave most of a slow link to the catch-up, although each answer h
   await scheduler.run(60_000)
   end()
   expect(asked).toBe(2)
+})
+
+it('a peer whose answers are late is not asked for the entry again until it answers a probe in time', async () => {
+  const scheduler = new VirtualScheduler()
+  let reads = 0
+  let isLate = true
+  const store = {
+    async *read() {
+      reads++
+      yield []
+    },
+  }
+  const end = watchMissingSlots({
+    scheduler,
+    exchange: {
+      async ask(peer, _, question) {
+        const answer = await answerEntries(store, chain, 100, question, scheduler)
+        if (isLate) throw new LogError('unavailable', `${peer} did not answer`)
+        return answer
+      },
+    },
+    peers: () => ['n2'],
+    chain: () => chain,
+    progress: () => ({ applied: 5, decided: 100 }),
+    onMissing: () => {},
+  })
+  await scheduler.run(31_000)
+  expect(reads).toBe(1)
+  isLate = false
+  await scheduler.run(3000)
+  end()
+  expect(reads).toBe(2)
 })

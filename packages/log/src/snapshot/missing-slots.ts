@@ -1,4 +1,4 @@
-import { type NodeId, unlessMalformed } from '@synod/codec'
+import { type Bytes, type NodeId, unlessMalformed } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
 import { decodeEntriesAnswer, encodeEntriesQuestion } from '../epochs/decided-entries.ts'
 import type { EpochChain } from '../epochs/epoch-chain.ts'
@@ -32,6 +32,14 @@ const pauseMsMax = 120_000
  */
 export function watchMissingSlots({ scheduler, exchange, peers, chain, progress, onMissing }: MissingSlotsOptions): () => void {
   let last: Slot = -1
+  /** The peers that have not answered the last check. */
+  const silent = new Set<NodeId>()
+  const ask = async (peer: NodeId, question: Bytes): Promise<Bytes | undefined> => {
+    const answer = await exchange.ask(peer, 'entries', question, answerMs).catch(() => undefined)
+    if (answer === undefined) silent.add(peer)
+    else silent.delete(peer)
+    return answer
+  }
   return repeat(scheduler, checkMs, async () => {
     const { applied, decided } = progress()
     const isStuck = applied === last && decided > applied
@@ -42,7 +50,10 @@ export function watchMissingSlots({ scheduler, exchange, peers, chain, progress,
     const askedAt = scheduler.now()
     const answers = await Promise.all(
       peers().map(async (peer) => {
-        const answer = await exchange.ask(peer, 'entries', encodeEntriesQuestion({ epoch, branch }, index), answerMs).catch(() => undefined)
+        // The last answer may still be on a slow link, and further copies would fill that link. So a silent peer first
+        // has to answer a probe, whose answer is empty because epoch 0 has no entries.
+        if (silent.has(peer) && (await ask(peer, encodeEntriesQuestion({ epoch: 0, branch }, 1))) === undefined) return undefined
+        const answer = await ask(peer, encodeEntriesQuestion({ epoch, branch }, index))
         return answer && unlessMalformed(() => decodeEntriesAnswer(answer, index))
       }),
     )
