@@ -48,6 +48,11 @@ it('a node waits for an answer that takes longer than the timeout to arrive', as
   expect(await outcome(4000)).toBe(3_000_000)
 })
 
+it('a large answer arrives over a link of 60 KB/s', async () => {
+  const { outcome } = askOverSlowLink(600_000, 60_000)
+  expect(await outcome(12_000)).toBe(600_000)
+})
+
 it('a node gives up on an answer whose parts stop arriving', async () => {
   const { faults, outcome } = askOverSlowLink(3_000_000, 1_000_000)
   expect(await outcome(2000)).toBeUndefined()

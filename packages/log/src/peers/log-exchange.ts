@@ -68,7 +68,7 @@ export class SlowPeerError extends LogError {}
 /** How long to wait for a peer that neither answers nor sends a notice, in milliseconds. */
 export const answerMs = 1000
 /** The size of the parts of a large answer. A link has to carry one part within the timeout of a question. */
-export const partBytesMax = 128 * 1024
+export const partBytesMax = 32 * 1024
 /**
  * A question times out after this long even if parts keep arriving, because those parts may belong to other answers.
  */
