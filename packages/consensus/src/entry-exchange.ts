@@ -12,8 +12,8 @@
  *
  * A medium entry (over 64 KiB) normally stays in its message, which saves a hash and a round trip. But on a slow link,
  * the protocol sends it again while the first copy is still on its way, and each copy makes the link slower. So once
- * the protocol has resent a medium entry, this node sends all medium entries separately for a while. Small
- * entries can fill a very slow link in the same way, so only the first few copies of any entry stay in their messages.
+ * the protocol has resent a medium entry, this node sends all medium entries separately for a while. Small entries can
+ * fill a very slow link in the same way, so only the first few copies of any entry stay in their messages.
  *
  * A timeout cannot tell a lost part from a part that is still on a slow link. So if no part arrives for a while, the
  * receiver sends a probe: a request for a single byte. A link keeps its frames in order, so the parts that the answer
