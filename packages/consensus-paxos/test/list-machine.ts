@@ -3,7 +3,7 @@
  * list every few slots. Flushed data is durable immediately.
  */
 import { bytesToHex, hexToBytes, type Bytes } from '@synod/codec'
-import type { Envelope, MachineSnapshots, StateMachine } from '@synod/log'
+import type { Envelope, MachinePeers, MachineSnapshots, StateMachine } from '@synod/log'
 
 const flushSlots = 3
 
@@ -17,6 +17,7 @@ export class ListMachine implements StateMachine<number> {
   readonly list: string[] = []
   readonly commandVersion: number
   readonly snapshots: MachineSnapshots
+  peers: MachinePeers | undefined
   readonly #disk: Flushed
   #slot = 0
 
@@ -24,6 +25,10 @@ export class ListMachine implements StateMachine<number> {
     this.#disk = disk
     this.commandVersion = commandVersion
     this.snapshots = snapshotsOf(disk)
+  }
+
+  connect(peers: MachinePeers): void {
+    this.peers = peers
   }
 
   open(): Promise<number> {

@@ -38,6 +38,7 @@ interface Disks {
 export interface LogNode {
   readonly log: OrderedLog<number>
   readonly transport: Transport
+  readonly machine: ListMachine
   readonly list: readonly string[]
   readonly failures: readonly Error[]
 }
@@ -196,7 +197,7 @@ export class LogCluster {
       await transport.close()
       throw error
     })
-    this.#nodes.set(id, { log, transport, list: machine.list, failures })
+    this.#nodes.set(id, { log, transport, machine, list: machine.list, failures })
   }
 
   /** Adds a node that belongs to no cluster yet, but knows the founding members of this cluster. */

@@ -424,3 +424,13 @@ describe('changing the members', () => {
     expect(cluster.node('n3').log.configuration()).toMatchObject({ epoch: 1 })
   })
 })
+
+test('a state machine learns that a peer was removed, and that it was added again', async () => {
+  cluster = await LogCluster.open()
+  const peers = cluster.node('n1').machine.peers!
+  const removed = (): readonly string[] => peers.nodes().filter((node) => peers.isRemoved(node))
+  await cluster.change('n1', { kind: 'remove', node: 'n3' })
+  expect(removed()).toEqual(['n3'])
+  await cluster.change('n1', { kind: 'add', node: 'n3', address: 'n3', url: 'http://n3' })
+  expect(removed()).toEqual([])
+})

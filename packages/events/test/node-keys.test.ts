@@ -19,6 +19,8 @@ interface Member {
 class Members {
   readonly #members = new Map<string, Member>()
   readonly #answerers = new Map<string, Parameters<MachinePeers['answer']>[0]>()
+  /** The nodes that were removed from the cluster. The other nodes still know them. */
+  readonly removed = new Set<string>()
   scheduler: Scheduler = systemScheduler
   onFailure = (error: Error): void => {
     throw error
@@ -31,6 +33,7 @@ class Members {
     this.#members.set(name, member)
     member.keys.connect({
       nodes: () => [...this.#members.keys()].filter((other) => other !== name),
+      isRemoved: (node) => this.removed.has(node),
       ask: async (node, question) => {
         const answerer = this.#members.get(node)?.isDown === false ? this.#answerers.get(node) : undefined
         const answer = await Promise.resolve(answerer?.(question)).catch((error: Error) => {
@@ -299,6 +302,29 @@ test('if every node has lost the keys, a peer that is silent while it waits for 
   await time.run(5000)
   expect([...keys.pages()]).toEqual([])
   await keys.close()
+})
+
+test('a dead node prevents backups without the keys only while it is a member', async () => {
+  const [members, time, disk] = [new Members(), new VirtualScheduler(), new Map<string, Bytes>()]
+  members.scheduler = time
+  const tree = await (await new Members().open('c', keyStoreOf(disk))).keys.offer(['c'])
+  const [{ keys }, , holder] = [await members.open('a'), await members.open('b'), await members.open('c', keyStoreOf(disk), tree)]
+  holder.isDown = true
+  keys.use(tree)
+  await time.run(5000)
+  expect(() => [...keys.pages()]).toThrow('still fetching the keys')
+  members.removed.add('c')
+  await time.run(5000)
+  expect([...keys.pages()]).toEqual([])
+  expect(() => keys.key('customer-7', 0)).toThrow('no node has the keys')
+  // A node that is catching up may see a removal first, and learn only later that it was undone.
+  members.removed.delete('c')
+  expect(() => [...keys.pages()]).toThrow('still fetching the keys')
+  // A removed node is still asked, because it may have the last copy.
+  members.removed.add('c')
+  holder.isDown = false
+  await time.run(5000)
+  expect(keys.key('customer-7', 0)).toEqual(holder.keys.key('customer-7', 0))
 })
 
 test('an old copy of the keys helps all nodes once its node has restarted, and does not bring back forgotten keys', async () => {

@@ -68,7 +68,7 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
     warn: options.warn,
   })
   const limits = { ...defaultLimits, ...options.limits }
-  machine.connect?.(machinePeers(peers))
+  machine.connect?.(machinePeers(peers, () => store.chain()))
   const flushed = await machine.open().catch((error: unknown) => continueAtNextStart(options.store, error))
   try {
     const state = recoverState(recovered, flushed)

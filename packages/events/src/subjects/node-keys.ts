@@ -95,12 +95,8 @@ export class NodeKeys {
   #restored: TreePage[] = []
   #peers: MachinePeers | undefined
   #isLoaded = false
-  /**
-   * True once all peers have said that they lack the tree too. Without the keys, this node provides a snapshot only
-   * while this flag is true (`pages`). The flag stays true even if a peer stops answering, because a peer answers no
-   * questions while it waits for a snapshot. Otherwise, the two nodes would wait for each other.
-   */
-  #isLost = false
+  /** The removed nodes that have not answered, although all other peers have said that they lack the tree too. */
+  #unheard: readonly NodeId[] | undefined
   readonly #closed = Promise.withResolvers<void>()
   #isClosed = false
 
@@ -157,6 +153,20 @@ export class NodeKeys {
     if (this.#cached.size >= cachedMax) this.#cached.clear()
     this.#cached.set(subject, { generation, key })
     return key
+  }
+
+  /**
+   * True once all peers have said that they lack the tree too. A node need not answer for as long as it is removed from
+   * the cluster. Without the keys, this node provides a snapshot only while this is true (`pages`). It stays true even
+   * if a peer stops answering, because a peer answers no questions while it waits for a snapshot. Otherwise, the two
+   * nodes would wait for each other.
+   */
+  get #isLost(): boolean {
+    return this.#unheard !== undefined && this.#areRemoved(this.#unheard)
+  }
+
+  #areRemoved(nodes: readonly NodeId[]): boolean {
+    return nodes.every((node) => this.#peers!.isRemoved(node))
   }
 
   #usedTree(): KeyTree {
@@ -340,7 +350,7 @@ export class NodeKeys {
    */
   async #fetch(id: string): Promise<void> {
     while (!this.#isClosed && (this.#used ?? id) === id) {
-      let isLost = true
+      const silent: NodeId[] = []
       for (const node of this.#peers?.nodes() ?? []) {
         try {
           return await this.#keep(id, await this.#ask(node, id)).catch(this.#options.onFailure)
@@ -348,10 +358,11 @@ export class NodeKeys {
           // Another peer may have the tree, or a later attempt may succeed.
           const { code } = error as LogError
           if (code === 'closed') return
-          isLost &&= code === 'refused'
+          if (code !== 'refused') silent.push(node)
         }
       }
-      this.#isLost ||= isLost
+      this.#unheard = this.#unheard?.filter((node) => silent.includes(node))
+      if (!this.#isLost && this.#areRemoved(silent)) this.#unheard = silent
       await pause(this.#options.scheduler, retryMs)
     }
   }
