@@ -1,11 +1,12 @@
 import { bytesToHex, type Bytes, type NodeId } from '@synod/codec'
 import { clusterIdentity, EpochChain, SnapshotSource, type Recovered } from '@synod/log'
 import { memoryLogStore } from '@synod/log/memory'
-import { systemScheduler, type Scheduler } from '@synod/scheduler'
+import { pause, systemScheduler, type Scheduler } from '@synod/scheduler'
+import { VirtualScheduler } from '@synod/scheduler/virtual'
 import { expect, it, onTestFinished } from 'vitest'
 import { isInstalling } from '../src/snapshot/install-snapshot.ts'
 import { fetchSnapshot } from '../src/snapshot/fetch-snapshot.ts'
-import { decodeRequest } from '../src/snapshot/snapshot-messages.ts'
+import { decodeReply, decodeRequest, encodeRequest } from '../src/snapshot/snapshot-messages.ts'
 import type { LogPeers } from '../src/peers/log-peers.ts'
 import { ListMachine } from './support/list-machine.ts'
 import { emptyDisks, genesis, openNode } from './support/open-node.ts'
@@ -29,7 +30,7 @@ async function openSources() {
   onTestFinished(async () => {
     for (const each of [able, unable, from.log]) await each.close()
   })
-  return { able, unable }
+  return { able, unable, common, snapshots: from.machine.snapshots }
 }
 
 /** Starts a learner with an empty store, whose peers n2 and n3 reply through `answer`. */
@@ -63,6 +64,50 @@ it('if a peer cannot take a snapshot, the node gets one from another peer', asyn
   })
   expect(asked).toEqual(new Set(['n2', 'n3']))
   expectInstalled(recovered)
+})
+
+/**
+ * Installs a snapshot in a learner. Its first peer, n2, needs `readMs` to read the state of its machine. Ten seconds
+ * pass for n2 with each request. Returns the peer that sent the snapshot, and the warnings of n2.
+ */
+async function installWithSlowPeer(readMs: number, other: 'able' | 'unable') {
+  const { common, snapshots, ...sources } = await openSources()
+  const [scheduler, warnings] = [new VirtualScheduler(), [] as string[]]
+  const take: typeof snapshots.take = (onPage) => pause(scheduler, readMs).then(() => snapshots.take(onPage))
+  const slow = new SnapshotSource({ ...common, scheduler, machine: { ...snapshots, take }, warn: (message) => warnings.push(message) })
+  let sender = ''
+  const recovered = await startLearner(async (peer, request) => {
+    if (scheduler.now() > 600_000) throw new Error('the learner has waited for ten minutes')
+    sender = peer
+    await scheduler.run(10_000)
+    return (peer === 'n2' ? slow : sources[other]).answer(request)
+  })
+  expectInstalled(recovered)
+  return { sender, warnings }
+}
+
+it('if the disk of a peer hangs while it takes a snapshot, the node gets one from another peer', async () => {
+  const { sender, warnings } = await installWithSlowPeer(1e9, 'able')
+  expect(sender).toBe('n3')
+  expect(warnings).toEqual([expect.stringContaining('no progress')])
+})
+
+it('a peer that needs two minutes for one step of a snapshot can still send it', async () => {
+  expect(await installWithSlowPeer(120_000, 'unable')).toMatchObject({ sender: 'n2' })
+})
+
+it.each([
+  { who: 'a node, as long as each page takes less than a minute', pageMs: 50_000, isBackup: false },
+  { who: 'a backup, however long a page takes', pageMs: 200_000, isBackup: true },
+])('a slow peer does not refuse $who', async ({ pageMs, isBackup }) => {
+  const { common, snapshots } = await openSources()
+  const scheduler = new VirtualScheduler()
+  const take: typeof snapshots.take = async (onPage) => {
+    for (;;) await pause(scheduler, pageMs).then(() => onPage(Uint8Array.of(1)))
+  }
+  const slow = new SnapshotSource({ ...common, workShareMax: 0.3, scheduler, machine: { ...snapshots, take } })
+  for (; scheduler.now() < 600_000; await scheduler.run(10_000))
+    expect(decodeReply((await slow.answer(encodeRequest({ kind: 'latest' }), isBackup))!)).toEqual({ kind: 'preparing' })
 })
 
 it('if no peer sends a snapshot, a new node soon starts without one', async () => {

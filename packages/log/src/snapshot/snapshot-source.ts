@@ -31,6 +31,8 @@ const servingMax = 4
 const backupShareMax = 0.3
 /** After this long without a request for a page, we assume that no node is still installing the snapshot. */
 const installingMs = 30_000
+/** If taking a snapshot makes no progress for this long, a node that is waiting for it is sent to another peer. */
+const stalledMs = 60_000
 
 interface SnapshotSourceOptions {
   /** The identity of the cluster: 32 hexadecimal digits. */
@@ -68,6 +70,8 @@ export class SnapshotSource {
    * that triggers another attempt.
    */
   #failure: string | undefined
+  /** The time at which the snapshot that is being taken counts as stalled, unless it makes progress before then. */
+  #stalledAt = Infinity
   #cancelTimer: () => void = () => {}
   /** The time when a node last requested a page. Requests for a backup do not count. */
   #installedAt = -Infinity
@@ -170,7 +174,21 @@ export class SnapshotSource {
     if (failure !== undefined) return { kind: 'unable', why: failure }
     const { workShareMax } = this.#options
     this.#taking ??= this.#take(isBackup ? Math.min(backupShareMax, workShareMax) : workShareMax).finally(() => (this.#taking = undefined))
-    return { kind: 'preparing' }
+    // A backup keeps waiting, because it has no other node to turn to, and its next attempt would start over.
+    return (isBackup ? undefined : this.#reportStall()) ?? { kind: 'preparing' }
+  }
+
+  /**
+   * Returns a refusal if the snapshot has stalled, for example because the disk hangs. The disk may also be merely
+   * slow, and no other peer may be able to help. So the work continues, with at most one refusal per `stalledMs`.
+   */
+  #reportStall(): SnapshotReply | undefined {
+    const { scheduler, warn } = this.#options
+    if (scheduler.now() < this.#stalledAt) return undefined
+    this.#stalledAt = scheduler.now() + stalledMs
+    const why = `taking the snapshot has made no progress for ${stalledMs / 1000} seconds`
+    warn(`another node has requested a snapshot, but ${why}: check the disk`)
+    return { kind: 'unable', why }
   }
 
   /**
@@ -205,6 +223,7 @@ export class SnapshotSource {
     let machine: MachineSnapshot | undefined
     this.#isOlderThanBackup = false
     this.#isPieceReplaced = false
+    this.#stalledAt = this.#options.scheduler.now() + stalledMs
     await this.#releasing
     try {
       const { store, cluster, scheduler } = this.#options
@@ -258,6 +277,7 @@ export class SnapshotSource {
     return async () => {
       if (this.#isClosed) throw new StoreError('closed', 'the node is shutting down')
       const pauseMs = ((scheduler.now() - begun) * (1 - shareMax)) / shareMax
+      this.#stalledAt = scheduler.now() + pauseMs + stalledMs
       if (pauseMs > 0) await pause(scheduler, pauseMs)
       begun = scheduler.now()
     }
