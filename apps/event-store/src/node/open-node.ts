@@ -11,7 +11,7 @@ import {
   type ReadSide,
   type Verdict,
 } from '@synod/events'
-import { knownFormats, openVirtualLog, type Formats, type OrderedLog, type VirtualLogOptions } from '@synod/log'
+import { knownFormats, openVirtualLog, type Configuration, type Formats, type OrderedLog, type VirtualLogOptions } from '@synod/log'
 import type { NodeId } from '@synod/codec'
 import { systemScheduler } from '@synod/scheduler'
 
@@ -36,7 +36,7 @@ export interface NodeCounters {
   readonly log: Counters
   readonly store: Counters
   readonly transport: Counters
-  /** The counters for each peer. Empty if the transport does not report them. */
+  /** The counters for each peer that is a member or is connected. Empty if the transport does not report them. */
   readonly peers: ReadonlyMap<NodeId, Counters>
   /** The counters of the event store's state machine and its read side. */
   readonly machine: Counters
@@ -74,7 +74,7 @@ export async function openNode({ readSide, keys, eventLimits = {}, ...options }:
       log: log.counters(),
       store: store.counters(),
       transport: transport.counters(),
-      peers: transport.peerCounters?.() ?? new Map(),
+      peers: withoutDeparted(transport.peerCounters?.() ?? new Map(), log.configuration()),
       machine: machine.counters(),
       events: { ...events?.counters(), ...ticking?.counters(), ...reclaiming?.counters() },
     }),
@@ -88,4 +88,13 @@ export async function openNode({ readSide, keys, eventLimits = {}, ...options }:
       await log.close()
     },
   }
+}
+
+/**
+ * Leaves out the peers that are neither members nor connected. The transport keeps dialling a node that was removed
+ * from the cluster, but nobody should be alerted because that node is down.
+ */
+function withoutDeparted(peers: NodeCounters['peers'], configuration: Configuration | undefined): NodeCounters['peers'] {
+  if (configuration === undefined) return peers
+  return new Map([...peers].filter(([peer, { linked }]) => linked === 1 || configuration.voters.some(({ node }) => node === peer)))
 }
