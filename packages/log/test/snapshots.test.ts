@@ -25,7 +25,7 @@ import {
   type Recovered,
 } from '@synod/log'
 import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
-import { systemScheduler } from '@synod/scheduler'
+import { systemScheduler, type Scheduler } from '@synod/scheduler'
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { isInstalling } from '../src/snapshot/install-snapshot.ts'
 import { LogPageHashes } from '../src/snapshot/log-page-hashes.ts'
@@ -534,6 +534,53 @@ it('a backup waits while a node installs an older snapshot, and then gets a new 
   }
   const { manifest } = await takeBackup({ folder: await backupFolder(), node: 'n1', ask })
   expect(manifest.slot).toBe(from.log.status().applied)
+})
+
+/** Returns a scheduler whose timers fire at once, and whose clock jumps to their time. */
+function hurriedScheduler(): Scheduler {
+  let now = 0
+  const at: Scheduler['at'] = (time, run) => {
+    now = Math.max(now, time)
+    return systemScheduler.at(systemScheduler.now(), run)
+  }
+  return { ...systemScheduler, now: () => now, at }
+}
+
+it('a backup keeps its snapshot if requests for pages are lost', async () => {
+  const source = sourceOf(await sender(new Sequencer()))
+  let requests = 0
+  const ask = (request: Bytes, kind: string): Promise<Bytes> =>
+    (kind === 'log' || kind === 'machine') && ++requests % 2 === 0 ? Promise.reject(new Error('lost')) : asking(source, true)(request)
+  const folder = await backupFolder()
+  const { backup, pages } = await takeBackup({ folder, node: 'n1', ask, scheduler: hurriedScheduler() })
+  await verifyBackup(folder, backup)
+  expect(pages).toBeGreaterThan(6)
+  expect(source.counters()['snapshots_taken']).toBe(1)
+})
+
+/** Takes a backup from a node that stops after it has sent one page, and starts again after `downMs`. */
+async function backUpAcrossRestart(downMs: number, scheduler: Scheduler, signal = new AbortController().signal): Promise<void> {
+  const from = await sender(new Sequencer())
+  const [before, after] = [sourceOf(from), sourceOf(from)]
+  let upAt: number | undefined
+  const ask: Ask = async (request) => {
+    if (before.counters()['snapshot_pages_sent'] === 0) return asking(before, true)(request)
+    upAt ??= scheduler.now() + downMs
+    await before.close()
+    if (scheduler.now() < upAt) throw new Error('connection refused')
+    return asking(after, true)(request)
+  }
+  const folder = await backupFolder()
+  await verifyBackup(folder, (await takeBackup({ folder, node: 'n1', ask, scheduler, signal })).backup)
+}
+
+it('a backup waits for a node that restarts', () => backUpAcrossRestart(20_000, hurriedScheduler()))
+
+it('a backup gives up on a node that stays down, after a minute or when it is aborted', async () => {
+  const scheduler = hurriedScheduler()
+  await expect(backUpAcrossRestart(Infinity, scheduler)).rejects.toThrow('connection refused')
+  expect(scheduler.now()).toBeLessThan(70_000)
+  await expect(backUpAcrossRestart(Infinity, systemScheduler, AbortSignal.timeout(500))).rejects.toMatchObject({ name: 'TimeoutError' })
 })
 
 it('reclaiming continues as soon as a backup has ended, unless a node has recently installed the snapshot', async () => {

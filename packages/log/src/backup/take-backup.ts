@@ -50,6 +50,9 @@ const restFactor = 2
  * again with the node's next snapshot, which has mostly the same pages.
  */
 const attemptsMax = 5
+/** How long an unanswered request is repeated. This is long enough for the node to restart. */
+const silenceMsMax = 60_000
+const repeatMs = 500
 
 /**
  * Takes a backup from a running node. Pages that are already in the folder are fetched again only if they are damaged,
@@ -58,7 +61,7 @@ const attemptsMax = 5
  */
 export async function takeBackup(options: TakeBackupOptions): Promise<TakenBackup> {
   for (let attempt = 1; ; attempt++) {
-    const peer = new PeerSnapshot(options.ask)
+    const peer = new PeerSnapshot(patiently(options))
     try {
       return await take(peer, options)
     } catch (error) {
@@ -67,6 +70,27 @@ export async function takeBackup(options: TakeBackupOptions): Promise<TakenBacku
       if (!mayHelp || attempt === attemptsMax) throw error
     } finally {
       await peer.done()
+    }
+  }
+}
+
+/**
+ * Returns an `ask` function that repeats unanswered requests, because a new attempt would make the node take a new
+ * snapshot. Requests are repeated only after the node has answered one, so a node that refuses the backup is reported
+ * at once.
+ */
+function patiently({ ask, scheduler = systemScheduler, signal }: TakeBackupOptions): AskForSnapshot {
+  let hasAnswered = false
+  return async (request, kind) => {
+    for (let deadline: number | undefined; ; await pause(scheduler, repeatMs)) {
+      try {
+        const answer = await ask(request, kind)
+        hasAnswered = true
+        return answer
+      } catch (error) {
+        deadline ??= scheduler.now() + silenceMsMax
+        if (!hasAnswered || kind === 'done' || signal?.aborted === true || scheduler.now() >= deadline) throw error
+      }
     }
   }
 }
