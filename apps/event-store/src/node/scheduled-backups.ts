@@ -69,7 +69,8 @@ export class ScheduledBackups {
 
   /** Finds the newest backup, which may have been taken by `synod backup` rather than by this node. */
   async #look(): Promise<void> {
-    const backups = await new BackupFolder(this.#path).backups().catch(() => []) // taking the next one reports the error
+    // Errors and renamed backups are reported when the next backup is taken.
+    const backups = await new BackupFolder(this.#path).backups({ skipsRenamed: true }).catch(() => [])
     // Ignore backups that are dated in the future because the clock was wrong. They would otherwise delay all further
     // backups until that date.
     const lastAt = backups.map(({ takenAt }) => takenAt.getTime()).findLast((time) => time <= Date.now())
@@ -98,6 +99,9 @@ export class ScheduledBackups {
       return true
     } catch (error) {
       if (signal.aborted) return false
+      // This attempt may have added a backup, and then failed to delete the old ones. Find that backup now, or the next
+      // check of the folder would take it for a later success.
+      await this.#look()
       this.#failure = (error as Error).message
       this.#log.event('backupFailed', { why: this.#failure }, `the backup failed: ${this.#failure}`)
       return false

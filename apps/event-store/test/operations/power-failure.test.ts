@@ -305,6 +305,28 @@ describe('a backup', () => {
       await source.close()
     }
   })
+
+  test('that cannot delete the old ones stays reported as failed, and still counts as the newest', async () => {
+    await append()
+    fs.writeFileSync(join(disk.path(), 'renamed.backup'), '')
+    const source = node.source()
+    const events: string[] = []
+    const backups = new ScheduledBackups(
+      { folder: disk.path(), everyMinutes: 60, keep: 2, mebibytesPerSecondMax: 32 },
+      '/node.json',
+      { id: 'n1', answerSnapshot: (request) => source.answer(request) },
+      { event: (event) => void events.push(event) },
+      0,
+    )
+    try {
+      await expect.poll(() => events).toEqual(['backupFailed'])
+      await expect.poll(() => backups.status.ageSeconds).toBeGreaterThanOrEqual(0)
+    } finally {
+      await backups.stop()
+      await source.close()
+    }
+    expect(backups.status.failure).toMatch(/was it renamed/)
+  })
 })
 
 describe('a node', () => {

@@ -35,15 +35,18 @@ export class BackupFolder {
     this.path = path
   }
 
-  /** Returns the backups in the folder, oldest first. Returns none if the folder does not exist. */
-  async backups(): Promise<readonly Backup[]> {
+  /**
+   * Returns the backups in the folder, oldest first. Returns none if the folder does not exist. Rejects with a
+   * SnapshotError `damaged` if a backup was renamed, unless `skipsRenamed` is set.
+   */
+  async backups({ skipsRenamed = false } = {}): Promise<readonly Backup[]> {
     const files = await readdir(this.path).catch((error: NodeJS.ErrnoException) => {
       if (error.code === 'ENOENT') return []
       throw error
     })
     // On some file systems and in archives, macOS keeps the attributes of a file in a second file, `._<name>`.
     return files
-      .filter((file) => file.endsWith(extension) && !file.startsWith('._'))
+      .filter((file) => file.endsWith(extension) && !file.startsWith('._') && (!skipsRenamed || fileForm.test(file)))
       .toSorted()
       .map(parseFile)
   }
