@@ -76,6 +76,8 @@ export async function requestOperation(
         const answer = await send(asked.operating, wanted, over, ask)
         if ('done' in answer) return answer.done
         report(answer.progress)
+        // The request may have taken many seconds, which must not count as time without an answer.
+        heardAt = performance.now()
       }
     } catch (error) {
       if (signal.aborted) {

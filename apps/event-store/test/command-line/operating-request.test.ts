@@ -1,6 +1,6 @@
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { requestOperation, type OperatingRequest } from '../../src/command-line/operating-request.ts'
 
 const place = {
@@ -86,6 +86,27 @@ test('a request about the only member goes to that member', async () => {
   described = { ...cluster, nodes: [{ ...cluster.nodes[0]!, state: 'serving', url, operating: url }] }
   const run = { signal: AbortSignal.timeout(5_000), note: () => undefined, ask: fetch } as unknown as Parameters<typeof requestOperation>[2]
   await expect(requestOperation({ path, body: {}, node: 'n1' }, { nodes: [url], timeout: 5 }, run)).rejects.toThrow('nobody would be left')
+})
+
+test.each(['/node', '/cluster'])('one lost answer to GET %s does not end the wait for a slow change', async (lost) => {
+  described = { ...cluster, nodes: [{ ...cluster.nodes[0]!, state: 'serving', url, operating: url }] }
+  onTestFinished(() => void vi.restoreAllMocks())
+  const [now, send] = [performance.now.bind(performance), fetch]
+  let changes = 0
+  let isLost = false
+  vi.spyOn(performance, 'now').mockImplementation(() => now() + changes * 8_000)
+  vi.spyOn(globalThis, 'fetch').mockImplementation(async (to, options) => {
+    if (options?.method === 'POST') {
+      // The node takes eight seconds to report the progress of the change.
+      isLost = ++changes === 1
+      return isLost ? Response.json({ code: 'unavailable', message: 'n2 is catching up' }, { status: 503 }) : Response.json('done')
+    }
+    if (!isLost || to !== url + lost) return send(to, options)
+    isLost = false
+    throw new Error('lost')
+  })
+  const run = { signal: AbortSignal.timeout(5_000), note: () => undefined, ask: fetch } as unknown as Parameters<typeof requestOperation>[2]
+  expect(await requestOperation({ path, body: {} }, { nodes: [url], timeout: 5 }, run)).toBe('done')
 })
 
 test('if the operating addresses cannot be reached from here, the error says so', async () => {
