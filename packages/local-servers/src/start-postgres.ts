@@ -21,9 +21,9 @@ export interface PostgresOptions {
   readonly dataDir: string
   /** Overrides `postgresSettings`. */
   readonly settings?: Readonly<Record<string, string>>
-  /** Called if Postgres has to be downloaded first. */
+  /** Called if Postgres has to be downloaded first, or takes long to start. */
   readonly report?: (message: string) => void
-  /** Aborts a download of the program. */
+  /** Aborts a download of the program, or a slow start. */
   readonly signal?: AbortSignal | undefined
 }
 
@@ -48,8 +48,10 @@ export interface PostgresServer {
   kill(): Promise<void>
 }
 
-/** How long recovery after a crash may take. */
-const startTimeoutMs = 120_000
+/** A start that takes longer than this is reported. */
+const slowStartMs = 15_000
+/** A start is aborted only at this interval, so an ordinary start finishes first and needs no recovery afterwards. */
+const abortCheckMs = 1_000
 const logBytesMax = 16 * 1024 * 1024
 
 /**
@@ -84,8 +86,14 @@ async function startIn(folder: string, options: PostgresOptions): Promise<Postgr
     for (let attempt = 1; ; attempt++) {
       const port = await freePort(record.port)
       if (port !== record.port) await writeRecord(folder, (record = { ...record, port }))
-      const started = await spawnPostgres(folder, programs, { ...settings, port: String(port), cluster_name: clusterNameOf(folder) })
+      const started = await spawnPostgres(
+        folder,
+        programs,
+        { ...settings, port: String(port), cluster_name: clusterNameOf(folder) },
+        options,
+      )
       if (started.child !== undefined) return handle(folder, started.child, record.password, port, lock)
+      options.signal?.throwIfAborted()
       // Another process may have taken the port since it was found to be free. If so, try another port.
       if (attempt === 3 || !started.log.includes('could not bind')) {
         throw new ServerError(
@@ -103,7 +111,12 @@ async function startIn(folder: string, options: PostgresOptions): Promise<Postgr
 
 type Started = { readonly child: ChildProcess & { readonly pid: number } } | { readonly child?: never; readonly log: string }
 
-async function spawnPostgres(folder: string, programs: PostgresPrograms, settings: Readonly<Record<string, string>>): Promise<Started> {
+async function spawnPostgres(
+  folder: string,
+  programs: PostgresPrograms,
+  settings: Readonly<Record<string, string>>,
+  options: PostgresOptions,
+): Promise<Started> {
   const logFile = `${folder}.log`
   if (existsSync(logFile) && statSync(logFile).size > logBytesMax) renameSync(logFile, `${logFile}.1`)
   const log = openSync(logFile, 'a', 0o600)
@@ -129,7 +142,14 @@ async function spawnPostgres(folder: string, programs: PostgresPrograms, setting
     return file !== undefined && file.pid === child.pid && file.ready
   }
   const isOver = (): boolean => failure.error !== undefined || child.exitCode !== null || child.signalCode !== null
-  await waitUntil(() => isReady() || isOver(), startTimeoutMs)
+  // There is no time limit. Crash recovery begins at the same checkpoint every time, so a recovery that is cut short
+  // once would be cut short at every start.
+  let slowAt = performance.now() + slowStartMs
+  while (!(await waitUntil(() => isReady() || isOver(), abortCheckMs)) && options.signal?.aborted !== true) {
+    if (performance.now() < slowAt) continue
+    slowAt = Infinity
+    options.report?.(`Postgres is still starting, and may be recovering from a crash (log: ${logFile})`)
+  }
   if (!isOver() && isReady()) {
     child.unref()
     return { child: child as ChildProcess & { readonly pid: number } }

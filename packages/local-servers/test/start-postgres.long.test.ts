@@ -14,9 +14,10 @@ import {
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { ServerError, startPostgres } from '@synod/local-servers'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { ServerError, startPostgres, type PostgresOptions, type PostgresServer } from '@synod/local-servers'
 import { Client } from 'pg'
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { findPostgres } from '../src/find-postgres.ts'
 import { openForServer, serverEnvironment } from '../src/postgres-cluster.ts'
 import { readPostmasterFile } from '../src/postmaster-file.ts'
@@ -219,5 +220,39 @@ describe('startPostgres', () => {
     const server = await startPostgres({ dataDir })
     expect(existsSync(`${dataDir}.new-1`)).toBe(false)
     await server.stop()
+  })
+})
+
+describe('a slow recovery', () => {
+  /** Starts a server whose recovery continues only when the file `continue` appears in its folder. */
+  async function startSlowly(options: Omit<PostgresOptions, 'dataDir'>): Promise<{ readonly starting: Promise<PostgresServer> }> {
+    await (await startPostgres({ dataDir, settings: { wal_level: 'replica' } })).stop()
+    writeFileSync(join(dataDir, 'recovery.signal'), '')
+    const wait = 'touch recovering; for _ in $(seq 200); do [ -e continue ] || sleep 0.05; done; touch continue; exit 1'
+    const starting = startPostgres({ ...options, dataDir, settings: { wal_level: 'replica', hot_standby: 'off', restore_command: wait } })
+    starting.catch(() => {}) // the test gets the error
+    await expect.poll(() => existsSync(join(dataDir, 'recovering')), { timeout: 10_000 }).toBe(true)
+    return { starting }
+  }
+
+  it('is not cut short, because it would begin again at every start', async () => {
+    const reports: string[] = []
+    const { starting } = await startSlowly({ report: (message) => void reports.push(message) })
+    const now = performance.now.bind(performance)
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => now() + 3_600_000)
+    onTestFinished(() => clock.mockRestore())
+    await sleep(200)
+    writeFileSync(join(dataDir, 'continue'), '')
+    await (await starting).stop('immediate')
+    expect(reports).toEqual([expect.stringMatching(/is still starting.*postgres\.log/)])
+  })
+
+  it('does not delay an owner that is stopping', async () => {
+    const stopping = new AbortController()
+    const { starting } = await startSlowly({ signal: stopping.signal })
+    stopping.abort(new Error('stopping'))
+    await expect(starting.then((server) => server.stop('immediate'))).rejects.toThrow('stopping')
+    expect(existsSync(join(dataDir, 'continue'))).toBe(false)
+    expect(readPostmasterFile(dataDir)).toBeUndefined()
   })
 })

@@ -33,7 +33,7 @@ export interface SupervisedNodeOptions {
    */
   readonly keepsHistory?: boolean
   readonly report: (message: string) => void
-  /** Aborts a download of Postgres. */
+  /** Aborts a download or a slow start of Postgres. */
   readonly signal: AbortSignal
 }
 
