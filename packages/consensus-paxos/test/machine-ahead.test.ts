@@ -218,6 +218,27 @@ test.each([
   await expectAll(10)
 })
 
+test.each(['only a promise', 'a vote for another entry'])(
+  'a machine that is ahead shows that the log was set back, even if the log has %s in its last slot',
+  async (held) => {
+    await open()
+    await append('n1', 1, 10)
+    await cluster.converge()
+    await cluster.crash('n2')
+    const { log, machine } = cluster.disks('n2')
+    const [first] = log.slots(1, 1, 1, Number.MAX_SAFE_INTEGER)
+    const copy = log.copy()
+    const epoch = copy.epochs.get(1)!
+    epoch.decidedThrough = Math.min(epoch.decidedThrough, machine.slot - 1)
+    log.setBack(copy, undefined)
+    const entry = held === 'only a promise' ? new Uint8Array(0) : first!.entry
+    log.apply(log.takeOver('n2', undefined).boot, [{ op: 'slot', epoch: 1, ...first!, index: machine.slot, entry }])
+    await expect(cluster.wait(cluster.start('n2'))).rejects.toThrow(/was set back \(its read side is at slot \d+.*start it again/)
+    await cluster.wait(cluster.start('n2'))
+    await expectAll(10)
+  },
+)
+
 test('the log is closed while the node waits for the slots', async () => {
   await open()
   const copy = cluster.disks('n2').log.copy()

@@ -12,9 +12,10 @@ import { machinePeers } from './peers/machine-peers.ts'
 import { LogError, type OrderedLog } from './ordered-log.ts'
 import { answerJoin, answerPrepare } from './members/reconfiguration.ts'
 import { divergence } from './history/divergence.ts'
+import { whyBehindMachine } from './history/behind-machine.ts'
 import { IrreparableError, RepairingLogStore } from './repair/repairing-log-store.ts'
 import { SlotSource } from './repair/slot-source.ts'
-import { holdsThrough, recoverEpoch } from './epochs/recover-epoch.ts'
+import { recoverEpoch } from './epochs/recover-epoch.ts'
 import type { Slot } from './slot.ts'
 import { completeOptions, defaultLimits, type VirtualLogOptions } from './virtual-log-options.ts'
 import { VirtualLog } from './virtual-log.ts'
@@ -73,7 +74,9 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
   try {
     const state = recoverState(recovered, flushed)
     refuseReclaimed(self, recovered, chain, state.slot, flushed)
-    const why = hasVote(chain.current.configuration, genesis) ? await whyUnfitToVote(store, recovered, chain, flushed) : undefined
+    const why = hasVote(chain.current.configuration, genesis)
+      ? ((await whyBehindMachine(options, recovered, chain, state)) ?? (await whyIrreparable(store, recovered, chain, flushed)))
+      : undefined
     if (why !== undefined) {
       await beginIncarnation(store, nextIncarnation(self, genesis.incarnation, boot, options.nonce), why)
       const advice =
@@ -104,15 +107,12 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
 }
 
 /**
- * Returns the reason why the node must give up its vote, if there is one. A voter needs the last decided slot of the
- * epoch, so this function reads that slot, which triggers a repair if the slot is damaged. The slot is read now because
- * the timeouts that apply once the log is open may be too short for a repair.
+ * Returns a reason to give up the vote if the last decided slot of the epoch cannot be repaired. A voter needs that
+ * slot, so this function reads it, which triggers a repair if the slot is damaged. The slot is read now because the
+ * timeouts that apply once the log is open may be too short for a repair.
  */
-async function whyUnfitToVote(store: LogStore, recovered: Recovered, chain: EpochChain, flushed: Slot): Promise<string | undefined> {
+async function whyIrreparable(store: LogStore, recovered: Recovered, chain: EpochChain, flushed: Slot): Promise<string | undefined> {
   const { base, configuration } = chain.current
-  // A slot is durable before it is applied. So a store that lacks a flushed slot was set back.
-  if (!holdsThrough(recovered, configuration.epoch, flushed - base))
-    return `its read side is at slot ${flushed}, but its log lacks some of the slots up to that one`
   try {
     await recoverEpoch(store, recovered, configuration.epoch, Math.max(0, flushed - base))
     return undefined

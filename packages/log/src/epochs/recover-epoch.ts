@@ -19,10 +19,13 @@ export async function recoverEpoch(store: LogStore, recovered: Recovered, epoch:
   return { ...found, decidedThrough, window, ...(decidedHeader !== undefined && { decidedHeader }) }
 }
 
-/** Whether each slot of the epoch up to `through` is either decided in the store, or at least stored. */
+/**
+ * Whether each slot of the epoch up to `through` is either decided in the store, or at least has an entry there. A slot
+ * that holds only a promise has no entry.
+ */
 export function holdsThrough(recovered: Recovered, epoch: Epoch, through: Index): boolean {
   const { decidedThrough, window } = storedEpoch(recovered, epoch)
-  return decidedThrough + window.filter(({ index }) => index <= through).length >= through
+  return decidedThrough + window.filter(({ index, entry }) => index <= through && entry.length > 0).length >= through
 }
 
 async function headerOf(store: LogStore, epoch: Epoch, index: Index): Promise<RecoveredEpoch['decidedHeader']> {

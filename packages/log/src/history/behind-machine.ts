@@ -1,0 +1,48 @@
+/**
+ * Checks a voter's store against the state that its machine has flushed. An entry is durable before it is applied, so a
+ * store that lacks an applied entry was set back. The check has to run before the loglet is opened, because the loglet
+ * treats all flushed slots as decided, and soon marks them as decided in the store.
+ */
+import { bytesEqual, type Bytes } from '@synod/codec'
+import type { LogState } from '../entries/log-state.ts'
+import type { EpochChain } from '../epochs/epoch-chain.ts'
+import { holdsThrough, storedEpoch } from '../epochs/recover-epoch.ts'
+import { StoreError, type LogStore, type Recovered } from '../log-store.ts'
+import type { Slot } from '../slot.ts'
+import type { CompleteOptions } from '../virtual-log-options.ts'
+import { nextHash } from './chain-hash.ts'
+
+/** Returns the evidence that the store was set back, if there is any. `state` is the saved state of the log. */
+export async function whyBehindMachine<O>(
+  { store, machine }: CompleteOptions<O>,
+  recovered: Recovered,
+  chain: EpochChain,
+  state: LogState,
+): Promise<string | undefined> {
+  const { base, configuration } = chain.current
+  const flushed = machine.flushed()
+  if (flushed - base <= storedEpoch(recovered, configuration.epoch).decidedThrough) return undefined
+  if (!holdsThrough(recovered, configuration.epoch, flushed - base))
+    return `its read side is at slot ${flushed}, but its log lacks some of the slots up to that one`
+  // In an older copy, a slot that is not marked as decided may hold a vote for an entry that has lost since.
+  const applied = machine.flushedHash?.()
+  const stored = applied && (await storedHash(store, chain, state, flushed))
+  if (applied === undefined || stored === undefined || bytesEqual(stored, applied)) return undefined
+  return `its read side is at slot ${flushed}, but its log has different entries up to that one`
+}
+
+/**
+ * Returns the hash of the stored log at slot `to`. Returns undefined if a slot is damaged or missing. That slot is not
+ * repaired here, because this node cannot help its peers with their own repairs until its log is open.
+ */
+async function storedHash(store: LogStore, chain: EpochChain, saved: LogState, to: Slot): Promise<Bytes | undefined> {
+  let { slot, hash } = saved
+  try {
+    for (const range of chain.ranges(slot + 1, to))
+      for await (const batch of store.read(range.epoch, range.from, range.to))
+        for (const { index, entry } of batch) if (range.base + index === slot + 1) hash = nextHash(hash, ++slot, entry)
+  } catch (error) {
+    if (!(error instanceof StoreError && (error.code === 'damaged' || error.code === 'missing'))) throw error
+  }
+  return slot === to ? hash : undefined
+}
