@@ -4,12 +4,13 @@ import { ServerError } from '@synod/local-servers'
 import { BackupFolder, SnapshotError, type BackupProgress } from '@synod/log'
 import { counted } from '../../counted.ts'
 import { exitCodes } from '../../exit-codes.ts'
-import { backUp, takeMeasured, type BackedUp } from '../../node/back-up.ts'
+import { answerMilliseconds, backUp, takeMeasured, type BackedUp } from '../../node/back-up.ts'
 import { BackupArchive, standardStream } from './backup-archive.ts'
 import { CommandError, OutputClosedError, UsageError } from '../command-errors.ts'
 import { describeCluster } from '../describe-cluster.ts'
 import { keepTrying } from '../keep-trying.ts'
 import { operableFromHere, operatedElsewhere, type OperableNode } from '../operating-request.ts'
+import { printable } from '../terminal/printable.ts'
 import { ProgressBar } from '../terminal/progress-bar.ts'
 import { runCommand, type ClusterOptions, type CommandRun } from '../run-command.ts'
 
@@ -21,8 +22,6 @@ export interface BackupOptions extends ClusterOptions {
 }
 
 const mebibyte = 1024 * 1024
-/** The timeout for one request. To answer it, a node has to read and hash a page of a few megabytes. */
-const answerMilliseconds = 60_000
 
 /** The command `backup`. */
 export function backup(path: string, { limit, keep, ...options }: BackupOptions): Promise<number> {
@@ -31,22 +30,20 @@ export function backup(path: string, { limit, keep, ...options }: BackupOptions)
   if (isStream && keep !== undefined) throw new UsageError('--keep deletes backups in a folder, so it makes no sense with standard output')
   return runCommand(options, async (run) => {
     const last = isStream ? undefined : (await new BackupFolder(path).backups()).at(-1)?.node
-    const { id, operating } = await nodeToAsk(options, last, run)
-    run.note(`taking a backup from ${id}`)
+    const nodes = await nodesToAsk(options, last, run)
     setPriority(constants.priority.PRIORITY_LOW) // the nodes on this machine come first
-    const bar = new ProgressBar('{bar} {percentage} %  {mebibytes} MiB fetched', { mebibytes: 0 })
-    const taking = {
-      node: id,
-      bytesPerSecondMax: limit * mebibyte,
-      signal: run.signal,
-      ask: (request: Bytes) => askForPart(operating, request, run),
-      onProgress: (now: BackupProgress) => bar.update(now.pagesStored, now.pages, { mebibytes: Math.round(now.bytes / mebibyte) }),
-    }
-    const { file, position, bytes, seconds, deleted } = await (isStream ? backUpToOutput(taking) : backUp({ path, keep, ...taking }))
-      .catch((error: unknown) => {
-        throw described(error)
-      })
-      .finally(() => bar.stop())
+    const archive = isStream ? new BackupArchive(process.stdout) : undefined
+    const { id, file, position, bytes, seconds, deleted } = await fromFirstAble(nodes, run, async (node) => {
+      const bar = new ProgressBar('{bar} {percentage} %  {mebibytes} MiB fetched', { mebibytes: 0 })
+      const taking = {
+        node: node.id,
+        bytesPerSecondMax: limit * mebibyte,
+        signal: run.signal,
+        ask: (request: Bytes) => askForPart(node.operating, request, run),
+        onProgress: (now: BackupProgress) => bar.update(now.pagesStored, now.pages, { mebibytes: Math.round(now.bytes / mebibyte) }),
+      }
+      return (archive === undefined ? backUp({ path, keep, ...taking }) : backUpToArchive(archive, taking)).finally(() => bar.stop())
+    })
     const size = bytes < mebibyte ? `${bytes} bytes` : `${Math.round(bytes / mebibyte)} MiB`
     const text = `${file} has all events up to position ${position}: ${size} added in ${seconds} s`
     const more = deleted === 0 ? '' : `\ndeleted ${counted(deleted, 'older backup')}`
@@ -56,28 +53,46 @@ export function backup(path: string, { limit, keep, ...options }: BackupOptions)
   })
 }
 
-async function backUpToOutput(options: Omit<Parameters<typeof takeMeasured>[0], 'folder'>): Promise<BackedUp> {
-  const archive = new BackupArchive(process.stdout)
+/** Takes the backup from the first node that is able to send it. `nodes` must not be empty. */
+async function fromFirstAble(
+  nodes: readonly OperableNode[],
+  { note }: CommandRun,
+  take: (node: OperableNode) => Promise<BackedUp>,
+): Promise<BackedUp & { readonly id: string }> {
+  for (let at = 0; ; at++) {
+    const node = nodes[at]!
+    note(`taking a backup from ${node.id}`)
+    try {
+      return { ...(await take(node)), id: node.id }
+    } catch (error) {
+      const anotherMayHelp = error instanceof SnapshotError && error.code === 'unavailable'
+      if (!anotherMayHelp || at === nodes.length - 1) throw described(error)
+      note(`the backup from ${node.id} failed: ${printable(error.message)}`)
+    }
+  }
+}
+
+async function backUpToArchive(archive: BackupArchive, options: Omit<Parameters<typeof takeMeasured>[0], 'folder'>): Promise<BackedUp> {
   const taken = await takeMeasured({ ...options, folder: archive })
   await archive.close()
   return { ...taken, deleted: 0 }
 }
 
 /**
- * Chooses the node to back up from. Prefers the node that the last backup came from, because that node's pages are
- * already in the folder. The second choice is a node that is not the leader.
+ * Returns the nodes to back up from, in the order in which they are tried. The node that the last backup came from is
+ * first, because that node's pages are already in the folder. Among the other nodes, the leader is last.
  * @throws CommandError `operated_elsewhere`
  */
-async function nodeToAsk({ nodes: urls, timeout }: ClusterOptions, last: string | undefined, run: CommandRun): Promise<OperableNode> {
+async function nodesToAsk({ nodes: urls, timeout }: ClusterOptions, last: string | undefined, run: CommandRun): Promise<OperableNode[]> {
   const { cluster, nodes, leader } = await keepTrying(timeout, run, () => describeCluster(urls, run.signal, run.ask))
   const operable = await operableFromHere(
     nodes.filter(({ state }) => state === 'serving'),
     cluster,
     run,
   )
-  const found = operable.find(({ id }) => id === last) ?? operable.find(({ id }) => id !== leader) ?? operable[0]
-  if (found === undefined) throw operatedElsewhere(nodes)
-  return found
+  if (operable.length === 0) throw operatedElsewhere(nodes)
+  const rank = ({ id }: OperableNode): number => (id === last ? 0 : id === leader ? 2 : 1)
+  return operable.toSorted((one, other) => rank(one) - rank(other))
 }
 
 async function askForPart(operating: string, request: Bytes, { ask, signal }: CommandRun): Promise<Bytes> {

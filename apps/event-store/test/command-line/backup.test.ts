@@ -1,0 +1,59 @@
+import { once } from 'node:events'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { hexToBytes } from '@synod/codec'
+import { memoryReadSideStorage } from '@synod/events/memory'
+import { MemoryDisk } from '@synod/log/memory'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { openSoloNode } from '../fixtures/solo-node.ts'
+import { runSynodHere } from './run-synod-here.ts'
+
+// The command would lower the priority of the process that runs the tests.
+vi.mock('node:os', async (original) => ({ ...(await original<object>()), setPriority: () => {} }))
+
+/** Serves three nodes, of which n1 leads. The nodes in `unable` refuse to send a snapshot. */
+async function threeNodes() {
+  const solo = await openSoloNode({ disk: new MemoryDisk(), storage: memoryReadSideStorage() })
+  const source = solo.source()
+  const unable = new Set<string>()
+  const common = { cluster: '00', version: '0.1.0', pid: 1, state: 'serving', decidedSlot: 0, appliedSlot: 0, position: 0, appended: 0 }
+  const node = (id: string) => ({ ...common, id, url: `${url}/${id}`, operating: `${url}/${id}` })
+  const server = createServer((request, response) => {
+    const [, id = '', path, , snapshotRequest] = request.url!.split('/')
+    const how = { role: 'leader', leader: 'n1', protocol: '', mode: '', transport: '', epoch: 1, formats: { log: 1, commands: 1 } }
+    if (id === 'cluster') response.end(JSON.stringify({ ...node('n1'), ...how, nodes: ['n1', 'n2', 'n3'].map(node) }))
+    else if (path === 'node') response.end(JSON.stringify(node(id)))
+    else if (snapshotRequest === undefined || unable.has(id)) response.writeHead(503).end(`${id} cannot send a snapshot now`)
+    else void source.answer(hexToBytes(snapshotRequest), true).then((answer) => response.end(answer))
+  })
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+  const folder = mkdtempSync(join(tmpdir(), 'synod-backup-'))
+  onTestFinished(async () => {
+    server.close()
+    await source.close()
+    await solo[Symbol.asyncDispose]()
+    rmSync(folder, { recursive: true })
+  })
+  return { unable, backUp: (to = folder) => runSynodHere(['backup', to], [url]) }
+}
+
+test('a backup comes from another node if the node of the last backup cannot send a snapshot', async () => {
+  const { unable, backUp } = await threeNodes()
+  expect(await backUp()).toMatchObject({ code: 0, err: 'taking a backup from n2\n' })
+  unable.add('n2')
+  expect(await backUp()).toMatchObject({ code: 0, err: expect.stringMatching(/n2 cannot send.*\ntaking a backup from n3\n$/) as string })
+  unable.clear()
+  expect(await backUp()).toMatchObject({ code: 0, err: 'taking a backup from n3\n' })
+})
+
+test('the leader is asked last, and the backup fails only if no node can send a snapshot', async () => {
+  const { unable, backUp } = await threeNodes()
+  unable.add('n2').add('n3')
+  expect(await backUp('-')).toMatchObject({ code: 0, err: expect.stringMatching(/from n2.*from n3.*from n1/s) as string })
+  unable.add('n1')
+  expect(await backUp()).toMatchObject({ code: 69, err: expect.stringMatching(/error: .*n1 cannot send/) as string })
+})
