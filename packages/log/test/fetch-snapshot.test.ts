@@ -1,5 +1,5 @@
 import { bytesToHex, type Bytes, type NodeId } from '@synod/codec'
-import { clusterIdentity, EpochChain, SnapshotSource, type Recovered } from '@synod/log'
+import { BackupFolder, clusterIdentity, EpochChain, SnapshotSource, takeBackup, type Recovered } from '@synod/log'
 import { memoryLogStore } from '@synod/log/memory'
 import { pause, systemScheduler, type Scheduler } from '@synod/scheduler'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
@@ -98,7 +98,7 @@ it('a peer that needs two minutes for one step of a snapshot can still send it',
 
 it.each([
   { who: 'a node, as long as each page takes less than a minute', pageMs: 50_000, isBackup: false },
-  { who: 'a backup, however long a page takes', pageMs: 200_000, isBackup: true },
+  { who: 'a backup, even if each page takes minutes', pageMs: 200_000, isBackup: true },
 ])('a slow peer does not refuse $who', async ({ pageMs, isBackup }) => {
   const { common, snapshots } = await openSources()
   const scheduler = new VirtualScheduler()
@@ -108,6 +108,19 @@ it.each([
   const slow = new SnapshotSource({ ...common, workShareMax: 0.3, scheduler, machine: { ...snapshots, take } })
   for (; scheduler.now() < 600_000; await scheduler.run(10_000))
     expect(decodeReply((await slow.answer(encodeRequest({ kind: 'latest' }), isBackup))!)).toEqual({ kind: 'preparing' })
+})
+
+it('a backup fails if its snapshot makes no progress for ten minutes', async () => {
+  const { common, snapshots } = await openSources()
+  const scheduler = new VirtualScheduler()
+  const hanging = new SnapshotSource({ ...common, scheduler, machine: { ...snapshots, take: () => new Promise(() => {}) } })
+  const ask = async (request: Bytes): Promise<Bytes> => (await hanging.answer(request, true))!
+  let failure: unknown
+  takeBackup({ folder: new BackupFolder('/unused'), node: 'n1', ask, scheduler }).catch((error: unknown) => (failure = error))
+  await scheduler.run(590_000)
+  expect(failure).toBeUndefined()
+  await scheduler.run(20_000)
+  expect(String(failure)).toContain('no progress for 600 seconds: check the disk')
 })
 
 it('if no peer sends a snapshot, a new node soon starts without one', async () => {

@@ -1,8 +1,10 @@
+import { addAbortListener } from 'node:events'
 import { dirname, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import type { Bytes } from '@synod/codec'
 import { BackupFolder } from '@synod/log'
 import type { NodeConfig } from '../config/node-config.ts'
-import { backUp } from './back-up.ts'
+import { answerMilliseconds, backUp } from './back-up.ts'
 import type { Checkup } from './http/json/checkup-json.ts'
 import type { NodeLog } from './node-log.ts'
 import type { NodeView } from './node-view.ts'
@@ -88,11 +90,7 @@ export class ScheduledBackups {
         node: this.#node.id,
         bytesPerSecondMax: mebibytesPerSecondMax * mebibyte,
         signal,
-        ask: async (request) => {
-          const answer = await this.#node.answerSnapshot(request)
-          if (answer === undefined) throw new Error(`${this.#node.id} is not taking part in the cluster, or is busy`)
-          return answer
-        },
+        ask: (request) => this.#ask(request),
       })
       this.#failure = undefined
       this.#log.event('backupTaken', taken, `took a backup up to position ${taken.position}`)
@@ -106,5 +104,21 @@ export class ScheduledBackups {
       this.#log.event('backupFailed', { why: this.#failure }, `the backup failed: ${this.#failure}`)
       return false
     }
+  }
+
+  /** Sends a request to this node. If its disk hangs, the wait ends after a timeout, or when the node stops. */
+  async #ask(request: Bytes): Promise<Bytes> {
+    const { id } = this.#node
+    const { signal } = this.#ending
+    signal.throwIfAborted()
+    const { promise: givenUp, reject } = Promise.withResolvers<never>()
+    using _stopping = addAbortListener(signal, () => reject(signal.reason))
+    const late = setTimeout(
+      () => reject(new Error(`${id} has not answered within ${answerMilliseconds / 1000} seconds: check its disk`)),
+      answerMilliseconds,
+    )
+    const answer = await Promise.race([this.#node.answerSnapshot(request), givenUp]).finally(() => clearTimeout(late))
+    if (answer === undefined) throw new Error(`${id} is not taking part in the cluster, or is busy`)
+    return answer
   }
 }

@@ -33,6 +33,8 @@ const backupShareMax = 0.3
 const installingMs = 30_000
 /** If taking a snapshot makes no progress for this long, a node that is waiting for it is sent to another peer. */
 const stalledMs = 60_000
+/** Like `stalledMs`, but for a backup. A backup waits longer, because its next attempt has to start over. */
+const backupStalledMs = 600_000
 
 interface SnapshotSourceOptions {
   /** The identity of the cluster: 32 hexadecimal digits. */
@@ -72,6 +74,8 @@ export class SnapshotSource {
   #failure: string | undefined
   /** The time at which the snapshot that is being taken counts as stalled, unless it makes progress before then. */
   #stalledAt = Infinity
+  /** Like `#stalledAt`, but for backups. */
+  #backupStalledAt = Infinity
   #cancelTimer: () => void = () => {}
   /** The time when a node last requested a page. Requests for a backup do not count. */
   #installedAt = -Infinity
@@ -174,8 +178,16 @@ export class SnapshotSource {
     if (failure !== undefined) return { kind: 'unable', why: failure }
     const { workShareMax } = this.#options
     this.#taking ??= this.#take(isBackup ? Math.min(backupShareMax, workShareMax) : workShareMax).finally(() => (this.#taking = undefined))
-    // A backup keeps waiting, because it has no other node to turn to, and its next attempt would start over.
-    return (isBackup ? undefined : this.#reportStall()) ?? { kind: 'preparing' }
+    if (!isBackup) return this.#reportStall() ?? { kind: 'preparing' }
+    if (this.#options.scheduler.now() < this.#backupStalledAt) return { kind: 'preparing' }
+    return { kind: 'unable', why: `taking the snapshot has made no progress for ${backupStalledMs / 1000} seconds: check the disk` }
+  }
+
+  /** Notes that work on the snapshot begins or continues after `pauseMs`. */
+  #onProgress(pauseMs: number): void {
+    const resumesAt = this.#options.scheduler.now() + pauseMs
+    this.#stalledAt = resumesAt + stalledMs
+    this.#backupStalledAt = resumesAt + backupStalledMs
   }
 
   /**
@@ -223,7 +235,7 @@ export class SnapshotSource {
     let machine: MachineSnapshot | undefined
     this.#isOlderThanBackup = false
     this.#isPieceReplaced = false
-    this.#stalledAt = this.#options.scheduler.now() + stalledMs
+    this.#onProgress(0)
     await this.#releasing
     try {
       const { store, cluster, scheduler } = this.#options
@@ -277,7 +289,7 @@ export class SnapshotSource {
     return async () => {
       if (this.#isClosed) throw new StoreError('closed', 'the node is shutting down')
       const pauseMs = ((scheduler.now() - begun) * (1 - shareMax)) / shareMax
-      this.#stalledAt = scheduler.now() + pauseMs + stalledMs
+      this.#onProgress(pauseMs)
       if (pauseMs > 0) await pause(scheduler, pauseMs)
       begun = scheduler.now()
     }
