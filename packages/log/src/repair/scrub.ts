@@ -10,6 +10,7 @@ import { StoreError, type LogStore, type Recovered } from '../log-store.ts'
 import { logValue, writeLogValue } from '../store/log-values.ts'
 import type { Slot } from '../slot.ts'
 import { repeat } from '../waiting.ts'
+import { IrreparableError } from './repairing-log-store.ts'
 
 type SlotRange = ReturnType<EpochChain['ranges']> extends Iterable<infer Range> ? Range : never
 
@@ -27,6 +28,8 @@ const scrubbedKey = 'scrubbed'
 /** The scrub begins this long after the node starts, so that it does not compete with the work of starting up. */
 const firstPauseMs = 10_000
 const pauseMsMin = 100
+/** The pause after a failed repair. Repairs run one at a time, so this gives the repairs for readers their turn. */
+const failurePauseMs = 60_000
 /** The minimum time between the starts of two passes, unless the node restarts in between. */
 const passMsMin = 24 * 3600 * 1000
 /** The approximate size of one read. Larger reads would slow down appends. */
@@ -47,6 +50,8 @@ export class Scrub {
   #through: Slot
   /** The number of slots in the next read. */
   #slots = 16
+  /** The number of slots to skip after the next failed repair. Reading a slot successfully resets it. */
+  #skip = 1
   #unsavedBytes = 0
   #passBeganAt: number
   #closed = false
@@ -70,17 +75,27 @@ export class Scrub {
     this.#end()
   }
 
-  /** Runs `#step` to read the next slots. If a slot cannot be read, the next call skips that slot. */
+  /**
+   * Runs `#step` to read the next slots. If a slot cannot be read, the next call skips that slot. A failed repair may
+   * take half a minute, so each further failure in a row skips twice as many slots. The next pass tries them again.
+   */
   async #stepOver(): Promise<number> {
+    const before = this.#last
     try {
-      return await this.#step()
+      const pauseMs = await this.#step()
+      this.#skip = 1
+      return pauseMs
     } catch (error) {
       // A store error needs no report here. If no peer has the slot, the store has already warned the operator. If the
       // store has failed, its next write reports the error.
       if (!(error instanceof StoreError)) throw error
       this.#counters.scrubFailures++
-      this.#last++
-      return pauseMsMin
+      // The peers refuse an irreparable slot at once, so trying each slot of such a stretch costs little.
+      const isQuick = error instanceof IrreparableError
+      if (isQuick || this.#last > before) this.#skip = 1
+      this.#last = Math.min(this.#last + this.#skip, this.#through)
+      this.#skip *= 2
+      return isQuick ? pauseMsMin : failurePauseMs
     }
   }
 
