@@ -6,8 +6,8 @@ import { startInBackground } from './background-server.ts'
 import { findNats } from './find-program.ts'
 import { freePort } from './free-port.ts'
 import { natsNameAt } from './nats-greeting.ts'
-import { waitUntil } from './process-table.ts'
 import { ServerError } from './server-error.ts'
+import { waitForStart } from './wait-for-start.ts'
 
 export interface NatsOptions {
   /** Defaults to a temporary folder, which is deleted with the server. */
@@ -32,7 +32,9 @@ export interface NatsOptions {
    * the others, in the form `nats://host:port`.
    */
   readonly cluster?: { readonly name: string; readonly port: number; readonly routes: readonly string[] }
-  /** Aborts a download of the program. */
+  /** Called if the server takes long to start. */
+  readonly report?: (message: string) => void
+  /** Aborts a download of the program, or a slow start. */
   readonly signal?: AbortSignal | undefined
 }
 
@@ -79,10 +81,14 @@ export async function startNats(options: NatsOptions = {}): Promise<NatsServer> 
   const { pid, isOver, exited } = server
   // Check the server's name, because another server may already be using the port. In that case, the answer comes from
   // that server, and the one just started is about to exit.
-  const isUp = (await waitUntil(async () => isOver() || (await natsNameAt(host, port)) === name, 20_000)) && !isOver()
-  if (!isUp) {
+  const isSettled = await waitForStart(async () => isOver() || (await natsNameAt(host, port)) === name, {
+    onSlow: () => options.report?.(`NATS is still starting, and may be recovering its streams (log: ${logFile})`),
+    signal: options.signal,
+  })
+  if (!isSettled || isOver()) {
     const tail = readFileSync(logFile, 'utf8').slice(-2000)
     await server.end('SIGKILL')
+    options.signal?.throwIfAborted()
     throw new ServerError('server_did_not_start', `nats-server did not start on port ${port}:\n${tail}`)
   }
   const stop = (): Promise<void> => server.end('SIGTERM')

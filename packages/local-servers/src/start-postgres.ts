@@ -12,6 +12,7 @@ import { readPostmasterFile, stopLeftover } from './postmaster-file.ts'
 import { clusterNameOf, postgresProcessesIn, signal, waitUntil } from './process-table.ts'
 import { ServerError } from './server-error.ts'
 import { unprivilegedUser } from './unprivileged-user.ts'
+import { waitForStart } from './wait-for-start.ts'
 
 export interface PostgresOptions {
   /**
@@ -48,10 +49,6 @@ export interface PostgresServer {
   kill(): Promise<void>
 }
 
-/** A start that takes longer than this is reported. */
-const slowStartMs = 15_000
-/** A start is aborted only at this interval, so an ordinary start finishes first and needs no recovery afterwards. */
-const abortCheckMs = 1_000
 const logBytesMax = 16 * 1024 * 1024
 
 /**
@@ -142,14 +139,10 @@ async function spawnPostgres(
     return file !== undefined && file.pid === child.pid && file.ready
   }
   const isOver = (): boolean => failure.error !== undefined || child.exitCode !== null || child.signalCode !== null
-  // There is no time limit. Crash recovery begins at the same checkpoint every time, so a recovery that is cut short
-  // once would be cut short at every start.
-  let slowAt = performance.now() + slowStartMs
-  while (!(await waitUntil(() => isReady() || isOver(), abortCheckMs)) && options.signal?.aborted !== true) {
-    if (performance.now() < slowAt) continue
-    slowAt = Infinity
-    options.report?.(`Postgres is still starting, and may be recovering from a crash (log: ${logFile})`)
-  }
+  await waitForStart(() => isReady() || isOver(), {
+    onSlow: () => options.report?.(`Postgres is still starting, and may be recovering from a crash (log: ${logFile})`),
+    signal: options.signal,
+  })
   if (!isOver() && isReady()) {
     child.unref()
     return { child: child as ChildProcess & { readonly pid: number } }

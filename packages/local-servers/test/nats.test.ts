@@ -1,10 +1,11 @@
 import { once } from 'node:events'
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer, type AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { findNats, natsNameAt, startNats, startNatsCluster } from '@synod/local-servers'
-import { afterEach, expect, it, vi } from 'vitest'
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { isRunning, killHard, runAsChild } from './processes.ts'
 
 afterEach(() => vi.unstubAllEnvs())
@@ -75,4 +76,44 @@ it('ends when its process is killed', { timeout: 180_000 }, async () => {
   await killHard(child)
   await vi.waitFor(() => expect(existsSync(printed.dataDir)).toBe(false), { timeout: 10_000, interval: 50 })
   expect(isRunning(printed.pid)).toBe(false)
+})
+
+/** Makes the next server wait before it accepts clients, as it does while JetStream recovers its streams. */
+async function delayStart(): Promise<{ readonly begun: () => Promise<void>; readonly finish: () => void }> {
+  const folder = mkdtempSync(join(tmpdir(), 'synod-nats-test-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const wait = `cd ${folder}; touch begun; until [ -e finished ]; do sleep 0.05; done`
+  const script = `#!/bin/sh\nif [ "$1" != --version ]; then ${wait}; fi\nexec ${await findNats()} "$@"\n`
+  writeFileSync(join(folder, 'nats-server'), script, { mode: 0o755 })
+  vi.stubEnv('NATS_SERVER', join(folder, 'nats-server'))
+  return {
+    async begun() {
+      await expect.poll(() => existsSync(join(folder, 'begun')), { timeout: 10_000 }).toBe(true)
+    },
+    finish: () => writeFileSync(join(folder, 'finished'), ''),
+  }
+}
+
+it('reports a slow start and does not cut it short', { timeout: 180_000 }, async () => {
+  const { begun, finish } = await delayStart()
+  const reports: string[] = []
+  const starting = startNats({ report: (message) => void reports.push(message) })
+  starting.catch(() => {}) // the test gets the error
+  await begun()
+  const now = performance.now.bind(performance)
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => now() + 3_600_000)
+  onTestFinished(() => clock.mockRestore())
+  await sleep(200)
+  finish()
+  await (await starting).stop()
+  expect(reports).toEqual([expect.stringMatching(/is still starting.*nats\.log/)])
+})
+
+it('a slow start does not delay an owner that is stopping', { timeout: 180_000 }, async () => {
+  const { begun } = await delayStart()
+  const stopping = new AbortController()
+  const starting = startNats({ signal: stopping.signal })
+  await begun()
+  stopping.abort(new Error('stopping'))
+  await expect(starting).rejects.toThrow('stopping')
 })

@@ -38,7 +38,7 @@ export interface StartSequencerOptions {
   readonly data: string
   readonly restarts: boolean
   readonly report: (message: string) => void
-  /** Aborts a download of NATS. */
+  /** Aborts a download or a slow start of NATS. */
   readonly signal: AbortSignal
   readonly environment: NodeJS.ProcessEnv
 }

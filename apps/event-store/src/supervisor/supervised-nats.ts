@@ -17,7 +17,7 @@ export interface SupervisedNatsOptions {
   readonly jetstream?: boolean
   readonly restarts: boolean
   readonly report: (message: string) => void
-  /** Aborts a download of NATS. */
+  /** Aborts a download or a slow start of NATS. */
   readonly signal: AbortSignal
 }
 
@@ -75,15 +75,18 @@ export class SupervisedNats {
 
   async #startAgain(): Promise<NatsServer | undefined> {
     if (this.#stopping.signal.aborted) return undefined
-    const server = await this.#startServer().catch((error: Error) => this.#options.report(`NATS did not start: ${error.message}`))
+    const server = await this.#startServer().catch((error: Error) => {
+      if (!this.#options.signal.aborted) this.#options.report(`NATS did not start: ${error.message}`)
+      return undefined
+    })
     if (server !== undefined && this.#stopping.signal.aborted) await server.stop()
     else if (server !== undefined) return (this.#server = server)
     return undefined
   }
 
   #startServer(): Promise<NatsServer> {
-    const { folder, port, jetstream = false, signal } = this.#options
-    return startNats({ dataDir: folder, port, jetstream, signal })
+    const { folder, port, jetstream = false, report, signal } = this.#options
+    return startNats({ dataDir: folder, port, jetstream, report, signal })
   }
 }
 
