@@ -121,8 +121,6 @@ async function open(
     { config: configFile, cluster, nodes, version, runtime: process.version },
     `starting node ${id}, one of ${nodes}, with Synod ${version}`,
   )
-  if (nodes % 2 === 0)
-    log.event('clusterSize', { nodes }, `${nodes} nodes survive no more failures than ${nodes - 1} would: use an odd number`)
   const doors = openDoors(config)
   if (doors.length > 0 && !config.insecure) throw new ConfigError('config_invalid', explainOpenDoors(doors, configFile))
   for (const { host, what, missing } of doors)
@@ -178,6 +176,7 @@ async function open(
       const events = node.events && measuredStore(node.events, metrics)
       life.started(events === undefined ? node : { ...node, events: stack.tracing?.trace(events) ?? events })
       const { state, appliedSlot, position } = life.status()
+      warnOfEvenSize(node.log.configuration()?.voters.length, log)
       log.event('opened', { state, appliedSlot, position }, `opened the store at slot ${appliedSlot}`)
       node.onStatus(() => watch.check())
       watch.check()
@@ -197,6 +196,12 @@ async function open(
     life.backup = () => backups.status
     stack.backups = backups
   }
+}
+
+/** `nodes` is the number of voters, which the config file may not reflect. It is undefined if the store has no log. */
+function warnOfEvenSize(nodes: number | undefined, log: NodeLog): void {
+  if (nodes === undefined || nodes % 2 !== 0) return
+  log.event('clusterSize', { nodes }, `${nodes} nodes survive no more failures than ${nodes - 1} would: use an odd number`)
 }
 
 /**
