@@ -2,42 +2,23 @@
  * Fetches decided slots from the peers, for a node whose own copy is damaged. If the peers have reclaimed the slots, it
  * fetches the parts that they have kept.
  */
-import { bytesEqual, record, u53, unlessMalformed, type Bytes, type NodeId, decode, encode } from '@synod/codec'
-import { pause, type Scheduler } from '@synod/scheduler'
+import { bytesEqual, record, u53, type Bytes, type NodeId, decode, encode } from '@synod/codec'
 import { decodeEntriesAnswer, encodeEntriesQuestion, type EntriesAnswer } from '../epochs/decided-entries.ts'
 import { branchBytes, type EpochChain } from '../epochs/epoch-chain.ts'
-import type { LogExchange, Topic } from '../peers/log-exchange.ts'
-import { StoreError, type KeptSlot, type Piece } from '../log-store.ts'
+import type { KeptSlot, Piece } from '../log-store.ts'
 import type { DecidedEntry } from '../loglet.ts'
 import { LogError } from '../ordered-log.ts'
 import { fixed } from '../shapes.ts'
 import type { Epoch, Index, Slot } from '../slot.ts'
 import { decodeLogPage, encodeLogPage, type LogPage } from '../snapshot/log-page.ts'
 import { logPages, type ReadableStore } from '../snapshot/log-pages.ts'
-
-interface SlotSourceOptions {
-  readonly exchange: Pick<LogExchange, 'ask'>
-  readonly peers: () => readonly NodeId[]
-  readonly scheduler: Scheduler
-}
+import { SlotSearch, type PeerAnswer, type SlotPeers, type SlotQuestion } from './slot-search.ts'
 
 interface FetchedSlots {
   readonly peer: NodeId
   readonly slots: readonly DecidedEntry[]
 }
 
-interface Answer<T> {
-  readonly peer: NodeId
-  readonly answer: T
-}
-
-/** The longest time to wait for an answer to start arriving. */
-const answerMs = 5_000
-const firstAnswerMs = 1_500
-/** If no answer has come after this time, the next peer is asked too, and so is each peer whose question has failed. */
-const turnMs = 300
-/** How long to keep asking. This is enough for peers that were started together with this node on slow machines. */
-const patienceMs = 30_000
 /** After a search has failed, any new search within this time fails immediately. */
 const restMs = 1_000
 
@@ -49,10 +30,10 @@ const keptShape = record<{ readonly epoch: Epoch; readonly branch: Bytes; readon
 })
 
 export class SlotSource {
-  readonly #options: SlotSourceOptions
+  readonly #options: SlotPeers
   #restsUntil = 0
 
-  constructor(options: SlotSourceOptions) {
+  constructor(options: SlotPeers) {
     this.#options = options
   }
 
@@ -76,7 +57,7 @@ export class SlotSource {
       const slots = decodeEntriesAnswer(answer, from)
       return typeof slots !== 'string' && slots.length === 0 ? undefined : slots
     }
-    const found = await this.#ask(chain, 'entries', question, decode, isOver)
+    const found = await this.#search({ chain, topic: 'entries', question, decode, isOver })
     if (found === undefined) return undefined
     return typeof found.answer === 'string' ? 'reclaimed' : { peer: found.peer, slots: found.answer }
   }
@@ -89,10 +70,11 @@ export class SlotSource {
     const { branch } = chain.of(epoch)!
     for (let next = from; next <= to;) {
       const question = encode(keptShape, { epoch, branch, from: next, to })
-      const found = await this.#ask(chain, 'kept', question, (answer) => {
+      const decode = (answer: Bytes): LogPage | undefined => {
         const page = decodeLogPage(answer)
         return page.epoch === epoch && page.from === next && page.to >= next && page.to <= to ? page : undefined
-      })
+      }
+      const found = await this.#search({ chain, topic: 'kept', question, decode, isOver: () => Promise.resolve(false) })
       if (found === undefined)
         throw new LogError('unavailable', `no peer has the kept parts of slots ${next} to ${to} of epoch ${epoch} at the moment`)
       const slots = keptOf(found.answer)
@@ -101,53 +83,11 @@ export class SlotSource {
     }
   }
 
-  /**
-   * Keeps asking all peers until one of them has the slots. No new question is asked after `patienceMs`. Each peer has
-   * at most one open question, and is asked again without waiting for the other peers. If a peer answers that it has
-   * reclaimed a slot, the search continues, because another peer may still have the slot. The search ends early once
-   * all peers have given such an answer. A node that was removed from the cluster is asked too, but it need not
-   * answer, because it has probably been shut down for good.
-   */
-  async #ask<T>(
-    chain: EpochChain,
-    topic: Topic,
-    question: Bytes,
-    decode: (answer: Bytes) => T | undefined,
-    isOver: () => Promise<boolean> = () => Promise.resolve(false),
-  ): Promise<Answer<T> | undefined> {
-    const { exchange, peers, scheduler } = this.#options
-    const startedAt = scheduler.now()
-    if (startedAt < this.#restsUntil) return undefined
-    const found = Promise.withResolvers<Answer<T> | undefined>()
-    const [open, refusing] = [new Set<NodeId>(), new Set<NodeId>()]
-    let checking: Promise<void> | undefined
-    const askPeer = async (peer: NodeId, forMs: number): Promise<void> => {
-      open.add(peer)
-      const bytes = await exchange.ask(peer, topic, question, forMs).catch(throwIfClosed)
-      const answer = bytes && unlessMalformed(() => decode(bytes))
-      if (typeof answer === 'string' || (answer === undefined && chain.hasRemoved(peer))) refusing.add(peer)
-      if (answer === undefined || (typeof answer === 'string' && peers().some((each) => !refusing.has(each)))) open.delete(peer)
-      else found.resolve({ peer, answer })
-    }
-    for (let turn = 1, searchedMs = 0; searchedMs < patienceMs || open.size > 0; turn++, searchedMs = scheduler.now() - startedAt) {
-      // Each turn includes one more peer. Usually the first peer answers in time, and the others are never asked.
-      const due = searchedMs < patienceMs ? peers().slice(0, turn) : []
-      for (const peer of due) if (!open.has(peer)) askPeer(peer, Math.min(firstAnswerMs + searchedMs, answerMs)).catch(found.reject)
-      if (await Promise.race([found.promise.then(() => true), pause(scheduler, turnMs)])) return found.promise
-      // The search does not wait for this check, because a failing disk may need many seconds for each read.
-      checking ??= isOver().then((isReadable) => {
-        checking = undefined
-        if (isReadable) found.resolve(undefined)
-      }, found.reject)
-    }
-    this.#restsUntil = scheduler.now() + restMs
-    return undefined
+  #search<T>(question: SlotQuestion<T>): Promise<PeerAnswer<T> | undefined> {
+    const { scheduler } = this.#options
+    if (scheduler.now() < this.#restsUntil) return Promise.resolve(undefined)
+    return new SlotSearch({ ...this.#options, ...question }).run(() => (this.#restsUntil = scheduler.now() + restMs))
   }
-}
-
-/** Ends a search if the log is closing. After any other failure of a question, the peer is asked again. */
-function throwIfClosed(error: unknown): undefined {
-  if (error instanceof LogError && error.code === 'closed') throw new StoreError('closed', 'the node is shutting down')
 }
 
 /** Answers with a page of the log that begins at `from`. Throws a LogError if this node does not have these slots. */

@@ -1,0 +1,105 @@
+/**
+ * One search for slots among the peers. The search keeps asking all peers until one of them has the slots. Each peer
+ * has at most one open question, and is asked again without waiting for the other peers.
+ */
+import { unlessMalformed, type Bytes, type NodeId } from '@synod/codec'
+import { pause, type Scheduler } from '@synod/scheduler'
+import type { EpochChain } from '../epochs/epoch-chain.ts'
+import { StoreError } from '../log-store.ts'
+import { LogError } from '../ordered-log.ts'
+import type { LogExchange, Topic } from '../peers/log-exchange.ts'
+
+export interface SlotPeers {
+  readonly exchange: Pick<LogExchange, 'ask'>
+  readonly peers: () => readonly NodeId[]
+  readonly scheduler: Scheduler
+}
+
+export interface SlotQuestion<T> {
+  readonly chain: EpochChain
+  readonly topic: Topic
+  readonly question: Bytes
+  /** Returns a string if the peer will never have the slots, and undefined if the peer should be asked again. */
+  readonly decode: (answer: Bytes) => T | undefined
+  /** Resolves with true if the slots are no longer needed. */
+  readonly isOver: () => Promise<boolean>
+}
+
+export interface PeerAnswer<T> {
+  readonly peer: NodeId
+  readonly answer: T
+}
+
+/** The longest time to wait for an answer to start arriving. */
+const answerMs = 5_000
+const firstAnswerMs = 1_500
+/** If no answer has come after this time, the next peer is asked too, and so is each peer whose question has failed. */
+const turnMs = 300
+/** How long to keep asking. This is enough for peers that were started together with this node on slow machines. */
+const patienceMs = 30_000
+
+export class SlotSearch<T> {
+  readonly #options: SlotPeers & SlotQuestion<T>
+  readonly #outcome = Promise.withResolvers<PeerAnswer<T> | undefined>()
+  /** The peers that have an open question. */
+  readonly #open = new Set<NodeId>()
+  /** The peers from which the slots cannot be expected. They are still asked. */
+  readonly #refusing = new Set<NodeId>()
+  #isChecking = false
+
+  constructor(options: SlotPeers & SlotQuestion<T>) {
+    this.#options = options
+  }
+
+  /**
+   * Resolves with the first answer that has the slots, or with a refusal once all peers have refused. Resolves with
+   * undefined if the slots are no longer needed. If the search fails, it calls `onFailed`, and then resolves with
+   * undefined. No new question is asked after `patienceMs`, but the search still waits for the open ones.
+   */
+  async run(onFailed: () => void): Promise<PeerAnswer<T> | undefined> {
+    const { scheduler } = this.#options
+    const startedAt = scheduler.now()
+    for (let turn = 1, searchedMs = 0; searchedMs < patienceMs || this.#open.size > 0; turn++) {
+      if (searchedMs < patienceMs) this.#askPeers(turn, Math.min(firstAnswerMs + searchedMs, answerMs))
+      const hasEnded = await Promise.race([this.#outcome.promise.then(() => true), pause(scheduler, turnMs)])
+      if (hasEnded) return this.#outcome.promise
+      this.#checkIfOver()
+      searchedMs = scheduler.now() - startedAt
+    }
+    onFailed()
+    return undefined
+  }
+
+  /** Each turn includes one more peer. Usually the first peer answers in time, and the others are never asked. */
+  #askPeers(turn: number, forMs: number): void {
+    for (const peer of this.#options.peers().slice(0, turn)) if (!this.#open.has(peer)) this.#ask(peer, forMs).catch(this.#outcome.reject)
+  }
+
+  async #ask(peer: NodeId, forMs: number): Promise<void> {
+    const { exchange, peers, chain, topic, question, decode } = this.#options
+    this.#open.add(peer)
+    const bytes = await exchange.ask(peer, topic, question, forMs).catch(throwIfClosed)
+    const answer = bytes && unlessMalformed(() => decode(bytes))
+    const isRefusal = typeof answer === 'string'
+    // A node that was removed from the cluster need not answer, because it has probably been shut down for good.
+    if (isRefusal || (answer === undefined && chain.hasRemoved(peer))) this.#refusing.add(peer)
+    // A refusal ends the search only if no other peer may still have the slots.
+    if (answer === undefined || (isRefusal && peers().some((each) => !this.#refusing.has(each)))) this.#open.delete(peer)
+    else this.#outcome.resolve({ peer, answer })
+  }
+
+  /** The search does not wait for this check, because a failing disk may need many seconds for each read. */
+  #checkIfOver(): void {
+    if (this.#isChecking) return
+    this.#isChecking = true
+    this.#options.isOver().then((isOver) => {
+      this.#isChecking = false
+      if (isOver) this.#outcome.resolve(undefined)
+    }, this.#outcome.reject)
+  }
+}
+
+/** Ends a search if the log is closing. After any other failure of a question, the peer is asked again. */
+function throwIfClosed(error: unknown): undefined {
+  if (error instanceof LogError && error.code === 'closed') throw new StoreError('closed', 'the node is shutting down')
+}
