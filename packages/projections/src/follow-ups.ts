@@ -5,6 +5,7 @@
  * it.
  */
 import {
+  ClientClosedError,
   ConditionFailedError,
   EventHiddenError,
   EventIdConflictError,
@@ -39,6 +40,9 @@ export type FollowUpEvent =
 const queueMax = 500
 /** The longest single wait for the next follow-up to become due. A newly scheduled follow-up ends the wait early. */
 const waitMsMax = 60_000
+/** The pause before a failed follow-up is tried again. It doubles with each failure of that follow-up. */
+const retryMsMin = 100
+const retryMsMax = 30_000
 /**
  * How long the events that track a follow-up stay visible, at least. They prevent the follow-up from being scheduled
  * twice if the handler runs again for the same event. When a reactor starts, it hides the older ones whose follow-ups
@@ -53,10 +57,14 @@ const hiddenMin = 1000n
 
 export class FollowUps {
   readonly #client: Client
+  readonly #reactor: string
   readonly #stream: string
+  readonly #onError: (error: Error) => void
 
-  constructor(client: Client, reactor: string) {
+  constructor(client: Client, reactor: string, onError: (error: Error) => void = console.error) {
     this.#client = client
+    this.#reactor = reactor
+    this.#onError = onError
     this.#stream = `follow-ups-${reactor}`
   }
 
@@ -75,7 +83,7 @@ export class FollowUps {
     await unlessDone(this.#client.append({ writes: [{ stream: this.#stream, events: scheduled }], condition }))
   }
 
-  /** Appends follow-ups when they are due, until the signal aborts. Calls `succeeded` after each successful pass. */
+  /** Appends follow-ups when they are due, until the signal aborts. Calls `succeeded` after each pass. */
   async run(signal: AbortSignal, succeeded: () => void): Promise<void> {
     const queue = new MessageQueue(this.#client.subscribe({ stream: this.#stream, signal }), queueMax)
     const open = new OpenFollowUps()
@@ -94,7 +102,10 @@ export class FollowUps {
     }
   }
 
-  /** Appends all follow-ups that are due, until the signal aborts. A failure to append one does not stop the others. */
+  /**
+   * Appends all follow-ups that are due, until the signal aborts. A follow-up that fails is postponed, so that it does
+   * not delay the others.
+   */
   async #appendAll(open: OpenFollowUps, signal: AbortSignal): Promise<void> {
     const failures: unknown[] = []
     for (const followUp of open.due(Date.now())) {
@@ -103,10 +114,16 @@ export class FollowUps {
         await handleEvent(this.#stream, followUp.scheduled, () => withMetadata(causeOf(followUp), () => this.#append(followUp)))
         open.done(followUp.scheduled.id)
       } catch (error) {
+        if (error instanceof ClientClosedError) throw error
         failures.push(error)
+        postpone(followUp)
       }
     }
-    if (failures.length > 0) throw failures[0]
+    if (failures.length === 0) return
+    const [cause] = failures
+    const reason = cause instanceof Error ? cause.message : String(cause)
+    const what = `the reactor ${this.#reactor} could not append ${failures.length} of its follow-ups`
+    this.#onError(new Error(`${what} and will try again: ${reason}`, { cause }))
   }
 
   async #append({ scheduled, stream, event }: FollowUp): Promise<void> {
@@ -166,6 +183,18 @@ interface FollowUp {
   readonly due: number
   readonly stream: string
   readonly event: NewEvent
+  /** The time of the next attempt. It equals `due` until an attempt fails. */
+  attemptAt: number
+  failures: number
+}
+
+/**
+ * Sets the time of the next attempt after a failure. The time is a multiple of the pause, so that follow-ups that keep
+ * failing are tried in the same pass and reported in one error.
+ */
+function postpone(followUp: FollowUp): void {
+  const pause = Math.min(retryMsMin * 2 ** followUp.failures++, retryMsMax)
+  followUp.attemptAt = (Math.floor(Date.now() / pause) + 1) * pause
 }
 
 /** The follow-ups that were scheduled but not appended yet. */
@@ -192,8 +221,8 @@ class OpenFollowUps {
     if (recordedAt.getTime() > this.#oldest) this.#young ??= revision
     if (event.forgotten) return
     if (event.type === 'FollowUpAppended') return this.done(event.data.followUp)
-    const { due, ...rest } = event.data
-    this.#followUps.set(id, { ...rest, due: Date.parse(due), scheduled: event })
+    const due = Date.parse(event.data.due)
+    this.#followUps.set(id, { ...event.data, due, attemptAt: due, failures: 0, scheduled: event })
   }
 
   done(id: string): void {
@@ -202,12 +231,12 @@ class OpenFollowUps {
 
   nextDue(): number {
     let next = Infinity
-    for (const { due } of this.#followUps.values()) next = Math.min(next, due)
+    for (const { attemptAt } of this.#followUps.values()) next = Math.min(next, attemptAt)
     return next
   }
 
   due(now: number): readonly FollowUp[] {
-    return [...this.#followUps.values()].filter(({ due }) => due <= now).toSorted((one, other) => one.due - other.due)
+    return [...this.#followUps.values()].filter(({ attemptAt }) => attemptAt <= now).toSorted((one, other) => one.due - other.due)
   }
 }
 

@@ -30,7 +30,7 @@ class RunningReactor<In extends EventType, Out extends EventType> implements Rea
     const { client, name, onError } = options
     // The cast is needed because follow-ups, and the events that schedule them, may have types that the caller did not
     // declare.
-    const followUps = new FollowUps(client as unknown as Client, name)
+    const followUps = new FollowUps(client as unknown as Client, name, onError)
     this.#followUps = followUps
     this.#works = [
       new BackgroundWork(`the reactor ${name}`, (...run) => this.#consume(...run), onError),

@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { mkdtempDisposableSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { connect, type Client } from '@synod/client'
 import { followUpEvents, react, type ReactorOptions } from '@synod/projections'
@@ -166,6 +167,19 @@ test('a follow-up that keeps failing leaves no subscriptions open', async () => 
   reactor.start()
   await client.append(`${options.name}-1`, placed(1))
   await expect.poll(() => subscriptions.length).toBeGreaterThanOrEqual(3)
+  // The membership in the group and one subscription to the follow-ups are open.
+  expect(subscriptions.slice(0, 3)).toEqual([2, 2, 2])
+})
+
+test('follow-ups that keep starting again leave no subscriptions open', async () => {
+  await using own = connect<OrderEvent>({ nodes: [node.url] })
+  const subscriptions: number[] = []
+  const options = orders(() => undefined, { client: own, onError: () => void subscriptions.push(own.status().subscriptions) })
+  await using reactor = react(options)
+  reactor.start()
+  await expect.poll(() => own.status().subscriptions).toBe(2)
+  await (client as unknown as Client).append(`follow-ups-${options.name}`, { type: 'FollowUpScheduled', data: null })
+  await expect.poll(() => subscriptions.length).toBeGreaterThanOrEqual(3)
   // Only the membership in the group is still open when the failure is reported.
   expect(subscriptions.slice(0, 3)).toEqual([1, 1, 1])
 })
@@ -214,6 +228,34 @@ test('a reactor that is stopped does not first append all follow-ups that are du
   await stopped.promise
   expect(await overdueAmounts(client, options.name)).toEqual([1])
 })
+
+test('a follow-up that keeps failing does not make the others wait for its next attempt', async () => {
+  await using own = connect<OrderEvent>({ nodes: [node.url] })
+  const errors: string[] = []
+  const options = orders(() => undefined, { client: own, onError: ({ message }) => void errors.push(message) })
+  const writer = client as unknown as Client
+  const data = { due: new Date(0).toISOString(), stream: '', event: placed(0) }
+  await writer.append(`follow-ups-${options.name}`, { type: 'FollowUpScheduled', data })
+  await using reactor = react(options)
+  // The clock stands still unless the test advances it, so the failing follow-up gets no further attempts in between.
+  vi.useFakeTimers({ toFake: ['Date'] })
+  try {
+    reactor.start()
+    await until(() => errors.length === 1)
+    await leaveFollowUps(writer, options.name, [1])
+    await until(async () => (await overdueAmounts(client, options.name)).length === 1)
+    expect(errors).toEqual([expect.stringMatching(/could not append 1 of its follow-ups and will try again: .*stream/)])
+    vi.setSystemTime(Date.now() + 100)
+    await until(() => errors.length === 2)
+  } finally {
+    vi.useRealTimers()
+  }
+})
+
+/** Waits for a condition. Unlike `expect.poll`, it does not advance a fake clock. */
+async function until(isMet: () => boolean | Promise<boolean>): Promise<void> {
+  while (!(await isMet())) await sleep(5)
+}
 
 test('follow-ups that became due while no instance was running are appended in the order of their times', async () => {
   const options = orders(() => undefined)
