@@ -94,7 +94,7 @@ export class FollowUps {
         if (message.kind === 'event') open.add(message.event as RecordedEvent<FollowUpEvent>)
         if (message.kind !== 'caughtUp' || hasCaughtUp) continue
         hasCaughtUp = true
-        await this.#hide(open)
+        await this.#hide(open, signal)
       }
       if (!hasCaughtUp) continue
       await this.#appendAll(open, signal)
@@ -111,10 +111,10 @@ export class FollowUps {
     for (const followUp of open.due(Date.now())) {
       if (signal.aborted) return
       try {
-        await handleEvent(this.#stream, followUp.scheduled, () => withMetadata(causeOf(followUp), () => this.#append(followUp)))
+        await handleEvent(this.#stream, followUp.scheduled, () => withMetadata(causeOf(followUp), () => this.#append(followUp, signal)))
         open.done(followUp.scheduled.id)
       } catch (error) {
-        if (error instanceof ClientClosedError) throw error
+        if (signal.aborted || error instanceof ClientClosedError) throw error
         failures.push(error)
         postpone(followUp)
       }
@@ -126,8 +126,8 @@ export class FollowUps {
     this.#onError(new Error(`${what} and will try again: ${reason}`, { cause }))
   }
 
-  async #append({ scheduled, stream, event }: FollowUp): Promise<void> {
-    if (await this.#isForgotten(scheduled)) return
+  async #append({ scheduled, stream, event }: FollowUp, signal: AbortSignal): Promise<void> {
+    if (await this.#isForgotten(scheduled, signal)) return
     const { id } = scheduled
     const tags = [tagOf(id)]
     const note = {
@@ -136,13 +136,16 @@ export class FollowUps {
     }
     const append = (writes: readonly StreamWrite[]): Promise<void> =>
       unlessDone(
-        this.#client.append({
-          writes,
-          condition: { failIfEventsMatch: { items: [{ types: ['FollowUpAppended'], tags }] } },
-          // The scheduling event is hidden only after the follow-up has been appended. So if that event is hidden, the
-          // follow-up was already appended, although this instance may not know it yet.
-          visible: [scheduled],
-        }),
+        this.#client.append(
+          {
+            writes,
+            condition: { failIfEventsMatch: { items: [{ types: ['FollowUpAppended'], tags }] } },
+            // The scheduling event is hidden only after the follow-up has been appended. So if that event is hidden, the
+            // follow-up was already appended, although this instance may not know it yet.
+            visible: [scheduled],
+          },
+          { signal },
+        ),
       )
     try {
       await append([{ stream, events: { id, ...event } }, note])
@@ -159,17 +162,17 @@ export class FollowUps {
    * still be forgotten between this check and the append, because no condition can test for that
    * (docs/personal-data.md).
    */
-  async #isForgotten({ subject, revision }: FollowUp['scheduled']): Promise<boolean> {
+  async #isForgotten({ subject, revision }: FollowUp['scheduled'], signal: AbortSignal): Promise<boolean> {
     if (subject === undefined) return false
-    for await (const event of this.#client.readStream(this.#stream, { from: revision, limit: 1 })) return event.forgotten === true
+    for await (const event of this.#client.readStream(this.#stream, { from: revision, limit: 1, signal })) return event.forgotten === true
     return false
   }
 
-  async #hide(open: OpenFollowUps): Promise<void> {
+  async #hide(open: OpenFollowUps, signal: AbortSignal): Promise<void> {
     const truncateBefore = open.keptFrom
     if (truncateBefore - open.first < hiddenMin) return
     try {
-      await this.#client.setStreamMetadata(this.#stream, { truncateBefore })
+      await this.#client.setStreamMetadata(this.#stream, { truncateBefore }, { signal })
     } catch (error) {
       // Ignore a missing right to manage the stream. Hiding only saves space, and follow-ups work without it.
       if (!(error instanceof ForbiddenError)) throw error

@@ -220,13 +220,29 @@ test('a reactor that is stopped does not first append all follow-ups that are du
   await leaveFollowUps(client as unknown as Client, options.name, [1, 2, 3])
   const reactor = react(options)
   const stopped = Promise.withResolvers<void>()
-  vi.spyOn(own, 'append').mockImplementation((...request) => {
+  vi.spyOn(own, 'append').mockImplementation(async (...request) => {
+    const appended = await client.append(...request)
     stopped.resolve(reactor.stop())
-    return client.append(...request)
+    return appended
   })
   reactor.start()
   await stopped.promise
   expect(await overdueAmounts(client, options.name)).toEqual([1])
+})
+
+test('a reactor stops at once, even if no node answers the append of a follow-up', async () => {
+  await using own = connect<OrderEvent>({ nodes: [node.url] })
+  await using cutOff = connect<OrderEvent>({ nodes: ['http://127.0.0.1:1'], appendTimeout: 3000, warn: () => undefined })
+  const errors: Error[] = []
+  const options = orders(() => undefined, { client: own, onError: (error) => void errors.push(error) })
+  await leaveFollowUps(client as unknown as Client, options.name, [1])
+  const append = vi.spyOn(own, 'append').mockImplementation((...request) => cutOff.append(...request))
+  const reactor = react(options)
+  reactor.start()
+  await expect.poll(() => append.mock.calls.length).toBe(1)
+  await reactor.stop()
+  expect(append.mock.settledResults).toMatchObject([{ type: 'rejected', value: { name: 'AbortError' } }])
+  expect(errors).toEqual([])
 })
 
 test('a follow-up that keeps failing does not make the others wait for its next attempt', async () => {
