@@ -55,6 +55,14 @@ describe('a subscription', () => {
     expect(response.status).toBe(status)
   })
 
+  test('sends each full batch in a frame of its own, because a client on a slow link sees only whole frames', async () => {
+    const count = Math.ceil((4 * 65_536) / recordBytes)
+    served.store.onSubscribe = endless(count)
+    client.send(subscribe(5), { kind: 'credit', request: 5, bytes: 1_048_576 })
+    expect(eventsOf(await client.until(({ kind }) => kind === 'caughtUp'))).toBe(count)
+    expect(Math.max(...client.frames.map(eventsOf))).toBe(Math.ceil(65_536 / recordBytes))
+  })
+
   test('passes the messages of the store on', async () => {
     served.store.onSubscribe = async function* ({ signal }): AsyncGenerator<SubscriptionMessage> {
       yield { kind: 'events', events: [stored, { ...stored, revision: 8, position: 43 }] }

@@ -15,10 +15,10 @@ import type { SendBudget } from './send-budget.ts'
 
 /**
  * Once a frame reaches this size, the next message starts a new frame. A very large message, such as a page of read
- * results, is therefore always the last in its frame. A frame that ends with a batch of small events fits into one
- * fragment.
+ * results, is therefore always the last in its frame. Frames are small because a client sees nothing of a frame until
+ * it is complete, and gives up on a node that is silent for three seconds.
  */
-const frameBytes = 160 * 1024
+const frameBytes = 32 * 1024
 const fragmentBytes = 256 * 1024
 
 export interface OutboxOptions {
