@@ -152,7 +152,7 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
   /** Sends the request to a node, if a node is available and the buffer is less than half full. */
   place(): void {
     const { bytesMax } = this.#options
-    if (!this.#hasStarted || this.#isOver || this.#connection !== undefined || this.context.ticker.now < this.#restsUntil) return
+    if (this.#isOver || this.#connection !== undefined || this.context.ticker.now < this.#restsUntil) return
     if (this.bufferedBytes() * 2 >= bytesMax) return
     const connection = this.context.connections.any()
     if (connection === undefined) return
@@ -176,10 +176,7 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
       return
     }
     if (this.context.ticker.now - this.#placedAt >= refusalTicks) this.#wasTaken = true
-    if (connection.notServingTicks <= notServingTicksMax) return
-    const better = this.context.connections.serving()
-    if (better === undefined || better === connection) return
-    this.#leave()
+    if (connection.notServingTicks > notServingTicksMax && this.context.connections.serving() !== undefined) this.#leave()
   }
 
   onAnswer(answer: AnswerMessage): void {
