@@ -58,6 +58,7 @@ const notServingTicksMax = 3000 / tickMilliseconds
 const refusalTicks = 1000 / tickMilliseconds
 
 export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined, undefined>, ConnectionRequest {
+  patience = 0
   protected readonly context: LongRequestContext
   readonly #options: LongRequestOptions
   #connection: NodeConnection | undefined
@@ -180,6 +181,7 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
   }
 
   onAnswer(answer: AnswerMessage): void {
+    this.patience = 0
     if (answer.kind === 'refused') return this.#onRefused(answer)
     this.#wasTaken = true
     this.#rests = 0

@@ -24,6 +24,12 @@ export type Topology = Extract<NodeMessage, { readonly kind: 'topology' }>
 
 /** A request that is open on a connection. Neither method may throw. */
 export interface ConnectionRequest {
+  /**
+   * For how many ticks the node may be silent while this request is open, if that is more than `silenceTicksMax`. A
+   * slow link looks silent until a whole frame has arrived. So when a connection ends in silence, its requests wait
+   * twice as long on the next one. Otherwise, a large answer might never arrive. Any answer resets the value to 0.
+   */
+  patience: number
   onAnswer(message: AnswerMessage): void
   /** The connection is gone. If the request was not answered, it may or may not have been carried out. */
   onLost(): void
@@ -50,12 +56,8 @@ const silenceTicksMax = 3000 / tickMilliseconds
 const balancedTicksMax = 5000 / tickMilliseconds
 /** The time limit for the caller's token function to return a token. */
 const tokenTicksMax = 10_000 / tickMilliseconds
-/**
- * The node gets extra time to answer a ping: one tick per this many unsent bytes. On a slow link, the ping has to queue
- * behind that data.
- */
-const slowLineBytesPerTick = 256 * 1024
-const slowLineTicksMax = 10_000 / tickMilliseconds
+/** The limit for the `patience` of a request. */
+const patienceTicksMax = 60_000 / tickMilliseconds
 /**
  * A frame is sent after this many turns of the microtask queue without a new message. So if code awaits an answer and
  * immediately sends another request, that request still makes it into the frame that is being collected.
@@ -178,8 +180,8 @@ export class NodeConnection {
       if (this.#silentTicks > tokenTicksMax) this.#end('the function that returns the token takes too long')
       return
     }
-    const patience = Math.min(Math.floor(this.#socket.bufferedAmount / slowLineBytesPerTick), slowLineTicksMax)
-    if (this.#silentTicks > silenceTicksMax + patience) {
+    if (this.#silentTicks > silenceTicksMax && [...this.#requests.values()].every(({ patience }) => this.#silentTicks > patience)) {
+      for (const request of this.#requests.values()) request.patience = Math.min(2 * this.#silentTicks, patienceTicksMax)
       this.#end(`it was silent for ${(this.#silentTicks * tickMilliseconds) / 1000} s`)
     } else if (this.notServingTicks > balancedTicksMax && !this.#topology?.members.some(({ url }) => url === this.url)) {
       this.#end('it is not serving')

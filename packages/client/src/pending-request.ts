@@ -19,6 +19,7 @@ export interface RequestOptions {
 export abstract class PendingRequest<T> implements ConnectionRequest {
   readonly promise: Promise<T>
   readonly bytes: number
+  patience = 0
   /** Whether a node refused the last attempt because it was too busy. */
   protected wasBusy = false
   /** Whether an earlier attempt may have been carried out. See `onDoubt`. */
@@ -73,6 +74,7 @@ export abstract class PendingRequest<T> implements ConnectionRequest {
   abstract timeoutError(why: string): Error
 
   onAnswer(answer: AnswerMessage): void {
+    this.patience = 0
     this.isAnswered = true
     const isRefused = answer.kind === 'refused'
     this.wasBusy = isRefused && answer.code === 'busy'

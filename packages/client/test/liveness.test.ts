@@ -1,0 +1,49 @@
+/** Checks that requests make progress if some node can serve them. The tests advance the client's clock themselves. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { afterEach, beforeEach, expect, vi } from 'vitest'
+import { it } from './with-client.ts'
+
+beforeEach(() => void vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] }))
+afterEach(() => {
+  vi.useRealTimers()
+  vi.restoreAllMocks()
+})
+
+const event = { type: 'T', data: 1 }
+
+/** Advances the client's clock until the condition is met, and returns how many seconds that took. */
+async function secondsUntil(isMet: () => boolean): Promise<number> {
+  for (let seconds = 0; seconds < 60; seconds += 0.25) {
+    await sleep(3)
+    if (isMet()) return seconds
+    vi.advanceTimersByTime(250)
+  }
+  throw new Error('the condition was not met within a minute')
+}
+
+async function settled<T>(promise: Promise<T>): Promise<T> {
+  let isSettled = false
+  void Promise.allSettled([promise]).then(() => (isSettled = true))
+  await secondsUntil(() => isSettled)
+  return promise
+}
+
+it.for(['read', 'subscribe'] as const)('an event that takes five seconds to arrive is delivered: %s', async (kind, { world }) => {
+  const [node] = await world.nodes(1)
+  const client = world.client([node])
+  await client.append('a', event)
+  // Pongs queue behind the event, so the client hears nothing until the event has arrived.
+  node.intercept = (message, connection) => {
+    if (message.kind !== kind) return true
+    const transfer = setInterval(() => {
+      clearInterval(transfer)
+      connection.send({ kind: kind === 'read' ? 'page' : 'events', request: message.request, events: node.store.events })
+    }, 5000)
+    return true
+  }
+  const source = kind === 'read' ? client.readAll({ limit: 1 }) : client.subscribe()
+  expect(await settled<unknown>(source[Symbol.asyncIterator]().next())).toMatchObject({ done: false })
+  // After the answer, the client gives up on a silent node as quickly as before.
+  const { connectionsLost } = client.status().counters
+  expect(await secondsUntil(() => client.status().counters.connectionsLost > connectionsLost)).toBeLessThan(3.5)
+})
