@@ -28,7 +28,11 @@ interface ConnectionNeeds {
 
 /** The client warns once requests have waited this many ticks without any connection. */
 const unreachableTicks = 2000 / tickMilliseconds
-const suspectTicks = 1000 / tickMilliseconds
+/**
+ * How long a node is avoided after a problem. This must outlast two of the pauses between retries (`restTicksMax`), or
+ * a subscription would keep returning to the nodes that refuse it, and never try a third one.
+ */
+const suspectTicks = 5000 / tickMilliseconds
 const idleTicksMax = 10_000 / tickMilliseconds
 /**
  * How long the client keeps retrying a refused token before it fails the requests. A node needs up to a second to

@@ -1,7 +1,7 @@
 /** Checks that requests make progress if some node can serve them. The tests advance the client's clock themselves. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, beforeEach, expect, vi } from 'vitest'
-import { it } from './with-client.ts'
+import { it, takeEvents } from './with-client.ts'
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] }))
 afterEach(() => {
@@ -46,4 +46,22 @@ it.for(['read', 'subscribe'] as const)('an event that takes five seconds to arri
   // After the answer, the client gives up on a silent node as quickly as before.
   const { connectionsLost } = client.status().counters
   expect(await secondsUntil(() => client.status().counters.connectionsLost > connectionsLost)).toBeLessThan(3.5)
+})
+
+it('a subscription reaches the one node that accepts it, however often it was refused before', async ({ world }) => {
+  vi.spyOn(Math, 'random').mockReturnValue(0.99)
+  const nodes = await world.nodes(3)
+  const client = world.client(nodes)
+  await client.append('a', event)
+  for (const node of nodes) {
+    node.intercept = (message, connection) => {
+      if (message.kind === 'subscribe') connection.refuse(message.request, 'busy')
+      return message.kind === 'subscribe'
+    }
+  }
+  const taken = takeEvents(client.subscribe(), 1)
+  await secondsUntil(() => client.status().counters.resumptions >= 6)
+  // Subscriptions go to the leader last.
+  nodes[0].intercept = undefined
+  expect(await settled(taken)).toHaveLength(1)
 })
