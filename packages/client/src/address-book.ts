@@ -1,8 +1,8 @@
 /**
  * The addresses where nodes may be found. Addresses from the caller are kept forever. An address that a node reported
- * is removed when a later report omits it, unless the client is connected to it. If all of the caller's addresses use
- * HTTPS, reported addresses without HTTPS are ignored. Connecting to such an address would send the client's token and
- * events unencrypted.
+ * is removed when a serving node omits it from a later report, unless the client is connected to it. If all of the
+ * caller's addresses use HTTPS, reported addresses without HTTPS are ignored. Connecting to such an address would send
+ * the client's token and events unencrypted.
  */
 import type { Member } from '@synod/client-protocol'
 import { InvalidArgumentError } from './client-error.ts'
@@ -59,9 +59,10 @@ export class AddressBook {
 
   /**
    * Updates the addresses from the member list that a node reported. If an address in the list is unusable, returns a
-   * description of the problem.
+   * description of the problem. A node that is not serving may have an old list, for example because it is starting or
+   * was removed. Its report therefore removes addresses only if there are too many.
    */
-  learn(members: readonly Member[]): string | undefined {
+  learn(members: readonly Member[], isServing: boolean): string | undefined {
     const urls = new Map<string, string>()
     let problem: string | undefined
     for (const { id, url } of members.slice(0, membersMax)) {
@@ -74,6 +75,7 @@ export class AddressBook {
       }
     }
     for (const [url, id] of urls) (this.#addresses.get(url) ?? this.#add(url, false)).node = id
+    if (!isServing && this.#addresses.size <= membersMax) return problem
     for (const address of this.#addresses.values()) {
       if (!address.isSeed && address.connection === undefined && !urls.has(address.url)) this.#addresses.delete(address.url)
     }

@@ -181,7 +181,7 @@ export class ClusterConnections implements ConnectionOwner {
     this.#deniedSince = undefined
     if (twin !== undefined) return this.#drop(address, undefined)
     connection.topologyNumber = ++this.#topologies
-    this.#lastProblem = this.#addresses.learn(topology.members) ?? this.#lastProblem
+    this.#lastProblem = this.#addresses.learn(topology.members, topology.isServing) ?? this.#lastProblem
     const servesAgain = topology.isServing && before?.isServing !== true
     if (servesAgain) connection.suspectUntil = 0
     this.#changed(servesAgain)

@@ -65,3 +65,16 @@ it('a subscription reaches the one node that accepts it, however often it was re
   nodes[0].intercept = undefined
   expect(await settled(taken)).toHaveLength(1)
 })
+
+it('a node that is not serving does not make the client forget the other nodes', async ({ world }) => {
+  const [first, second] = await world.nodes(2)
+  const client = world.client([first])
+  await client.append('a', event)
+  // A node that is starting reports the members in its configuration file, which lacks those that were added later.
+  first.members = [{ id: first.id, url: first.url }]
+  first.isServing = false
+  first.announce()
+  await secondsUntil(() => !client.status().connections.some(({ isServing }) => isServing))
+  expect(await settled(client.append('a', event))).toMatchObject({ position: 2n })
+  expect(second!.messages('append')).toHaveLength(1)
+})

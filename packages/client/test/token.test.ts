@@ -88,7 +88,7 @@ it('a client that only got encrypted addresses uses no others', () => {
   ]
   const urlsAfter = (...seeds: string[]): string[] => {
     const addresses = new AddressBook(seeds)
-    expect(addresses.learn(members)).toBeUndefined()
+    expect(addresses.learn(members, true)).toBeUndefined()
     return addresses
       .all()
       .map(({ url }) => url)
