@@ -25,9 +25,9 @@ type Handler = (event: RecordedEvent, delivery: GroupDelivery) => Promise<Reject
 /**
  * The maximum number of events that have been taken from the group but not handled yet. Events that wait for a delayed
  * retry do not count. If they did, they would hold up events with other keys. The node limits the number of those
- * retries.
+ * retries. The limit is twice the node's window, because a whole window may wait behind a handler that hangs.
  */
-const inHandMax = 256
+const inHandMax = 512
 /**
  * The maximum number of positions in `#unsettled`. A position is removed when its event is redelivered to this
  * consumer. But most of these events are redelivered to other consumers, so without a limit the set would keep growing.

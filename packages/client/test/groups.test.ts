@@ -499,6 +499,20 @@ describe('consuming', { concurrent: true }, () => {
 })
 
 describe('handling', { concurrent: true }, () => {
+  it('handles another partition while a whole window of events waits behind a handler that hangs', async ({ world }) => {
+    const nodes = await world.nodes(1)
+    const dispatcher = new Dispatcher(nodes[0])
+    const hang = new Promise<void>(() => {})
+    const handled = world
+      .client(nodes)
+      .groups.handle('g', (_, { partition }) => (partition === 0 ? hang : undefined), { concurrencyMax: 2 })
+    void handled.catch(() => undefined)
+    await dispatcher.assign(1)
+    const positions = Array.from({ length: 257 }, (_, at) => at + 1)
+    dispatcher.deliver(1, positions, (position) => Number(position === 257))
+    await until(() => expect(dispatcher.acknowledged).toEqual([257]))
+  })
+
   it('handles one event of a partition at a time, and several partitions concurrently', async ({ world }) => {
     const nodes = await world.nodes(1)
     const dispatcher = new Dispatcher(nodes[0])

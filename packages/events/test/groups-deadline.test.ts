@@ -250,3 +250,25 @@ test('a read of a group that no quorum answers in time is unavailable', async ()
   const reads = [() => groups.get('g'), () => groups.list(), () => groups.parked('g', { limit: 1 }), () => groups.put('h', { from: 9 })]
   for (const read of reads) await expect(world.ask<unknown>(read())).rejects.toMatchObject({ code: 'unavailable' })
 })
+
+test.each([2, 64])('a handler that hangs blocks only its own partition, one of %i', async (partitions) => {
+  const world = await World.open({ partitions, ackDeadlineMs: 1000 }, streams(700))
+  const consumer = world.groups.consume('g', { room: () => 1_000_000 })
+  let hanging: number | undefined
+  const read = async (): Promise<void> => {
+    for await (const message of consumer.messages()) {
+      if (message.kind !== 'events') continue
+      for (const { position, partition } of message.events) {
+        // Like the client, this consumer handles the events of a partition one after another.
+        if (partition === hanging) continue
+        hanging ??= partition
+        consumer.begin(message.generation, [position])
+        if (partition !== hanging) consumer.acknowledge(message.generation, [position])
+      }
+    }
+  }
+  void read()
+  await world.scheduler.run(3000)
+  const status = await world.ask(world.groups.get('g'))
+  expect(status.partitions.filter(({ oldest }) => oldest !== undefined).map(({ partition }) => partition)).toEqual([hanging])
+})

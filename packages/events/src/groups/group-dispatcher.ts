@@ -169,7 +169,7 @@ export class GroupDispatcher implements EventSource {
   }
 
   hasEvents(consumer: LocalConsumer): boolean {
-    return consumer.hasWindow && this.#feedsOf(consumer).some((feed) => feed.hasReady)
+    return this.#feedsOf(consumer).some((feed) => feed.hasReady && consumer.mayGet(feed))
   }
 
   takeEvents(consumer: LocalConsumer, bytesMax: number): readonly GroupEvent[] {

@@ -131,11 +131,21 @@ export class LocalConsumer {
   }
 
   /**
-   * True if the consumer may get another event. Retries that have not begun count towards `#windowMax`, but not towards
-   * `window`. This is because a consumer may delay a retry for minutes, and a few delayed retries would fill the window
-   * and block all other keys.
+   * Whether the consumer may get another event of this partition. The events that wait behind a hanging handler can
+   * fill the whole window. So while an event is late, each partition may have one unanswered event despite the window.
    */
-  get hasWindow(): boolean {
+  mayGet(feed: PartitionFeed): boolean {
+    if (this.#hasWindow) return true
+    if (this.late.size === 0 || this.inFlight.size >= 2 * this.#windowMax) return false
+    return !this.inFlight.values().some((event) => event.feed === feed)
+  }
+
+  /**
+   * True if the window has room for another event. Retries that have not begun count towards `#windowMax`, but not
+   * towards `window`. This is because a consumer may delay a retry for minutes, and a few delayed retries would fill
+   * the window and block all other keys.
+   */
+  get #hasWindow(): boolean {
     const { size } = this.inFlight
     const window = Math.floor(this.window)
     if (size < window) return true

@@ -132,10 +132,10 @@ export class LocalGroup implements FeedSet {
     let bytes = 0
     for (let place = 0; place < feeds.length; place++) {
       const feed = feeds[(first + place) % feeds.length]!
-      for (let next = feed.peek(); next !== undefined; next = feed.peek()) {
+      for (let next = feed.peek(); next !== undefined && consumer.mayGet(feed); next = feed.peek()) {
         const { event, attempts } = next
         bytes += event.record.length
-        if (!consumer.hasWindow || (events.length > 0 && bytes > bytesMax)) return events
+        if (events.length > 0 && bytes > bytesMax) return events
         feed.deliver(next)
         consumer.inFlight.set(event.position, { feed, at: now, isRetry: attempts > 0, begunAt: undefined })
         events.push({ ...event, partition: feed.partition, attempt: attempts + 1 })
