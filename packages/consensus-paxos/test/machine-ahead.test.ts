@@ -112,6 +112,47 @@ test('the machine has applied slots that a forced end has discarded, so the node
   await expectAll(20)
 })
 
+/** n2 has applied slot 6 and saved its state there. n3 has ended the epoch by force without that slot. */
+async function discardSavedSlot(): Promise<void> {
+  await open()
+  await append('n1', 1, 5)
+  await cluster.converge()
+  await cluster.crash('n3')
+  await append('n1', 101, 101)
+  await cluster.converge()
+  await cluster.wait(cluster.node('n2').log.close())
+  for (const id of ['n1', 'n2']) await cluster.crash(id)
+  expect(cluster.disks('n2').machine.slot).toBe(6)
+  cluster.disks('n2').log.setBack(cluster.disks('n2').log.copy(), 'its journal is gone')
+  await cluster.wait(cluster.start('n3'))
+  await cluster.change('n3', { kind: 'force', without: ['n1', 'n2'] })
+  await append('n3', 6, 10)
+  await cluster.wait(cluster.start('n2'))
+  void cluster
+    .node('n3')
+    .log.reconfigure({ kind: 'add', node: 'n2', address: 'n2', url: 'http://n2' })
+    .catch(() => {})
+  await cluster.scheduler.run(3000)
+}
+
+test('a slot that the saved state of the log covers is not replaced with the entry of a peer', async () => {
+  await discardSavedSlot()
+  expect(cluster.node('n2').failures).toMatchObject([{ message: expect.stringMatching(/slots that were discarded.*empty its store/) }])
+})
+
+test('a slot may be reclaimed only if the store durably marks a later slot as decided', async () => {
+  await open()
+  for (let sequence = 1; sequence <= 12; sequence++) {
+    await append('n1', sequence, sequence)
+    await cluster.scheduler.run(100)
+    for (const id of cluster.members)
+      expect(cluster.node(id).log.space.reclaimableThrough()).toBeLessThan(
+        Math.max(1, cluster.disks(id).log.copy().epochs.get(1)!.decidedThrough),
+      )
+  }
+  expect(cluster.node('n2').log.space.reclaimableThrough()).toBe(11)
+})
+
 test.each([
   ['has reused the slots that the machine has applied', 110, 20],
   ['has fewer slots than the machine has applied', 110, 6],

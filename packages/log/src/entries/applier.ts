@@ -11,7 +11,7 @@ import type { Entry, EntryId, Envelope } from './entry.ts'
 import type { Epochs } from '../epochs/epochs.ts'
 import { LogState } from './log-state.ts'
 import type { LogStore, Recovered } from '../log-store.ts'
-import { logValue, stateKey, writeLogValue } from '../store/log-values.ts'
+import { logValue, stateKey } from '../store/log-values.ts'
 import type { AppliedEntry } from '../ordered-log.ts'
 import type { Slot } from '../slot.ts'
 import type { StateMachine } from '../state-machine.ts'
@@ -222,8 +222,15 @@ export class Applier<O> {
     await this.#save(slot, value)
   }
 
+  /**
+   * Saves the state, and marks its slots as decided in the same write, because the loglet may not have marked them yet.
+   * A node without a vote replaces unmarked slots with those of its peers, and the saved hash would hide a difference.
+   * Also, a store must never reclaim an unmarked slot.
+   */
   async #save(slot: Slot, value: Bytes): Promise<void> {
-    await writeLogValue(this.#options.store, stateKey, value)
+    const { store, epochs } = this.#options
+    const marks = slot === 0 ? [] : [{ op: 'decidedThrough', ...epochs.chain.place(slot) } as const]
+    await store.write([...marks, { op: 'meta', epoch: 0, key: stateKey, value }])
     this.#savedSlot = Math.max(this.#savedSlot, slot)
   }
 }
