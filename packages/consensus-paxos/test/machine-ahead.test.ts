@@ -113,7 +113,7 @@ test('the machine has applied slots that a forced end has discarded, so the node
 })
 
 /** n2 has applied slot 6 and saved its state there. n3 has ended the epoch by force without that slot. */
-async function discardSavedSlot(): Promise<void> {
+async function discardSavedSlot(isSetBack: boolean): Promise<void> {
   await open()
   await append('n1', 1, 5)
   await cluster.converge()
@@ -123,7 +123,7 @@ async function discardSavedSlot(): Promise<void> {
   await cluster.wait(cluster.node('n2').log.close())
   for (const id of ['n1', 'n2']) await cluster.crash(id)
   expect(cluster.disks('n2').machine.slot).toBe(6)
-  cluster.disks('n2').log.setBack(cluster.disks('n2').log.copy(), 'its journal is gone')
+  if (isSetBack) cluster.disks('n2').log.setBack(cluster.disks('n2').log.copy(), 'its journal is gone')
   await cluster.wait(cluster.start('n3'))
   await cluster.change('n3', { kind: 'force', without: ['n1', 'n2'] })
   await append('n3', 6, 10)
@@ -136,8 +136,13 @@ async function discardSavedSlot(): Promise<void> {
 }
 
 test('a slot that the saved state of the log covers is not replaced with the entry of a peer', async () => {
-  await discardSavedSlot()
+  await discardSavedSlot(true)
   expect(cluster.node('n2').failures).toMatchObject([{ message: expect.stringMatching(/slots that were discarded.*empty its store/) }])
+})
+
+test.each([true, false])('a node with slots that a forced end has discarded is not added (set back: %s)', async (isSetBack) => {
+  await discardSavedSlot(isSetBack)
+  expect(cluster.node('n3').log.configuration()?.voters).toMatchObject([{ node: 'n3' }])
 })
 
 test('a slot may be reclaimed only if the store durably marks a later slot as decided', async () => {

@@ -10,7 +10,7 @@ import { bytesEqual, record, u53, unlessMalformed, type Bytes, type NodeId, type
 import { pause } from '@synod/scheduler'
 import { withProtocol, type Change, type WantedProtocol } from './change.ts'
 import { configurationShape, votersMax, type Configuration, type Genesis, type Voter } from './configuration.ts'
-import { encodeEntriesQuestion } from '../epochs/decided-entries.ts'
+import { decodeEntriesAnswer, encodeEntriesQuestion } from '../epochs/decided-entries.ts'
 import { encodeEntry } from '../entries/entry-codec.ts'
 import { commonFormats, firstFormats, formatsShape, formatsText, isKnown, type Formats } from '../formats.ts'
 import { ForcedEnd, type ForcedEndOptions } from '../forced-end/forced-end.ts'
@@ -262,6 +262,10 @@ export class Reconfiguration {
         // the node count as caught up before its restart, even though it may never come back.
         const { branch } = epochs.chain.first
         if (learner.applied === 0) await exchange.ask(node, 'entries', encodeEntriesQuestion({ epoch: 1, branch }, 1), answerMs)
+        if (!(await this.#hasPassedForcedEnd(node))) {
+          said = `${node} has not caught up since an epoch was ended by force: if its store is from before that, stop it, give it an empty database and journal folder, and start it`
+          continue
+        }
         return { ...former, ...place, node, incarnation: learner.incarnation }
       } catch (error) {
         if (error instanceof LogError && error.code === 'refused') throw new LogError('refused', `${node} says: ${error.message}`)
@@ -269,6 +273,22 @@ export class Reconfiguration {
         said = `${node} does not answer: is it running with an empty store and the id of this cluster, and is its address right?`
       }
     }
+  }
+
+  /**
+   * Whether the node's chain of epochs contains the last forced end, if there was one. A node with discarded slots may
+   * seem to have caught up, but it can never enter the next epoch. As a voter, it could cost the cluster its quorum.
+   */
+  async #hasPassedForcedEnd(node: NodeId): Promise<boolean> {
+    const { epochs, exchange } = this.#options
+    const epoch = epochs.chain.lastForced - 1
+    const [ended, next] = [epochs.chain.of(epoch), epochs.chain.of(epoch + 1)]
+    if (ended === undefined || next === undefined) return true
+    // Ask for the entry after the seal. Only a node that has stored the same seal answers that the epoch has ended.
+    const from = next.base - ended.base + 1
+    const question = encodeEntriesQuestion({ epoch, branch: ended.branch, nextBranch: next.branch }, from)
+    const answer = await exchange.ask(node, 'entries', question, answerMs)
+    return unlessMalformed(() => decodeEntriesAnswer(answer, from)) === 'ended'
   }
 }
 
