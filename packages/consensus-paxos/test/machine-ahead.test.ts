@@ -6,7 +6,7 @@ import { afterEach, expect, test } from 'vitest'
 import { ByteWriter } from '@synod/codec'
 import type { StoreOperation } from '@synod/log'
 import type { MemoryDiskCopy } from '@synod/log/memory'
-import { LogCluster } from './log-cluster.ts'
+import { command, LogCluster } from './log-cluster.ts'
 
 /** Records that the store has begun a new incarnation, as a node does when it finds that its store was set back. */
 const newLife: StoreOperation = {
@@ -143,6 +143,34 @@ test('a slot that the saved state of the log covers is not replaced with the ent
 test.each([true, false])('a node with slots that a forced end has discarded is not added (set back: %s)', async (isSetBack) => {
   await discardSavedSlot(isSetBack)
   expect(cluster.node('n3').log.configuration()?.voters).toMatchObject([{ node: 'n3' }])
+})
+
+test('a node is not added if a forced end has kept another entry in a slot that the node has applied', async () => {
+  await open()
+  await append('n1', 1, 5)
+  await cluster.converge()
+  const survivor = cluster.node('n1').log.status().leader!
+  const [other, node] = cluster.members.filter((id) => id !== survivor) as [string, string]
+  cluster.faults.isolate(survivor)
+  void cluster.node(survivor).log.propose(command('6'))
+  await cluster.scheduler.run(20)
+  await cluster.crash(survivor)
+  await append(other, 101, 101)
+  await cluster.converge()
+  await cluster.wait(cluster.node(node).log.close())
+  for (const id of [other, node]) await cluster.crash(id)
+  cluster.faults.heal()
+  cluster.disks(node).log.setBack(cluster.disks(node).log.copy(), 'its journal is gone')
+  await cluster.wait(cluster.start(survivor))
+  await cluster.change(survivor, { kind: 'force', without: [other, node] })
+  await append(survivor, 7, 7)
+  await cluster.wait(cluster.start(node))
+  const { log } = cluster.node(survivor)
+  void log.reconfigure({ kind: 'add', node, address: node, url: `http://${node}` }).catch(() => {})
+  await cluster.scheduler.run(3000)
+  expect(cluster.node(node).log.status().state).toBe('diverged')
+  expect(log.configuration()?.voters).toMatchObject([{ node: survivor }])
+  expect(log.status().state).toBe('serving')
 })
 
 test('a slot may be reclaimed only if the store durably marks a later slot as decided', async () => {

@@ -150,6 +150,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
       incarnation,
       known,
       isServing: () => this.#refusal() === undefined,
+      hasOtherHistory: (node) => this.#histories.differs(node),
       epochs: this.#epochs,
       exchange,
       connect: (node, address) => {

@@ -162,6 +162,12 @@ export class HistoryComparison {
     return false
   }
 
+  /** Asks a node about its history now. Resolves with true if that history is known to differ from this node's. */
+  async differs(peer: NodeId): Promise<boolean> {
+    await this.#ask(peer)
+    return this.#member(peer).isSame === false
+  }
+
   /** Begins a new incarnation, and requests a restart. `evidence` says what shows that the disk is an older copy. */
   async onSetBack(evidence: string): Promise<void> {
     if (this.#closed) return

@@ -27,6 +27,8 @@ interface ReconfigurationOptions extends Omit<ForcedEndOptions, 'provide'> {
   /** The formats that this build knows. */
   readonly known: Formats
   readonly isServing: () => boolean
+  /** Compares the node's history with this node's. Resolves with true if a difference is found. */
+  readonly hasOtherHistory: (node: NodeId) => Promise<boolean>
   /** The addresses in this node's config. */
   readonly addresses?: ReadonlyMap<NodeId, string>
   readonly loadLoglet: (protocol: string, protocolOptions: string) => Promise<LogletFactory>
@@ -276,11 +278,11 @@ export class Reconfiguration {
   }
 
   /**
-   * Whether the node's chain of epochs contains the last forced end, if there was one. A node with discarded slots may
-   * seem to have caught up, but it can never enter the next epoch. As a voter, it could cost the cluster its quorum.
+   * Whether the node has followed this node's history through the last forced end, if there was one. A node with
+   * discarded slots may seem to have caught up, but it can never vote. Adding it could cost the cluster its quorum.
    */
   async #hasPassedForcedEnd(node: NodeId): Promise<boolean> {
-    const { epochs, exchange } = this.#options
+    const { epochs, exchange, hasOtherHistory } = this.#options
     const epoch = epochs.chain.lastForced - 1
     const [ended, next] = [epochs.chain.of(epoch), epochs.chain.of(epoch + 1)]
     if (ended === undefined || next === undefined) return true
@@ -288,7 +290,7 @@ export class Reconfiguration {
     const from = next.base - ended.base + 1
     const question = encodeEntriesQuestion({ epoch, branch: ended.branch, nextBranch: next.branch }, from)
     const answer = await exchange.ask(node, 'entries', question, answerMs)
-    return unlessMalformed(() => decodeEntriesAnswer(answer, from)) === 'ended'
+    return unlessMalformed(() => decodeEntriesAnswer(answer, from)) === 'ended' && !(await hasOtherHistory(node))
   }
 }
 
