@@ -145,7 +145,8 @@ test.each([true, false])('a node with slots that a forced end has discarded is n
   expect(cluster.node('n3').log.configuration()?.voters).toMatchObject([{ node: 'n3' }])
 })
 
-test('a node is not added if a forced end has kept another entry in a slot that the node has applied', async () => {
+/** A forced end at `survivor` has kept another entry in a slot that `node` has applied. `node` is still down. */
+async function keepAnotherEntry(): Promise<{ readonly survivor: string; readonly node: string }> {
   await open()
   await append('n1', 1, 5)
   await cluster.converge()
@@ -164,13 +165,41 @@ test('a node is not added if a forced end has kept another entry in a slot that 
   await cluster.wait(cluster.start(survivor))
   await cluster.change(survivor, { kind: 'force', without: [other, node] })
   await append(survivor, 7, 7)
-  await cluster.wait(cluster.start(node))
+  return { survivor, node }
+}
+
+/** Tries for three seconds to add the node, and expects that it is not added. Returns what the operator is told. */
+async function failToAdd(survivor: string, node: string): Promise<unknown> {
   const { log } = cluster.node(survivor)
-  void log.reconfigure({ kind: 'add', node, address: node, url: `http://${node}` }).catch(() => {})
-  await cluster.scheduler.run(3000)
-  expect(cluster.node(node).log.status().state).toBe('diverged')
+  const timeout = new AbortController()
+  cluster.scheduler.at(cluster.scheduler.now() + 3000, () => timeout.abort())
+  const adding = log.reconfigure({ kind: 'add', node, address: node, url: `http://${node}` }, { signal: timeout.signal })
+  const outcome = adding.catch((error: Error) => error.message)
+  await cluster.scheduler.run(5000)
   expect(log.configuration()?.voters).toMatchObject([{ node: survivor }])
   expect(log.status().state).toBe('serving')
+  return cluster.wait(outcome)
+}
+
+test('a node is not added if a forced end has kept another entry in a slot that the node has applied', async () => {
+  const { survivor, node } = await keepAnotherEntry()
+  await cluster.wait(cluster.start(node))
+  expect(await failToAdd(survivor, node)).toMatch(/ended by force.*give it an empty database/)
+  expect(cluster.node(node).log.status().state).toBe('diverged')
+})
+
+test('after a forced end, a node is not added while the questions about its history are lost', async () => {
+  const { survivor, node } = await keepAnotherEntry()
+  cluster.faults.isolate(node)
+  await cluster.wait(cluster.start(node))
+  for (const id of [survivor, node]) {
+    const { transport } = cluster.node(id)
+    const send = transport.send.bind(transport)
+    // Such a question ends with its topic, which is 8, and a body of 80 bytes.
+    transport.send = (to, frame) => (frame.at(-81) === 8 ? undefined : send(to, frame))
+  }
+  cluster.faults.heal()
+  await failToAdd(survivor, node)
 })
 
 test('a slot may be reclaimed only if the store durably marks a later slot as decided', async () => {

@@ -150,7 +150,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
       incarnation,
       known,
       isServing: () => this.#refusal() === undefined,
-      hasOtherHistory: (node) => this.#histories.differs(node),
+      agreesOnHistory: (node) => this.#histories.agrees(node),
       epochs: this.#epochs,
       exchange,
       connect: (node, address) => {

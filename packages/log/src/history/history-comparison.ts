@@ -162,10 +162,9 @@ export class HistoryComparison {
     return false
   }
 
-  /** Asks a node about its history now. Resolves with true if that history is known to differ from this node's. */
-  async differs(peer: NodeId): Promise<boolean> {
-    await this.#ask(peer)
-    return this.#member(peer).isSame === false
+  /** Asks a node about its history now. Resolves with true if the node answers, and no difference has been found. */
+  async agrees(peer: NodeId): Promise<boolean> {
+    return (await this.#ask(peer))?.isMet === true
   }
 
   /** Begins a new incarnation, and requests a restart. `evidence` says what shows that the disk is an older copy. */
@@ -257,20 +256,25 @@ export class HistoryComparison {
     if (!this.#closed && this.#options.scheduler.now() - this.#member(peer).askedAt >= meetingPauseMs) void this.#ask(peer)
   }
 
-  async #ask(peer: NodeId): Promise<void> {
+  /** Resolves with this node's knowledge of the peer, or with undefined if there was no usable answer. */
+  async #ask(peer: NodeId): Promise<Member | undefined> {
     const { peers, scheduler } = this.#options
-    if (this.#isReplaying()) return
+    if (this.#isReplaying()) return undefined
     this.#member(peer).askedAt = scheduler.now()
     const claim = this.#claim()
     const question = encode(questionShape, { ...claim, tail: await this.#tail(claim.slot) })
     const answer = await peers.exchange.ask(peer, 'history', question, answerMs).catch(() => undefined)
     const answered = answer && unlessMalformed(() => decode(answerShape, answer))
-    if (answered === undefined || this.#closed) return
-    if (this.#isLaterThanOwn(answered.seen)) return this.onSetBack(`${peer} knows of a later start of ${this.#options.self}`)
+    if (answered === undefined || this.#closed) return undefined
+    if (this.#isLaterThanOwn(answered.seen)) {
+      await this.onSetBack(`${peer} knows of a later start of ${this.#options.self}`)
+      return undefined
+    }
     const member = this.#member(peer)
     if (answered.isSame !== undefined) this.#onCompared(member, answered.isSame, claim.slot)
     this.#onClaim(member, answered)
     member.isMet = member.isSame !== false
+    return member
   }
 
   /** The last slot of this node, and its hash. */

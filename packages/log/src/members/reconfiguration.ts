@@ -27,8 +27,8 @@ interface ReconfigurationOptions extends Omit<ForcedEndOptions, 'provide'> {
   /** The formats that this build knows. */
   readonly known: Formats
   readonly isServing: () => boolean
-  /** Compares the node's history with this node's. Resolves with true if a difference is found. */
-  readonly hasOtherHistory: (node: NodeId) => Promise<boolean>
+  /** Compares the node's history with this node's. Resolves with false if they differ, or the node is silent. */
+  readonly agreesOnHistory: (node: NodeId) => Promise<boolean>
   /** The addresses in this node's config. */
   readonly addresses?: ReadonlyMap<NodeId, string>
   readonly loadLoglet: (protocol: string, protocolOptions: string) => Promise<LogletFactory>
@@ -265,7 +265,7 @@ export class Reconfiguration {
         const { branch } = epochs.chain.first
         if (learner.applied === 0) await exchange.ask(node, 'entries', encodeEntriesQuestion({ epoch: 1, branch }, 1), answerMs)
         if (!(await this.#hasPassedForcedEnd(node))) {
-          said = `${node} has not caught up since an epoch was ended by force: if its store is from before that, stop it, give it an empty database and journal folder, and start it`
+          said = `an epoch was ended by force, and ${node} has not caught up since then: if ${node} still has its old store, stop it, give it an empty database and journal folder, and start it`
           continue
         }
         return { ...former, ...place, node, incarnation: learner.incarnation }
@@ -282,15 +282,16 @@ export class Reconfiguration {
    * discarded slots may seem to have caught up, but it can never vote. Adding it could cost the cluster its quorum.
    */
   async #hasPassedForcedEnd(node: NodeId): Promise<boolean> {
-    const { epochs, exchange, hasOtherHistory } = this.#options
+    const { epochs, exchange, agreesOnHistory } = this.#options
     const epoch = epochs.chain.lastForced - 1
     const [ended, next] = [epochs.chain.of(epoch), epochs.chain.of(epoch + 1)]
     if (ended === undefined || next === undefined) return true
     // Ask for the entry after the seal. Only a node that has stored the same seal answers that the epoch has ended.
     const from = next.base - ended.base + 1
     const question = encodeEntriesQuestion({ epoch, branch: ended.branch, nextBranch: next.branch }, from)
-    const answer = await exchange.ask(node, 'entries', question, answerMs)
-    return unlessMalformed(() => decodeEntriesAnswer(answer, from)) === 'ended' && !(await hasOtherHistory(node))
+    // A node that has diverged still answers `join`, but not this question. So silence does not mean that it is down.
+    const answer = await exchange.ask(node, 'entries', question, answerMs).catch(() => undefined)
+    return answer !== undefined && unlessMalformed(() => decodeEntriesAnswer(answer, from)) === 'ended' && agreesOnHistory(node)
   }
 }
 
