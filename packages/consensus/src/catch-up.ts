@@ -93,7 +93,7 @@ export class CatchUp {
   readonly #counters = { fetchesSent: 0, fetchesServed: 0, fetchesFailed: 0, entriesFetched: 0 }
   /** The time at which this node last heard from each peer. Silent peers may be dead, so they are asked last. */
   readonly #heardAt = new Map<NodeId, number>()
-  /** The peers that have not answered their last request, each with the slot that its probes ask for. */
+  /** The peers that have not answered this node's last request, each with the slot to ask for in a probe. */
   readonly #unanswered = new Map<NodeId, Index>()
   #fetch: Fetch | undefined
   /**

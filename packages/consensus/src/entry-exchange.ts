@@ -16,8 +16,8 @@
  * fill a very slow link in the same way, so only the first few copies of any entry stay in their messages.
  *
  * A timeout cannot tell a lost part from a part that is still on a slow link. So if no part arrives for a while, the
- * receiver sends a probe: a request for a single byte. A link keeps its frames in order, so the parts that the answer
- * overtakes are lost. Only those are requested again.
+ * receiver sends a probe: a request for a single byte. A link keeps its frames in order, so if the answer arrives
+ * before a part that was requested earlier, that part was lost. Only such parts are requested again.
  *
  * `take` asks a peer to fetch an entry, and `taken` confirms that it has the entry. `want` requests a `part`.
  *
@@ -351,7 +351,7 @@ export class EntryExchange {
     this.#onEntry(wanted)
   }
 
-  /** Requests the parts again that were requested before this probe, and have still not arrived. */
+  /** Repeats the requests that were sent before this probe and are still unanswered. */
   #onProbeAnswer(wanted: Wanted, probe: number): void {
     if (probe >= wanted.probes) return
     const lost = [...wanted.asked].flatMap(([from, { probes }]) => (probes <= probe ? [from] : []))

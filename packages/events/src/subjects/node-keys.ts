@@ -156,10 +156,10 @@ export class NodeKeys {
   }
 
   /**
-   * True once all peers have said that they lack the tree too. A node need not answer for as long as it is removed from
-   * the cluster. Without the keys, this node provides a snapshot only while this is true (`pages`). It stays true even
-   * if a peer stops answering, because a peer answers no questions while it waits for a snapshot. Otherwise, the two
-   * nodes would wait for each other.
+   * True once all peers have said that they lack the tree too. A silent peer is ignored if it has been removed from the
+   * cluster, unless it is added again. Without the keys, this node provides a snapshot only while the value is true
+   * (`pages`). The value stays true even if a peer stops answering, because a peer answers no questions while it waits
+   * for a snapshot. Otherwise, the two nodes would wait for each other.
    */
   get #isLost(): boolean {
     return this.#unheard !== undefined && this.#areRemoved(this.#unheard)

@@ -224,8 +224,9 @@ export class Applier<O> {
 
   /**
    * Saves the state, and marks its slots as decided in the same write, because the loglet may not have marked them yet.
-   * A node without a vote replaces unmarked slots with those of its peers, and the saved hash would hide a difference.
-   * Also, a store must never reclaim an unmarked slot.
+   * The mark is needed for two reasons. A node without a vote replaces unmarked slots with those of its peers, and
+   * would not notice a changed entry in a slot that the saved hash already covers. And a store refuses to reclaim
+   * unmarked slots.
    */
   async #save(slot: Slot, value: Bytes): Promise<void> {
     const { store, epochs } = this.#options

@@ -105,7 +105,7 @@ export class EpochChain {
     return this.#records.findLast(({ taken }) => taken !== undefined)?.configuration.epoch ?? 0
   }
 
-  /** Whether the node was a voter in an earlier epoch, but is none in the current one. */
+  /** Whether the node was a voter in an earlier epoch, but is not a voter in the current one. */
   hasRemoved(node: NodeId): boolean {
     const isVoter = ({ configuration }: EpochRecord): boolean => configuration.voters.some((voter) => voter.node === node)
     return !isVoter(this.current) && this.#records.some(isVoter)

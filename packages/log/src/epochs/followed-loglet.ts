@@ -100,7 +100,8 @@ export class FollowedLoglet implements Loglet {
     if (peer === undefined) return []
     const question = encodeEntriesQuestion(this.#options, from)
     const answer = await exchange.ask(peer, 'entries', question, answerMs).catch((error: Error) => error)
-    // A peer that is still reading is not silent. The next question waits longer for it, but not after a restart.
+    // A peer that is still reading does not count as silent. The next question gives that peer more time, whereas a
+    // restart of this node would reset the time limit.
     this.#checkSource(peer, answer instanceof Uint8Array || answer instanceof SlowPeerError)
     const entries = answer instanceof Uint8Array ? unlessMalformed(() => decodeEntriesAnswer(answer, from)) : undefined
     if (entries !== undefined && typeof entries !== 'string' && entries.length > 0) return entries

@@ -24,7 +24,7 @@ export async function whyBehindMachine<O>(
   if (flushed - base <= storedEpoch(recovered, configuration.epoch).decidedThrough) return undefined
   if (!holdsThrough(recovered, configuration.epoch, flushed - base))
     return `its read side is at slot ${flushed}, but its log lacks some of the slots up to that one`
-  // In an older copy, a slot that is not marked as decided may hold a vote for an entry that has lost since.
+  // In an older copy, a slot that is not marked as decided may hold a vote for an entry that was never chosen.
   const applied = machine.flushedHash?.()
   const stored = applied && (await storedHash(store, chain, state, flushed))
   if (applied === undefined || stored === undefined || bytesEqual(stored, applied)) return undefined

@@ -77,7 +77,8 @@ export class Scrub {
 
   /**
    * Runs `#step` to read the next slots. If a slot cannot be read, the next call skips that slot. A failed repair may
-   * take half a minute, so each further failure in a row skips twice as many slots. The next pass tries them again.
+   * take half a minute, so after each further failure in a row, twice as many slots are skipped. The next pass checks
+   * the skipped slots.
    */
   async #stepOver(): Promise<number> {
     const before = this.#last

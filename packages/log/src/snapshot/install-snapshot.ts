@@ -19,7 +19,10 @@ import type { LogPageDigest, Manifest } from './manifest.ts'
 import { inTurn, PeerSnapshot, type AskForSnapshot } from './peer-snapshot.ts'
 import { SnapshotError } from './snapshot-error.ts'
 
-/** Replaces `failuresMax` until an optional installation has begun. The peers may be unable to create a snapshot. */
+/**
+ * The limit on failures before an optional installation has begun. It is lower than `failuresMax`, because the peers
+ * may be unable to create a snapshot.
+ */
 const optionalFailuresMax = 5
 
 export interface InstallProgress {

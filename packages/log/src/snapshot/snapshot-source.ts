@@ -183,7 +183,7 @@ export class SnapshotSource {
     return { kind: 'unable', why: `taking the snapshot has made no progress for ${backupStalledMs / 1000} seconds: check the disk` }
   }
 
-  /** Notes that work on the snapshot begins or continues after `pauseMs`. */
+  /** Restarts the time limits for a stall. The planned pause of `pauseMs` does not count towards them. */
   #onProgress(pauseMs: number): void {
     const resumesAt = this.#options.scheduler.now() + pauseMs
     this.#stalledAt = resumesAt + stalledMs
