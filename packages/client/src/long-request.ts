@@ -176,12 +176,16 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
       if (!this.#wasTaken && this.context.ticker.now >= this.#dueTick) this.fail(this.#timeoutError())
       return
     }
-    if (this.context.ticker.now - this.#placedAt >= refusalTicks) this.#wasTaken = true
+    const age = this.context.ticker.now - this.#placedAt
+    if (age >= refusalTicks) this.#wasTaken = true
+    // A consumer may get no events for a long time. Its patience must expire, or it would delay the next failover.
+    if (age > 2 * this.patience) this.patience = 0
     if (connection.notServingTicks > notServingTicksMax && this.context.connections.serving() !== undefined) this.#leave()
   }
 
   onAnswer(answer: AnswerMessage): void {
-    this.patience = 0
+    // A consumer gets its assignment first on every connection, and may still need its patience for the events.
+    if (answer.kind !== 'assigned') this.patience = 0
     if (answer.kind === 'refused') return this.#onRefused(answer)
     this.#wasTaken = true
     this.#rests = 0

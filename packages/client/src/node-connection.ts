@@ -25,9 +25,10 @@ export type Topology = Extract<NodeMessage, { readonly kind: 'topology' }>
 /** A request that is open on a connection. Neither method may throw. */
 export interface ConnectionRequest {
   /**
-   * For how many ticks the node may be silent while this request is open, if that is more than `silenceTicksMax`. A
-   * slow link looks silent until a whole frame has arrived. So when a connection ends in silence, its requests wait
-   * twice as long on the next one. Otherwise, a large answer might never arrive. Any answer resets the value to 0.
+   * How many ticks of silence this request tolerates. The client always waits at least `silenceTicksMax`. A slow link
+   * looks silent until a whole frame has arrived. So if the client gives up on a silent connection, the open requests
+   * wait twice as long on the next one. Otherwise, a large answer might never arrive. The request resets the value to 0
+   * when it no longer needs the extra time.
    */
   patience: number
   onAnswer(message: AnswerMessage): void
@@ -56,7 +57,7 @@ const silenceTicksMax = 3000 / tickMilliseconds
 const balancedTicksMax = 5000 / tickMilliseconds
 /** The time limit for the caller's token function to return a token. */
 const tokenTicksMax = 10_000 / tickMilliseconds
-/** The limit for the `patience` of a request. */
+/** The maximum `patience` of a request. */
 const patienceTicksMax = 60_000 / tickMilliseconds
 /**
  * A frame is sent after this many turns of the microtask queue without a new message. So if code awaits an answer and
@@ -177,7 +178,7 @@ export class NodeConnection {
     if (this.#requests.size === 0) this.idleTicks++
     if (this.#topology?.isServing === false) this.notServingTicks++
     if (this.#socket === undefined) {
-      if (this.#silentTicks > tokenTicksMax) this.#end('the function that returns the token takes too long')
+      if (this.#silentTicks > tokenTicksMax) this.#end('the token function takes too long')
       return
     }
     if (this.#silentTicks > silenceTicksMax && [...this.#requests.values()].every(({ patience }) => this.#silentTicks > patience)) {
@@ -211,7 +212,7 @@ export class NodeConnection {
       offered = `${tokenSubprotocol}${await token()}`
     } catch (error) {
       // The caller's function may reject with any value.
-      return this.#end(`there is no token for it: ${error instanceof Error ? error.message : String(error)}`)
+      return this.#end(`the token function failed: ${error instanceof Error ? error.message : String(error)}`)
     }
     if (this.#isClosed) return
     this.#silentTicks = 0
@@ -246,7 +247,7 @@ export class NodeConnection {
   #onFrame(data: unknown): void {
     if (this.#isClosed) return
     this.#silentTicks = 0
-    if (!(data instanceof ArrayBuffer)) return this.#end('it sent a text frame instead of a binary one')
+    if (!(data instanceof ArrayBuffer)) return this.#end('it sent a text frame')
     this.#counters.framesReceived++
     this.#counters.bytesReceived += data.byteLength
     let messages: NodeMessage[]

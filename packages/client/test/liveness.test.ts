@@ -48,6 +48,46 @@ it.for(['read', 'subscribe'] as const)('an event that takes five seconds to arri
   expect(await secondsUntil(() => client.status().counters.connectionsLost > connectionsLost)).toBeLessThan(3.5)
 })
 
+it('an event that takes five seconds to arrive is delivered to a consumer, whose assignment arrives first', async ({ world }) => {
+  const [node] = await world.nodes(1)
+  const client = world.client([node])
+  await client.append('a', event)
+  const events = node.store.events.map((stored) => ({ ...stored, partition: 0, attempt: 1 }))
+  node.intercept = (message, connection) => {
+    if (message.kind !== 'consume') return true
+    const { request } = message
+    connection.send({ kind: 'assigned', request, generation: 1, partitions: [0] })
+    const transfer = setInterval(() => {
+      clearInterval(transfer)
+      connection.send({ kind: 'groupEvents', request, generation: 1, events })
+    }, 5000)
+    return true
+  }
+  expect(await settled(client.groups.consume('g')[Symbol.asyncIterator]().next())).toMatchObject({ done: false })
+})
+
+it('a consumer that gets no events does not slow down later failovers', async ({ world }) => {
+  const [node] = await world.nodes(1)
+  const client = world.client([node])
+  let isSilent = true
+  node.intercept = (message, connection) => {
+    if (message.kind !== 'consume') return isSilent
+    connection.send({ kind: 'assigned', request: message.request, generation: 1, partitions: [0] })
+    return true
+  }
+  client.groups
+    .consume('g')
+    [Symbol.asyncIterator]()
+    .next()
+    .catch(() => {})
+  await secondsUntil(() => client.status().counters.connectionsLost === 1)
+  isSilent = false
+  let ticks = 0
+  await secondsUntil(() => ticks++ === 60)
+  isSilent = true
+  expect(await secondsUntil(() => client.status().counters.connectionsLost === 2)).toBeLessThan(3.5)
+})
+
 it('a subscription reaches the one node that accepts it, however often it was refused before', async ({ world }) => {
   vi.spyOn(Math, 'random').mockReturnValue(0.99)
   const nodes = await world.nodes(3)

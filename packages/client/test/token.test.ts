@@ -64,7 +64,7 @@ describe('a token', { concurrent: true }, () => {
     for (const reason of [new Error('the vault is sealed'), 'the vault is sealed', undefined]) {
       const client = world.client([node], { token: () => Promise.reject(reason as Error), appendTimeout: 1000 })
       const why = reason === undefined ? 'undefined' : 'the vault is sealed'
-      expect(String(await rejection(client.append('a', event)))).toContain(`there is no token for it: ${why}`)
+      expect(String(await rejection(client.append('a', event)))).toContain(`the token function failed: ${why}`)
     }
   })
 
