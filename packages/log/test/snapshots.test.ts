@@ -25,7 +25,7 @@ import {
   type Recovered,
 } from '@synod/log'
 import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
-import { systemScheduler, type Scheduler } from '@synod/scheduler'
+import { pause, systemScheduler, type Scheduler } from '@synod/scheduler'
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { isInstalling } from '../src/snapshot/install-snapshot.ts'
 import { LogPageHashes } from '../src/snapshot/log-page-hashes.ts'
@@ -581,6 +581,20 @@ it('a backup gives up on a node that stays down, after a minute or when it is ab
   await expect(backUpAcrossRestart(Infinity, scheduler)).rejects.toThrow('connection refused')
   expect(scheduler.now()).toBeLessThan(70_000)
   await expect(backUpAcrossRestart(Infinity, systemScheduler, AbortSignal.timeout(500))).rejects.toMatchObject({ name: 'TimeoutError' })
+})
+
+it.each([0, 3])('a backup gives up on a node that freezes after %i answers, once two requests have timed out', async (answers) => {
+  const source = sourceOf(await sender(new Sequencer()))
+  const scheduler = hurriedScheduler()
+  let [answered, timedOut] = [0, 0]
+  const ask: Ask = async (request) => {
+    if (answered++ < answers) return asking(source, true)(request)
+    timedOut++
+    await pause(scheduler, 60_000)
+    throw new Error('timed out')
+  }
+  await expect(takeBackup({ folder: await backupFolder(), node: 'n1', ask, scheduler })).rejects.toThrow('timed out')
+  expect(timedOut).toBe(2)
 })
 
 it('reclaiming continues as soon as a backup has ended, unless a node has recently installed the snapshot', async () => {

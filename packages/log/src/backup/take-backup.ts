@@ -60,8 +60,9 @@ const repeatMs = 500
  * signal's abort reason.
  */
 export async function takeBackup(options: TakeBackupOptions): Promise<TakenBackup> {
+  const ask = patiently(options)
   for (let attempt = 1; ; attempt++) {
-    const peer = new PeerSnapshot(patiently(options))
+    const peer = new PeerSnapshot(ask)
     try {
       return await take(peer, options)
     } catch (error) {
@@ -76,20 +77,24 @@ export async function takeBackup(options: TakeBackupOptions): Promise<TakenBacku
 
 /**
  * Returns an `ask` function that repeats unanswered requests, because a new attempt would make the node take a new
- * snapshot. Requests are repeated only after the node has answered one, so a node that refuses the backup is reported
- * at once.
+ * snapshot. Requests are repeated only if the node has answered before, so that a node that refuses the backup is
+ * reported at once. When requests have failed for `silenceMsMax`, the function sends no more of them, because each one
+ * would wait for its own timeout.
  */
 function patiently({ ask, scheduler = systemScheduler, signal }: TakeBackupOptions): AskForSnapshot {
   let hasAnswered = false
+  let silence: { readonly deadline: number; readonly error: unknown } | undefined
   return async (request, kind) => {
-    for (let deadline: number | undefined; ; await pause(scheduler, repeatMs)) {
+    for (; ; await pause(scheduler, repeatMs)) {
+      if (silence !== undefined && scheduler.now() >= silence.deadline) throw silence.error
       try {
         const answer = await ask(request, kind)
         hasAnswered = true
+        silence = undefined
         return answer
       } catch (error) {
-        deadline ??= scheduler.now() + silenceMsMax
-        if (!hasAnswered || kind === 'done' || signal?.aborted === true || scheduler.now() >= deadline) throw error
+        silence = { deadline: silence?.deadline ?? scheduler.now() + silenceMsMax, error }
+        if (!hasAnswered || kind === 'done' || signal?.aborted === true) throw error
       }
     }
   }
