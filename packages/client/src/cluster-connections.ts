@@ -29,8 +29,8 @@ interface ConnectionNeeds {
 /** The client warns once requests have waited this many ticks without any connection. */
 const unreachableTicks = 2000 / tickMilliseconds
 /**
- * How long a node is avoided after a problem. This must outlast two of the pauses between retries (`restTicksMax`), or
- * a subscription would keep returning to the nodes that refuse it, and never try a third one.
+ * How long a node is avoided after a problem. This must be longer than two pauses between retries (`restTicksMax`).
+ * Otherwise, a subscription could alternate between two nodes that refuse it, and never try a third one.
  */
 const suspectTicks = 5000 / tickMilliseconds
 const idleTicksMax = 10_000 / tickMilliseconds

@@ -8,13 +8,16 @@ interface WaitForStartOptions {
 
 /** A start that takes longer than this is reported. */
 const slowStartMs = 15_000
-/** A start is aborted only at this interval, so an ordinary start finishes first and needs no recovery afterwards. */
+/**
+ * How often the abort signal is checked. An ordinary start finishes before the first check, so the server can shut
+ * down cleanly and needs no recovery next time.
+ */
 const abortCheckMs = 1_000
 
 /**
  * Waits until a server is ready or has exited, which `isSettled` reports. Returns false if the signal aborts first.
- * There is no time limit. Crash recovery begins at the same point every time, so a recovery that is cut short once
- * would be cut short at every start.
+ * There is no time limit, because crash recovery starts over at each start. A recovery that exceeded the limit once
+ * would never finish.
  */
 export async function waitForStart(isSettled: () => boolean | Promise<boolean>, { onSlow, signal }: WaitForStartOptions): Promise<boolean> {
   let slowAt = performance.now() + slowStartMs

@@ -192,8 +192,8 @@ interface FollowUp {
 }
 
 /**
- * Sets the time of the next attempt after a failure. The time is a multiple of the pause, so that follow-ups that keep
- * failing are tried in the same pass and reported in one error.
+ * Sets the time of the next attempt after a failure. The time is rounded up to a multiple of the pause, so that
+ * failing follow-ups are tried in the same pass and reported in one error.
  */
 function postpone(followUp: FollowUp): void {
   const pause = Math.min(retryMsMin * 2 ** followUp.failures++, retryMsMax)

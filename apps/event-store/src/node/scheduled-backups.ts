@@ -98,7 +98,7 @@ export class ScheduledBackups {
     } catch (error) {
       if (signal.aborted) return false
       // This attempt may have added a backup, and then failed to delete the old ones. Find that backup now, or the next
-      // check of the folder would take it for a later success.
+      // check of the folder would mistake it for a later, successful backup.
       await this.#look()
       this.#failure = (error as Error).message
       this.#log.event('backupFailed', { why: this.#failure }, `the backup failed: ${this.#failure}`)
