@@ -182,6 +182,7 @@ test('a node that is shutting down does not wait for the repair of a slot that i
   await cluster.scheduler.run(1_000)
   await cluster.wait(cluster.node('n1').log.close(), 1_000)
   expect(cluster.warnings).toEqual([])
+  expect(cluster.node('n1').failures).toEqual([])
 })
 
 test('a slot that no peer could provide counts as repaired once its piece is replaced', async () => {

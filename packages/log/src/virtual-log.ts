@@ -445,6 +445,8 @@ export class VirtualLog<O> implements OrderedLog<O> {
 
   #fail(reason: unknown): void {
     if (this.#failure !== undefined) return
+    // Closing the log ends any repair that a read is waiting for. That is not a failure.
+    if (this.#closing !== undefined && reason instanceof StoreError && reason.code === 'closed') return
     const error = reason instanceof Error ? reason : new Error(String(reason))
     this.#failure = error
     this.#proposals.close()
