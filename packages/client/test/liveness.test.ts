@@ -114,7 +114,7 @@ it('a node that is not serving does not make the client forget the other nodes',
   first.members = [{ id: first.id, url: first.url }]
   first.isServing = false
   first.announce()
-  await secondsUntil(() => !client.status().connections.some(({ isServing }) => isServing))
+  await secondsUntil(() => !client.status().connections.some(({ url, isServing }) => url === first.url && isServing))
   expect(await settled(client.append('a', event))).toMatchObject({ position: 2n })
   expect(second!.messages('append')).toHaveLength(1)
 })

@@ -8,7 +8,7 @@ import { StoreError } from '../src/log-store.ts'
 import { SlotSource } from '../src/repair/slot-source.ts'
 import { genesis } from './support/open-node.ts'
 
-/** What a peer does with one question: after `afterMs`, it sends the slot, has reclaimed it, or the question times out. */
+/** How a question ends after `afterMs`: the peer sends the slot, says that it is reclaimed, or does not answer. */
 interface Reaction {
   readonly afterMs: number
   readonly act: 'sends' | 'reclaimed' | 'timeout'

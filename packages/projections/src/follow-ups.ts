@@ -140,8 +140,8 @@ export class FollowUps {
           {
             writes,
             condition: { failIfEventsMatch: { items: [{ types: ['FollowUpAppended'], tags }] } },
-            // The scheduling event is hidden only after the follow-up has been appended. So if that event is hidden, the
-            // follow-up was already appended, although this instance may not know it yet.
+            // The scheduling event is hidden only after the follow-up has been appended. So if that event is hidden,
+            // the follow-up was already appended, although this instance may not know it yet.
             visible: [scheduled],
           },
           { signal },

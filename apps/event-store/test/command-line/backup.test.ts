@@ -1,18 +1,29 @@
 import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { createServer } from 'node:http'
+import { syncBuiltinESMExports } from 'node:module'
 import type { AddressInfo } from 'node:net'
-import { tmpdir } from 'node:os'
+import os from 'node:os'
 import { join } from 'node:path'
 import { hexToBytes } from '@synod/codec'
 import { memoryReadSideStorage } from '@synod/events/memory'
 import { MemoryDisk } from '@synod/log/memory'
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { openSoloNode } from '../fixtures/solo-node.ts'
 import { runSynodHere } from './run-synod-here.ts'
 
-// The command would lower the priority of the process that runs the tests.
-vi.mock('node:os', async (original) => ({ ...(await original<object>()), setPriority: () => {} }))
+// The command would lower the priority of the process that runs the tests. `vi.mock` cannot prevent that, because an
+// earlier test file in this process may already have loaded the command.
+beforeAll(() => {
+  const priority = os.getPriority()
+  const spy = vi.spyOn(os, 'setPriority').mockImplementation(() => {})
+  syncBuiltinESMExports()
+  return () => {
+    spy.mockRestore()
+    syncBuiltinESMExports()
+    expect(os.getPriority()).toBe(priority)
+  }
+})
 
 /** Serves three nodes, of which n1 leads. The nodes in `unable` refuse to send a snapshot. */
 async function threeNodes() {
@@ -31,7 +42,7 @@ async function threeNodes() {
   })
   await once(server.listen(0, '127.0.0.1'), 'listening')
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
-  const folder = mkdtempSync(join(tmpdir(), 'synod-backup-'))
+  const folder = mkdtempSync(join(os.tmpdir(), 'synod-backup-'))
   onTestFinished(async () => {
     server.close()
     await source.close()
