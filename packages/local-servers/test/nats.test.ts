@@ -88,7 +88,7 @@ async function delayStart(): Promise<{ readonly begun: () => Promise<void>; read
   vi.stubEnv('NATS_SERVER', join(folder, 'nats-server'))
   return {
     async begun() {
-      await expect.poll(() => existsSync(join(folder, 'begun')), { timeout: 10_000 }).toBe(true)
+      await expect.poll(() => existsSync(join(folder, 'begun'))).toBe(true)
     },
     finish: () => writeFileSync(join(folder, 'finished'), ''),
   }

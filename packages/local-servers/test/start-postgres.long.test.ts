@@ -228,10 +228,10 @@ describe('a slow recovery', () => {
   async function startSlowly(options: Omit<PostgresOptions, 'dataDir'>): Promise<{ readonly starting: Promise<PostgresServer> }> {
     await (await startPostgres({ dataDir, settings: { wal_level: 'replica' } })).stop()
     writeFileSync(join(dataDir, 'recovery.signal'), '')
-    const wait = 'touch recovering; for _ in $(seq 200); do [ -e continue ] || sleep 0.05; done; touch continue; exit 1'
+    const wait = 'touch recovering; for _ in $(seq 600); do [ -e continue ] || sleep 0.05; done; touch continue; exit 1'
     const starting = startPostgres({ ...options, dataDir, settings: { wal_level: 'replica', hot_standby: 'off', restore_command: wait } })
     starting.catch(() => {}) // the test gets the error
-    await expect.poll(() => existsSync(join(dataDir, 'recovering')), { timeout: 10_000 }).toBe(true)
+    await expect.poll(() => existsSync(join(dataDir, 'recovering'))).toBe(true)
     return { starting }
   }
 

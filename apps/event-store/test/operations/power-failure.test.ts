@@ -285,9 +285,8 @@ describe('a backup', () => {
     expect(fs.readdirSync(disk.path()).filter((name) => name.endsWith('.backup'))).toEqual([file])
   })
 
-  test('is taken on schedule, even if an earlier one is dated in the future', async () => {
-    await append()
-    await take(disk.path(), undefined, new Date('2999-01-01'))
+  /** Runs scheduled backups until the first attempt has ended with `outcome`. Returns the failure that they report. */
+  async function takeOnSchedule(outcome: string): Promise<string | undefined> {
     const source = node.source()
     const events: string[] = []
     const backups = new ScheduledBackups(
@@ -298,34 +297,25 @@ describe('a backup', () => {
       0,
     )
     try {
-      await expect.poll(() => events).toEqual(['backupTaken'])
+      await expect.poll(() => events).toEqual([outcome])
       await expect.poll(() => backups.status.ageSeconds).toBeGreaterThanOrEqual(0)
     } finally {
       await backups.stop()
       await source.close()
     }
+    return backups.status.failure
+  }
+
+  test('is taken on schedule, even if an earlier one is dated in the future', async () => {
+    await append()
+    await take(disk.path(), undefined, new Date('2999-01-01'))
+    expect(await takeOnSchedule('backupTaken')).toBeUndefined()
   })
 
   test('that cannot delete the old ones stays reported as failed, and still counts as the newest', async () => {
     await append()
     fs.writeFileSync(join(disk.path(), 'renamed.backup'), '')
-    const source = node.source()
-    const events: string[] = []
-    const backups = new ScheduledBackups(
-      { folder: disk.path(), everyMinutes: 60, keep: 2, mebibytesPerSecondMax: 32 },
-      '/node.json',
-      { id: 'n1', answerSnapshot: (request) => source.answer(request) },
-      { event: (event) => void events.push(event) },
-      0,
-    )
-    try {
-      await expect.poll(() => events).toEqual(['backupFailed'])
-      await expect.poll(() => backups.status.ageSeconds).toBeGreaterThanOrEqual(0)
-    } finally {
-      await backups.stop()
-      await source.close()
-    }
-    expect(backups.status.failure).toMatch(/was it renamed/)
+    expect(await takeOnSchedule('backupFailed')).toMatch(/was it renamed/)
   })
 })
 

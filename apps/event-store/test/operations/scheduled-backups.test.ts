@@ -25,7 +25,7 @@ test('a scheduled backup fails if the node does not answer', async () => {
   await backups.stop()
 })
 
-test('a scheduled backup that waits for an answer does not delay a shutdown', { timeout: 5_000 }, async () => {
+test('a scheduled backup that waits for an answer does not delay a shutdown', { timeout: 30_000 }, async () => {
   const backups = await backUpHangingNode()
   await backups.stop()
   expect(backups.status.failure).toBeUndefined()

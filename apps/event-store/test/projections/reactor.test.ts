@@ -232,7 +232,7 @@ test('a reactor that is stopped does not first append all follow-ups that are du
 
 test('a reactor stops at once, even if no node answers the append of a follow-up', async () => {
   await using own = connect<OrderEvent>({ nodes: [node.url] })
-  await using cutOff = connect<OrderEvent>({ nodes: ['http://127.0.0.1:1'], appendTimeout: 3000, warn: () => undefined })
+  await using cutOff = connect<OrderEvent>({ nodes: ['http://127.0.0.1:1'], appendTimeout: 20_000, warn: () => undefined })
   const errors: Error[] = []
   const options = orders(() => undefined, { client: own, onError: (error) => void errors.push(error) })
   await leaveFollowUps(client as unknown as Client, options.name, [1])
