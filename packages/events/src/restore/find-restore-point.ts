@@ -26,7 +26,7 @@ import { commandKind } from '../machine/command-kinds.ts'
 import type { ReadSide, SlotRow } from '../read-side/read-side.ts'
 import { readSnapshotHeader, snapshotHeader } from '../read-side/snapshot-header.ts'
 import { decodeSlotIndex } from '../read-side/slot-index.ts'
-import { isKeyPage } from '../subjects/node-keys.ts'
+import { isKeyPage } from '../subjects/tree-pages.ts'
 
 export type RestoreUntil =
   /** Restores this event and all earlier ones. */

@@ -5,59 +5,23 @@
  * continue without the keys while they keep asking.
  */
 import { hash, randomBytes } from 'node:crypto'
-import {
-  bytes,
-  bytesEqual,
-  bytesToHex,
-  decode,
-  encode,
-  hex,
-  list,
-  messages,
-  optional,
-  record,
-  u32,
-  type Bytes,
-  type NodeId,
-} from '@synod/codec'
-import type { LogError, MachinePeers } from '@synod/log'
+import { bytesEqual, bytesToHex, type Bytes, type NodeId } from '@synod/codec'
+import type { MachinePeers } from '@synod/log'
 import { pause, type Scheduler } from '@synod/scheduler'
 import { EventStoreError } from '../event-store-error.ts'
+import { KeyExchange } from './key-exchange.ts'
 import type { KeyStore, SavedKeys } from './key-store.ts'
 import { KeyTree, leafOf } from './key-tree.ts'
+import { decodeKeyPage, encodeKeyPage, pageOf, treeIdBytes, treeOf, type TreePage } from './tree-pages.ts'
 
-export const treeIdBytes = 16
-const answerMs = 2000
 const retryMs = 500
 /**
  * How long a node waits to get the keys from the other nodes. After that, it continues without the keys, but keeps
  * asking for them.
  */
 const patienceMs = 15_000
-/** The target size of a page. Parts of the tree are added to a page until it reaches this size. */
-const pageBytes = 1024 * 1024
-/** The first byte of a snapshot page that contains keys. No page of a read side begins with this byte. */
-const pageMark = 0xff
 /** The maximum number of keys that are kept in memory. Computing one takes about 0.1 ms. */
 const cachedMax = 65_536
-
-/** Some of the parts of a tree, in the form in which they are sent to peers and stored in snapshots. */
-interface TreePage {
-  readonly tree: string
-  readonly parts: readonly { readonly part: number; readonly nodes: Bytes }[]
-  /** The first part that is not in this page. Absent in the last page. */
-  readonly next?: number | undefined
-}
-
-const treePage = record<TreePage>({ tree: hex(treeIdBytes), parts: list(record({ part: u32, nodes: bytes }), 8), next: optional(u32) })
-
-type Question =
-  /** Asks the node to store a new tree. The answer is empty. */
-  | { readonly kind: 'hold'; readonly root: Bytes }
-  /** Asks for a page of a tree, starting at the part `from`. */
-  | { readonly kind: 'page'; readonly tree: string; readonly from: number }
-
-const questions = messages<Question>('question about keys', { hold: { root: bytes }, page: { tree: hex(treeIdBytes), from: u32 } })
 
 /** How many times each subject was forgotten. */
 type Forgotten = ReadonlyMap<string, { readonly count: number }>
@@ -93,10 +57,12 @@ export class NodeKeys {
   #used: string | undefined
   #offered: { readonly id: string; readonly root: Bytes } | undefined
   #restored: TreePage[] = []
-  #peers: MachinePeers | undefined
+  readonly #exchange = new KeyExchange({
+    isOpen: () => this.#isLoaded && !this.#isClosed,
+    get: (id) => this.#trees.get(id),
+    hold: (root) => (this.#used === undefined ? this.#hold(root) : Promise.reject(new Error('the cluster already has keys'))),
+  })
   #isLoaded = false
-  /** The removed nodes that have not answered, although all other peers have said that they lack the tree too. */
-  #unheard: readonly NodeId[] | undefined
   readonly #closed = Promise.withResolvers<void>()
   #isClosed = false
 
@@ -110,8 +76,7 @@ export class NodeKeys {
   }
 
   connect(peers: MachinePeers): void {
-    this.#peers = peers
-    peers.answer((question) => this.#answer(questions.decode(question)))
+    this.#exchange.connect(peers)
   }
 
   /** Loads the keys. `used` is the tree that the log had decided on, if any. */
@@ -155,24 +120,10 @@ export class NodeKeys {
     return key
   }
 
-  /**
-   * True once all peers have said that they lack the tree too. A silent peer is ignored if it has been removed from the
-   * cluster, unless it is added again. Without the keys, this node provides a snapshot only while the value is true
-   * (`pages`). The value stays true even if a peer stops answering, because a peer answers no questions while it waits
-   * for a snapshot. Otherwise, the two nodes would wait for each other.
-   */
-  get #isLost(): boolean {
-    return this.#unheard !== undefined && this.#areRemoved(this.#unheard)
-  }
-
-  #areRemoved(nodes: readonly NodeId[]): boolean {
-    return nodes.every((node) => this.#peers!.isRemoved(node))
-  }
-
   #usedTree(): KeyTree {
     const tree = this.#trees.get(this.#used ?? '')
     if (tree !== undefined) return tree
-    const why = this.#isLost
+    const why = this.#exchange.isLost
       ? 'no node has the keys for personal data: put back the folder "keys" of a node and restart that node, or restore a backup from before the loss (docs/personal-data.md)'
       : 'this node is still fetching the keys for personal data from its peers: ask another node'
     throw new EventStoreError('unavailable', why)
@@ -180,16 +131,10 @@ export class NodeKeys {
 
   /** Stores a new tree on a majority of the voters, and returns its id. */
   async offer(voters: readonly NodeId[]): Promise<string> {
-    if (this.#options.store === undefined) throw noPlace()
     const root = this.#offered?.root ?? this.draw(32)
     const id = await this.#hold(root)
     this.#offered = { id, root }
-    const question = questions.encode({ kind: 'hold', root })
-    const known = this.#peers?.nodes() ?? []
-    const others = voters.filter((node) => known.includes(node))
-    const answers = await Promise.allSettled(others.map((node) => this.#peers!.ask(node, question, answerMs)))
-    // A voter that is not among the peers can only be this node, which has already stored the tree.
-    const count = voters.length - others.length + answers.filter(({ status }) => status === 'fulfilled').length
+    const count = voters.length - (await this.#exchange.offer(root, voters))
     if (count * 2 > voters.length) return id
     throw new EventStoreError(
       'unavailable',
@@ -250,17 +195,17 @@ export class NodeKeys {
    * up.
    */
   *pages(): Iterable<Bytes> {
-    if (this.#isLost && !this.isComplete) return
+    if (this.#exchange.isLost && !this.isComplete) return
     for (let from: number | undefined = 0; this.#used !== undefined && from !== undefined;) {
       const page = pageOf(this.#used, this.#usedTree(), from)
-      yield Buffer.concat([Buffer.of(pageMark), encode(treePage, page)])
+      yield encodeKeyPage(page)
       from = page.next
     }
   }
 
   /** Restores a page of a snapshot. The keys are durable once the last page has been added. */
   async addPage(page: Bytes): Promise<void> {
-    const added = decode(treePage, page.subarray(1))
+    const added = decodeKeyPage(page)
     if (added.parts[0]?.part === 0) this.#restored = []
     this.#restored.push(added)
     if (added.next !== undefined) return
@@ -280,20 +225,8 @@ export class NodeKeys {
     for (const removal of this.#removals) await removal
   }
 
-  async #answer(question: Question): Promise<Bytes | undefined> {
-    if (!this.#isLoaded || this.#isClosed) return undefined
-    if (question.kind === 'hold') {
-      if (this.#options.store === undefined) throw noPlace()
-      if (this.#used !== undefined) throw new Error('the cluster already has keys')
-      await this.#hold(question.root)
-      return new Uint8Array(0)
-    }
-    const tree = this.#trees.get(question.tree)
-    if (tree === undefined) throw new Error('this node does not have these keys')
-    return encode(treePage, pageOf(question.tree, tree, question.from))
-  }
-
   async #hold(root: Bytes): Promise<string> {
+    if (this.#options.store === undefined) throw noPlace()
     const id = bytesToHex(hash('sha256', root, 'buffer').subarray(0, treeIdBytes))
     await this.#keep(id, KeyTree.grow(root))
     return id
@@ -350,31 +283,11 @@ export class NodeKeys {
    */
   async #fetch(id: string): Promise<void> {
     while (!this.#isClosed && (this.#used ?? id) === id) {
-      const silent: NodeId[] = []
-      for (const node of this.#peers?.nodes() ?? []) {
-        try {
-          return await this.#keep(id, await this.#ask(node, id)).catch(this.#options.onFailure)
-        } catch (error) {
-          // Another peer may have the tree, or a later attempt may succeed.
-          const { code } = error as LogError
-          if (code === 'closed') return
-          if (code !== 'refused') silent.push(node)
-        }
-      }
-      this.#unheard = this.#unheard?.filter((node) => silent.includes(node))
-      if (!this.#isLost && this.#areRemoved(silent)) this.#unheard = silent
+      const found = await this.#exchange.search(id)
+      if (found === 'closed') return
+      if (found !== undefined) return this.#keep(id, found).catch(this.#options.onFailure)
       await pause(this.#options.scheduler, retryMs)
     }
-  }
-
-  async #ask(node: NodeId, tree: string): Promise<KeyTree> {
-    const pages: TreePage[] = []
-    for (let from: number | undefined = 0; from !== undefined;) {
-      const page: TreePage = decode(treePage, await this.#peers!.ask(node, questions.encode({ kind: 'page', tree, from }), answerMs))
-      pages.push(page)
-      from = page.next
-    }
-    return treeOf(pages)
   }
 
   /** Saves the parts that have changed. Never rejects: errors go to `onFailure`. */
@@ -396,32 +309,6 @@ export class NodeKeys {
       this.#options.onFailure(error as Error)
     }
   }
-}
-
-export function isKeyPage(page: Bytes): boolean {
-  return page[0] === pageMark
-}
-
-function pageOf(tree: string, { parts }: KeyTree, from: number): TreePage {
-  const taken: { part: number; nodes: Bytes }[] = []
-  let size = 0
-  for (const part of [...parts.keys()].toSorted((one, other) => one - other)) {
-    if (part < from) continue
-    if (size >= pageBytes) return { tree, parts: taken, next: part }
-    const nodes = parts.get(part)!.subarray()
-    taken.push({ part, nodes })
-    size += nodes.length
-  }
-  return { tree, parts: taken }
-}
-
-/**
- * Builds a tree from its pages. A key may have been forgotten after one page was created and before the next. In that
- * case, the trunk on the first page may still contain secrets that a part on a later page no longer has. KeyTree
- * resolves this conflict in favour of the part.
- */
-function treeOf(pages: readonly TreePage[]): KeyTree {
-  return new KeyTree(pages.flatMap(({ parts }) => parts.map(({ part, nodes }) => [part, nodes] as const)))
 }
 
 function noPlace(): EventStoreError {

@@ -1,6 +1,7 @@
 import type { Bytes } from '@synod/codec'
 import type { MachineSnapshots } from '@synod/log'
-import { isKeyPage, type NodeKeys } from './node-keys.ts'
+import type { NodeKeys } from './node-keys.ts'
+import { isKeyPage } from './tree-pages.ts'
 
 /**
  * Adds the encryption keys for personal data to a machine's snapshots. The keys are read after the machine's own pages.

@@ -15,7 +15,8 @@ import type { SlotBuilder } from '../machine/slot-builder.ts'
 import type { Verdict } from '../machine/verdict.ts'
 import { cellsWith, decodeCell, encodeCell, readCell } from '../read-side/cells.ts'
 import type { ReadSide } from '../read-side/read-side.ts'
-import { treeIdBytes, type NodeKeys } from './node-keys.ts'
+import type { NodeKeys } from './node-keys.ts'
+import { treeIdBytes } from './tree-pages.ts'
 
 export type SubjectCommand =
   /** Sets the key tree (key-tree.ts) that the cluster uses. Does nothing if the cluster already has one. */

@@ -1,0 +1,59 @@
+/** The pages in which a tree of keys is sent to peers and stored in snapshots. */
+import { bytes, decode, encode, hex, list, optional, record, u32, type Bytes } from '@synod/codec'
+import { KeyTree } from './key-tree.ts'
+
+export const treeIdBytes = 16
+/** The target size of a page. Parts of the tree are added to a page until it reaches this size. */
+const pageBytes = 1024 * 1024
+/** The first byte of a snapshot page that contains keys. No page of a read side begins with this byte. */
+const pageMark = 0xff
+
+/** Some of the parts of a tree. */
+export interface TreePage {
+  readonly tree: string
+  readonly parts: readonly { readonly part: number; readonly nodes: Bytes }[]
+  /** The first part that is not in this page. Absent in the last page. */
+  readonly next?: number | undefined
+}
+
+export const treePage = record<TreePage>({
+  tree: hex(treeIdBytes),
+  parts: list(record({ part: u32, nodes: bytes }), 8),
+  next: optional(u32),
+})
+
+/** Returns the page that begins with the part `from`. `tree` is the id of the tree. */
+export function pageOf(tree: string, { parts }: KeyTree, from: number): TreePage {
+  const taken: { part: number; nodes: Bytes }[] = []
+  let size = 0
+  for (const part of [...parts.keys()].toSorted((one, other) => one - other)) {
+    if (part < from) continue
+    if (size >= pageBytes) return { tree, parts: taken, next: part }
+    const nodes = parts.get(part)!.subarray()
+    taken.push({ part, nodes })
+    size += nodes.length
+  }
+  return { tree, parts: taken }
+}
+
+/**
+ * Builds a tree from its pages. A key may have been forgotten after one page was created and before the next. In that
+ * case, the trunk on the first page may still contain secrets that a part on a later page no longer has. KeyTree
+ * resolves this conflict in favour of the part.
+ */
+export function treeOf(pages: readonly TreePage[]): KeyTree {
+  return new KeyTree(pages.flatMap(({ parts }) => parts.map(({ part, nodes }) => [part, nodes] as const)))
+}
+
+/** Encodes a page for a snapshot, where it is mixed with the pages of the read side. */
+export function encodeKeyPage(page: TreePage): Bytes {
+  return Buffer.concat([Buffer.of(pageMark), encode(treePage, page)])
+}
+
+export function decodeKeyPage(page: Bytes): TreePage {
+  return decode(treePage, page.subarray(1))
+}
+
+export function isKeyPage(page: Bytes): boolean {
+  return page[0] === pageMark
+}
