@@ -77,7 +77,7 @@ export class PeerSnapshot {
     try {
       bytes = await this.#ask(encodeRequest(request), request.kind)
     } catch (error) {
-      throw new SnapshotError('unavailable', `no peer has sent a snapshot: ${String(error)}`, { cause: error })
+      throw new SnapshotError('unavailable', `a request for a snapshot has failed: ${String(error)}`, { cause: error })
     }
     try {
       return decodeReply(bytes)
