@@ -72,10 +72,10 @@ export class SnapshotSource {
    * that triggers another attempt.
    */
   #failure: string | undefined
-  /** The time at which the snapshot that is being taken counts as stalled, unless it makes progress before then. */
-  #stalledAt = Infinity
-  /** Like `#stalledAt`, but for backups. */
-  #backupStalledAt = Infinity
+  /** When the work on the snapshot last made progress. During a planned pause, this is the end of the pause. */
+  #progressAt = 0
+  /** When a node was last told that the work has stalled. */
+  #stallReportedAt = -Infinity
   #cancelTimer: () => void = () => {}
   /** The time when a node last requested a page. Requests for a backup do not count. */
   #installedAt = -Infinity
@@ -178,27 +178,23 @@ export class SnapshotSource {
     if (failure !== undefined) return { kind: 'unable', why: failure }
     const { workShareMax } = this.#options
     this.#taking ??= this.#take(isBackup ? Math.min(backupShareMax, workShareMax) : workShareMax).finally(() => (this.#taking = undefined))
-    if (!isBackup) return this.#reportStall() ?? { kind: 'preparing' }
-    if (this.#options.scheduler.now() < this.#backupStalledAt) return { kind: 'preparing' }
-    return { kind: 'unable', why: `taking the snapshot has made no progress for ${backupStalledMs / 1000} seconds: check the disk` }
-  }
-
-  /** Restarts the time limits for a stall. The planned pause of `pauseMs` does not count towards them. */
-  #onProgress(pauseMs: number): void {
-    const resumesAt = this.#options.scheduler.now() + pauseMs
-    this.#stalledAt = resumesAt + stalledMs
-    this.#backupStalledAt = resumesAt + backupStalledMs
+    return this.#refusalIfStalled(isBackup) ?? { kind: 'preparing' }
   }
 
   /**
    * Returns a refusal if the snapshot has stalled, for example because the disk hangs. The disk may also be merely
-   * slow, and no other peer may be able to help. So the work continues, with at most one refusal per `stalledMs`.
+   * slow, and no other peer may be able to help. So the work continues, and nodes get at most one refusal per
+   * `stalledMs`.
    */
-  #reportStall(): SnapshotReply | undefined {
+  #refusalIfStalled(isBackup: boolean): SnapshotReply | undefined {
     const { scheduler, warn } = this.#options
-    if (scheduler.now() < this.#stalledAt) return undefined
-    this.#stalledAt = scheduler.now() + stalledMs
-    const why = `taking the snapshot has made no progress for ${stalledMs / 1000} seconds`
+    const now = scheduler.now()
+    const limitMs = isBackup ? backupStalledMs : stalledMs
+    if (now < this.#progressAt + limitMs) return undefined
+    const why = `taking the snapshot has made no progress for ${limitMs / 1000} seconds`
+    if (isBackup) return { kind: 'unable', why: `${why}: check the disk` }
+    if (now < this.#stallReportedAt + stalledMs) return undefined
+    this.#stallReportedAt = now
     warn(`another node has requested a snapshot, but ${why}: check the disk`)
     return { kind: 'unable', why }
   }
@@ -235,7 +231,7 @@ export class SnapshotSource {
     let machine: MachineSnapshot | undefined
     this.#isOlderThanBackup = false
     this.#isPieceReplaced = false
-    this.#onProgress(0)
+    this.#progressAt = this.#options.scheduler.now()
     await this.#releasing
     try {
       const { store, cluster, scheduler } = this.#options
@@ -289,7 +285,7 @@ export class SnapshotSource {
     return async () => {
       if (this.#isClosed) throw new StoreError('closed', 'the node is shutting down')
       const pauseMs = ((scheduler.now() - begun) * (1 - shareMax)) / shareMax
-      this.#onProgress(pauseMs)
+      this.#progressAt = scheduler.now() + pauseMs
       if (pauseMs > 0) await pause(scheduler, pauseMs)
       begun = scheduler.now()
     }
