@@ -290,6 +290,11 @@ export function isReclaimed(error: unknown): boolean {
   return error instanceof StoreError && error.code === 'reclaimed'
 }
 
+/** Whether the error says that a slot is damaged or missing. A copy from a peer can repair such a slot. */
+export function isDamage(error: unknown): error is StoreError {
+  return error instanceof StoreError && (error.code === 'damaged' || error.code === 'missing')
+}
+
 /** The error for a slot that is decided but missing from the store. */
 export function missingSlot(epoch: Epoch, index: Index): StoreError {
   return new StoreError(

@@ -7,7 +7,7 @@ import { bytesEqual, type Bytes } from '@synod/codec'
 import type { LogState } from '../entries/log-state.ts'
 import type { EpochChain } from '../epochs/epoch-chain.ts'
 import { holdsThrough, storedEpoch } from '../epochs/recover-epoch.ts'
-import { StoreError, type LogStore, type Recovered } from '../log-store.ts'
+import { isDamage, type LogStore, type Recovered } from '../log-store.ts'
 import type { Slot } from '../slot.ts'
 import type { CompleteOptions } from '../virtual-log-options.ts'
 import { nextHash } from './chain-hash.ts'
@@ -42,7 +42,7 @@ async function storedHash(store: LogStore, chain: EpochChain, saved: LogState, t
       for await (const batch of store.read(range.epoch, range.from, range.to))
         for (const { index, entry } of batch) if (range.base + index === slot + 1) hash = nextHash(hash, ++slot, entry)
   } catch (error) {
-    if (!(error instanceof StoreError && (error.code === 'damaged' || error.code === 'missing'))) throw error
+    if (!isDamage(error)) throw error
   }
   return slot === to ? hash : undefined
 }

@@ -7,6 +7,7 @@ import type { Bytes } from '@synod/codec'
 import type { Genesis } from '../members/configuration.ts'
 import type { EpochChain } from '../epochs/epoch-chain.ts'
 import {
+  isDamage,
   isReclaimed,
   missingSlot,
   StoreError,
@@ -383,10 +384,6 @@ export class RepairingLogStore implements LogStore {
 async function readThrough(batches: AsyncIterable<unknown>): Promise<void> {
   const reading = batches[Symbol.asyncIterator]()
   while ((await reading.next()).done !== true);
-}
-
-function isDamage(error: unknown): error is StoreError {
-  return error instanceof StoreError && (error.code === 'damaged' || error.code === 'missing')
 }
 
 /** Names a slot in warnings. The name is also its key in `#lost`. */
