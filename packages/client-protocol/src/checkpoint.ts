@@ -2,9 +2,9 @@ import type { Fingerprinted } from '@synod/event-record'
 
 /**
  * The place after which a subscriber resumes. The subscriber saves it as text, for example `17@5ca1…:1f3a01bc`. The
- * position alone is not enough: if the cluster has been re-created or has lost its last events, other events may have
- * taken the positions up to it, and the subscriber would skip them without noticing. So a node also checks the log and
- * the fingerprint, if they are present.
+ * position alone is not enough. If the cluster has been re-created or has lost its last events, new events may reuse
+ * the old positions, and the subscriber would skip those events without noticing. So a node also checks `log` and
+ * `fingerprint`, if they are present.
  */
 export interface Checkpoint extends Fingerprinted {
   readonly position: number

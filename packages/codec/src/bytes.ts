@@ -25,7 +25,10 @@ export function hasAt(bytes: Bytes, from: number, part: Bytes): boolean {
   return true
 }
 
-/** Returns the 32-bit FNV-1a hash of the bytes from `from` up to `end`, exclusive. It is easy to find collisions. */
+/**
+ * Returns the 32-bit FNV-1a hash of the bytes from `from` up to `end`, exclusive. The hash is not cryptographic:
+ * collisions are easy to find.
+ */
 export function fnv1a(bytes: Bytes, from: number, end: number, basis = 0x811c_9dc5 | 0): number {
   let hash = basis
   for (let at = from; at < end; at++) hash = Math.imul(hash ^ bytes[at]!, 0x0100_0193)

@@ -4,9 +4,10 @@
  * of its disk, and needs little memory. A peer returns only entries that are decided and durable in its own store,
  * never entries that it has merely accepted.
  *
- * A chunk that seems lost may still be on a slow link, and further copies would fill that link. So a peer that has not
- * answered the last request first gets a probe: a request for a slot that cannot exist. A link keeps its frames in
- * order, so the empty reply arrives behind the chunk, if there is one. Only then is the peer asked again.
+ * A chunk that seems lost may still be in transit on a slow link, and further copies would fill that link. So if a peer
+ * has not answered the last request, this node sends it a probe: a request for a slot that cannot exist. A link
+ * delivers frames in order, so the probe's empty reply arrives after any chunk that the peer has already sent. This
+ * node asks the peer for entries again only after a reply has arrived.
  *
  *   request = from u53 · to u53
  *   reply   = from u53 · count u32 · (header bytes · entry bytes)…
@@ -58,7 +59,7 @@ interface Fetch {
   asked: NodeId[]
   askedAt: number
   waiting: boolean
-  /** When the last probe was sent. Defined only while the request is held back until `peer` answers. */
+  /** When the last probe was sent. Undefined unless the request is waiting for `peer` to answer a probe. */
   probedAt?: number | undefined
   /** True if all peers have been asked without success. A late answer is still used. */
   isOver: boolean
@@ -74,7 +75,10 @@ const replyMs = 1000
 const silentReplyMs = 300
 const silentMs = 2000
 const probeMs = 100
-/** A probe asks for this slot plus the number of the request that it follows, which identifies its reply. */
+/**
+ * A probe asks for the slot `probeBase + n`, where n is the number of the unanswered request. The reply repeats the
+ * slot, so a late reply to an older probe can be ignored.
+ */
 const probeBase = 2 ** 52
 /**
  * A chunk ends once it reaches this size, so its last entry may exceed the limit. Chunks are small, because heartbeats

@@ -13,11 +13,13 @@
  * A medium entry (over 64 KiB) normally stays in its message, which saves a hash and a round trip. But on a slow link,
  * the protocol sends it again while the first copy is still on its way, and each copy makes the link slower. So once
  * the protocol has resent a medium entry, this node sends all medium entries separately for a while. Small entries can
- * fill a very slow link in the same way, so only the first few copies of any entry stay in their messages.
+ * fill a very slow link in the same way. So after a few copies to the same peer, any entry over 4 KiB is sent
+ * separately.
  *
- * A timeout cannot tell a lost part from a part that is still on a slow link. So if no part arrives for a while, the
- * receiver sends a probe: a request for a single byte. A link keeps its frames in order, so if the answer arrives
- * before a part that was requested earlier, that part was lost. Only such parts are requested again.
+ * A timeout cannot tell a lost part from a slow one. So if no part arrives for a while, the receiver sends a probe: a
+ * request for a single byte. A link delivers frames in order. So when the answer to the probe arrives, any part that
+ * was requested earlier and is still missing must be lost. The receiver requests a part again only if a later answer
+ * has overtaken it.
  *
  * `take` asks a peer to fetch an entry, and `taken` confirms that it has the entry. `want` requests a `part`.
  *
@@ -43,12 +45,15 @@ interface Wanted {
   readonly partBytes: number
   /**
    * The offsets of the parts that are still needed. Those in `missing` have not been requested yet. Those in `asked`
-   * have been requested, but have not arrived. `asked` maps each offset to the time of its request and the number of
-   * probes that were sent before it, oldest first.
+   * have been requested, but have not arrived. `asked` is in the order of the requests. For each request, it records
+   * when the request was sent, and how many probes had been sent by then.
    */
   readonly missing: number[]
   readonly asked: Map<number, { readonly at: number; readonly probes: number }>
-  /** The number of probes so far. Probe number n requests the byte at offset n, which identifies its answer. */
+  /**
+   * The number of probes sent so far. Probe n requests the byte at offset n, so an answer shows which probe it belongs
+   * to.
+   */
   probes: number
   /** `progressAt` is when the last part arrived. `silentSince` is when a part last arrived or a probe was sent. */
   progressAt: number
@@ -82,8 +87,8 @@ const smallBytesMax = 64 * 1024
 /** Entries up to this size always stay in their messages. */
 const tinyBytesMax = 4 * 1024
 /**
- * A small or medium entry stays in at most this many messages to the same peer. Lower limits would slow down the
- * recovery from loss, because an entry that is sent separately needs another round trip.
+ * How many times a small or medium entry is sent to the same peer inside a message. After that, the entry is sent
+ * separately, which costs an extra round trip. So lower limits would slow down recovery from lost messages.
  */
 const smallCopiesMax = 3
 const mediumCopiesMax = 2
@@ -103,7 +108,7 @@ const partBytesMax = 128 * 1024
 const askedBytesMax = 512 * 1024
 /** A probe is sent if no part arrives for this long. */
 const probeMs = 250
-/** A part is requested again if its request is older than this and a later part has overtaken it. */
+/** If a later part overtakes a part whose request is older than this, the older part is requested again. */
 const replyMs = 1000
 /** If no part arrives for this long, this node gives up on the entry. */
 const giveUpMs = 10_000
@@ -125,7 +130,9 @@ export class EntryExchange {
   #keptBytes = 0
   /** Caches the hash and length of each entry, because hashing a large entry takes milliseconds. */
   readonly #names = new WeakMap<Bytes, EntryName>()
-  /** When each entry was first sent to each peer, and how often. Tiny and large entries are left out. */
+  /**
+   * For each small or medium entry and each peer: when the entry was first sent, and how many times it has been sent.
+   */
   readonly #sent = new WeakMap<Bytes, Map<NodeId, { readonly at: number; copies: number }>>()
   #slowUntil = Number.NEGATIVE_INFINITY
   readonly #wanted = new Map<string, Wanted>()

@@ -188,7 +188,7 @@ export const fingerprintedBytes = recordIdOffset + 16
  * the fingerprint, so that a node notices if another event has taken the checkpoint's position.
  */
 export function fingerprintOf(record: Bytes): string {
-  // V8 formats a number of 31 bits more than twice as fast as one of 32 bits.
+  // One bit is dropped, because V8 formats a 31-bit number more than twice as fast as a 32-bit number.
   return (fnv1a(record, recordedAtOffset, fingerprintedBytes) >>> 1).toString(16)
 }
 

@@ -148,7 +148,7 @@ export interface SubscribeOptions {
   /**
    * An alternative to `from`: resume after this checkpoint's *position*, even when subscribing to a single stream.
    * Nothing is delivered, not even `caughtUp`, until this node has reached the position. If the checkpoint has a
-   * fingerprint, and this log has another event at the position, the subscription fails with `unknown_position`.
+   * fingerprint, and this log has a different event at the position, the subscription fails with `unknown_position`.
    */
   readonly after?: { readonly position: number } & Fingerprinted
   /**

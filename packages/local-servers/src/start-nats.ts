@@ -32,7 +32,7 @@ export interface NatsOptions {
    * the others, in the form `nats://host:port`.
    */
   readonly cluster?: { readonly name: string; readonly port: number; readonly routes: readonly string[] }
-  /** Called if the server takes long to start. */
+  /** Called if the server is slow to start. */
   readonly report?: (message: string) => void
   /** Aborts a download of the program, or a slow start. */
   readonly signal?: AbortSignal | undefined

@@ -22,7 +22,7 @@ export interface PostgresOptions {
   readonly dataDir: string
   /** Overrides `postgresSettings`. */
   readonly settings?: Readonly<Record<string, string>>
-  /** Called if Postgres has to be downloaded first, or takes long to start. */
+  /** Called if Postgres has to be downloaded first, or is slow to start. */
   readonly report?: (message: string) => void
   /** Aborts a download of the program, or a slow start. */
   readonly signal?: AbortSignal | undefined

@@ -1,7 +1,7 @@
 import { waitUntil } from './process-table.ts'
 
 interface WaitForStartOptions {
-  /** Called once if the start takes long. */
+  /** Called once if the server is slow to start. */
   readonly onSlow: () => void
   readonly signal: AbortSignal | undefined
 }
@@ -9,14 +9,14 @@ interface WaitForStartOptions {
 /** A start that takes longer than this is reported. */
 const slowStartMs = 15_000
 /**
- * How often the abort signal is checked. An ordinary start finishes before the first check, so the server can shut
- * down cleanly and needs no recovery next time.
+ * How often the abort signal is checked. A normal start finishes before the first check, so an abort does not interrupt
+ * it. The server can then be shut down cleanly, and needs no recovery at its next start.
  */
 const abortCheckMs = 1_000
 
 /**
- * Waits until a server is ready or has exited, which `isSettled` reports. Returns false if the signal aborts first.
- * There is no time limit, because crash recovery starts over at each start. A recovery that exceeded the limit once
+ * Waits until `isSettled` reports that a server is ready or has exited. Returns false if the signal aborts first. There
+ * is no time limit, because an interrupted crash recovery starts over. A recovery that needed more time than the limit
  * would never finish.
  */
 export async function waitForStart(isSettled: () => boolean | Promise<boolean>, { onSlow, signal }: WaitForStartOptions): Promise<boolean> {

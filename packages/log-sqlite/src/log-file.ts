@@ -48,7 +48,7 @@ export class LogFile {
   /** The undecided slots that were found to be damaged during recovery. The first write after that deletes them. */
   #lost: { readonly epoch: Epoch; readonly index: Index }[] = []
 
-  /** Throws a StoreError `unknown_version` if the file has another version. May also throw a SQLite error. */
+  /** Throws a StoreError `unknown_version` if the file has a different version. May also throw a SQLite error. */
   constructor(path: string, pieceBytes: number) {
     this.#database = new DatabaseSync(path, { timeout: 5000 })
     this.pieces = new Pieces((text) => this.#sql(text), pieceBytes)

@@ -191,9 +191,9 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
   }
 
   /**
-   * Called when the log has refused the saved checkpoint. Overwrites it with a checkpoint that no log accepts. If the
-   * log has lost its last events, it could otherwise accept the old checkpoint later, after it has reclaimed the new
-   * event at that position.
+   * Called when the log has refused the saved checkpoint. Overwrites it with a checkpoint that no log accepts. This is
+   * needed if the log has lost its last events. The new event at the checkpoint's position may be reclaimed later. The
+   * node could then no longer compare fingerprints, and would wrongly accept the old checkpoint.
    */
   async #markAsLost(lease: ProjectionLease<Db>, signal: AbortSignal): Promise<void> {
     const { position, checkpoint } = lease.start

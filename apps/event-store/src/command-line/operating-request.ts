@@ -76,7 +76,7 @@ export async function requestOperation(
         const answer = await send(asked.operating, wanted, over, ask)
         if ('done' in answer) return answer.done
         report(answer.progress)
-        // The request may have taken many seconds, which must not count as time without an answer.
+        // The node may have taken many seconds to answer. That time must not count as silence.
         heardAt = performance.now()
       }
     } catch (error) {

@@ -4,7 +4,7 @@ import { readSnapshotHeader } from '@synod/events'
 import { lockFolder } from '@synod/local-servers'
 import { BackupFolder, takeBackup } from '@synod/log'
 
-/** The timeout for one request. To answer it, a node has to read and hash a page of a few megabytes. */
+/** The timeout for one request during a backup. To answer, a node has to read and hash a page of a few megabytes. */
 export const answerMilliseconds = 60_000
 
 export interface BackUpOptions extends Omit<Parameters<typeof takeBackup>[0], 'folder'> {

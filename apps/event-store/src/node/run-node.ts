@@ -198,7 +198,9 @@ async function open(
   }
 }
 
-/** `nodes` is the number of voters, which the config file may not reflect. It is undefined if the store has no log. */
+/**
+ * `nodes` is the number of voters, or undefined if the store has no log. The config file may list a different number.
+ */
 function warnOfEvenSize(nodes: number | undefined, log: NodeLog): void {
   if (nodes === undefined || nodes % 2 !== 0) return
   log.event('clusterSize', { nodes }, `${nodes} nodes survive no more failures than ${nodes - 1} would: use an odd number`)

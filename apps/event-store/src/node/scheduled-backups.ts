@@ -97,8 +97,8 @@ export class ScheduledBackups {
       return true
     } catch (error) {
       if (signal.aborted) return false
-      // This attempt may have added a backup, and then failed to delete the old ones. Find that backup now, or the next
-      // check of the folder would mistake it for a later, successful backup.
+      // This attempt may have added a backup, and then failed to delete the old ones. Look for the new backup now.
+      // Otherwise, the next check of the folder would take it for a later success, and clear the failure.
       await this.#look()
       this.#failure = (error as Error).message
       this.#log.event('backupFailed', { why: this.#failure }, `the backup failed: ${this.#failure}`)
@@ -106,7 +106,7 @@ export class ScheduledBackups {
     }
   }
 
-  /** Sends a request to this node. If its disk hangs, the wait ends after a timeout, or when the node stops. */
+  /** Sends a request to this node. The disk may hang, so the request fails after a timeout, or when the node stops. */
   async #ask(request: Bytes): Promise<Bytes> {
     const { id } = this.#node
     const { signal } = this.#ending

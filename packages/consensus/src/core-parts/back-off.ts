@@ -2,11 +2,13 @@ import type { CoreSettings } from './core-settings.ts'
 import type { Clock } from './outbox.ts'
 
 /**
- * Call this after a decision, with the request for the next slot to be decided. An acceptor with a full window may have
- * ignored that request, but accepts it now. So the request should be resent soon, even if it has backed off.
+ * Shortens the wait before a request is resent. Call this after a decision, and pass the request for the first
+ * undecided slot. An acceptor may have ignored that request because its window was full. The acceptor now has room for
+ * the slot, so there is no reason to keep backing off.
  *
  * The resend is due one heartbeat from now, which gives the acceptor time to hear of the decision. But resends stay at
- * least `retransmitMs` apart, and the wait never becomes longer. `extraMs` is the extra time for a large entry.
+ * least `retransmitMs` apart, and this function never lengthens the wait. `extraMs` is the extra time for a large
+ * entry.
  */
 export function endBackOff(
   { clock, settings }: { readonly clock: Clock; readonly settings: CoreSettings },

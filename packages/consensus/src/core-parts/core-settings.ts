@@ -12,7 +12,7 @@ export interface CoreSettings {
   readonly electionTimeoutMs: number
   /**
    * How long to wait for an answer before a message is sent again. Paxos doubles the wait each time, up to eight times
-   * this value. A decision shortens the wait for the next slot again (`endBackOff`).
+   * this value. When a slot is decided, Paxos shortens the wait for the first undecided slot (`endBackOff`).
    */
   readonly retransmitMs: number
   /** How long to wait before giving up on an offer. */

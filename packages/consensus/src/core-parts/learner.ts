@@ -106,8 +106,9 @@ export class Learner {
   }
 
   /**
-   * Whether the last fetch returned nothing, and its slots are still missing. A slot that is decided in another way
-   * does not end this state. Otherwise, a node that repairs slots would wait for a dead peer again after each repair.
+   * Whether the last fetch returned nothing, and some of its slots are still missing. The flag stays set if one of
+   * those slots is decided without a fetch, for example in a round that this node runs. Otherwise, the node would wait
+   * for a dead peer again after every such round.
    */
   get isFruitless(): boolean {
     return this.#state.isFruitless

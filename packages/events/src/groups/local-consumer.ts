@@ -131,8 +131,9 @@ export class LocalConsumer {
   }
 
   /**
-   * Whether the consumer may get another event of this partition. The events that wait behind a hanging handler can
-   * fill the whole window. So while an event is late, each partition may have one unanswered event despite the window.
+   * Whether the consumer may get another event of this partition. The events that wait behind a hung handler can fill
+   * the whole window. So while an answer is overdue, each partition may have one unanswered event even if the window is
+   * full.
    */
   mayGet(feed: PartitionFeed): boolean {
     if (this.#hasWindow) return true

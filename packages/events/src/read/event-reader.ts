@@ -174,7 +174,7 @@ export class EventReader {
       const [start] = await this.#log.slices(places.map(({ slot, offset }) => ({ slot, offset, length: fingerprintedBytes })))
       return start && fingerprintOf(start)
     } catch (error) {
-      // The log reports the damage itself. Failing here would block subscribers that do not need the event.
+      // The log has its own warning for damaged slots. Failing here would block subscribers that do not need the event.
       if (error instanceof StoreError && error.code === 'damaged') return undefined
       throw error
     }

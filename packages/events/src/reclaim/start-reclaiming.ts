@@ -126,8 +126,8 @@ class Reclaimer implements Reclaiming {
 
   /**
    * Checks one piece. A failure is reported instead of thrown, so that the other pieces are still checked. Only
-   * `Stopped` and the store errors in `fatal` end the pass. `unavailable` does not, because it may concern only this
-   * piece: a damaged piece is unavailable until it has been repaired, which may never happen.
+   * `Stopped` and the store errors in `fatal` end the pass. An `unavailable` error does not end the pass, because it
+   * may affect only this piece. A damaged piece stays unavailable until it is repaired, which may never happen.
    */
   async #tryPiece(piece: Piece): Promise<void> {
     try {

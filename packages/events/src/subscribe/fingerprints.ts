@@ -1,7 +1,7 @@
 /**
- * If a cluster loses its last events, new events take their positions. A subscriber that resumed after such a position
- * would skip the new events. So a checkpoint also contains the fingerprint of the event at its position, and a
- * subscription resumes only if that event is still there (docs/decisions/0084).
+ * If a cluster loses its last events, new events take their positions. A subscriber that had saved one of those
+ * positions would then skip new events. So a checkpoint also contains the fingerprint of the event at its position, and
+ * a subscription resumes only if that event is still there (docs/decisions/0084).
  */
 import { fingerprintOf } from '@synod/event-record'
 import { replacedEvent } from '../event-store-error.ts'
@@ -33,7 +33,7 @@ export class Fingerprints {
     return this.#fingerprint
   }
 
-  /** Rejects with an EventStoreError `unknown_position` if the event at this position has another fingerprint. */
+  /** Rejects with an EventStoreError `unknown_position` if the event at this position has a different fingerprint. */
   async require(position: number, saved: string): Promise<void> {
     const found = await this.at(position)
     if (found !== undefined && found !== saved) throw replacedEvent(position)

@@ -50,7 +50,7 @@ const restFactor = 2
  * again with the node's next snapshot, which has mostly the same pages.
  */
 const attemptsMax = 5
-/** How long an unanswered request is repeated. This is long enough for the node to restart. */
+/** How long to keep retrying a failed request. This is long enough for the node to restart. */
 const silenceMsMax = 60_000
 const repeatMs = 500
 
@@ -76,10 +76,10 @@ export async function takeBackup(options: TakeBackupOptions): Promise<TakenBacku
 }
 
 /**
- * Returns an `ask` function that repeats unanswered requests, because a new attempt would make the node take a new
- * snapshot. Requests are repeated only if the node has answered before, so that a node that refuses the backup is
- * reported at once. When requests have failed for `silenceMsMax`, the function sends no more of them, because each one
- * would wait for its own timeout.
+ * Wraps `ask` so that it retries failed requests. Without retries, the backup would start over, and the node would have
+ * to take a new snapshot. Nothing is retried until the node has answered once, so a node that refuses the backup is
+ * reported immediately. After `silenceMsMax` without a successful request, all further requests fail without being
+ * sent. Otherwise, each of them would wait for its own timeout.
  */
 function patiently({ ask, scheduler = systemScheduler, signal }: TakeBackupOptions): AskForSnapshot {
   let hasAnswered = false

@@ -223,10 +223,10 @@ export class Applier<O> {
   }
 
   /**
-   * Saves the state, and marks its slots as decided in the same write, because the loglet may not have marked them yet.
-   * The mark is needed for two reasons. A node without a vote replaces unmarked slots with those of its peers, and
-   * would not notice a changed entry in a slot that the saved hash already covers. And a store refuses to reclaim
-   * unmarked slots.
+   * Saves the state. The same write marks all slots up to `slot` as decided, because the loglet may not have done so
+   * yet. The mark is needed for two reasons. First, a node without a vote replaces unmarked slots with its peers'
+   * entries. If the saved hash already covered such a slot, the node would not notice that the entry had changed.
+   * Second, a store refuses to reclaim unmarked slots.
    */
   async #save(slot: Slot, value: Bytes): Promise<void> {
     const { store, epochs } = this.#options

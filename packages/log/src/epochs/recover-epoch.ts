@@ -20,8 +20,8 @@ export async function recoverEpoch(store: LogStore, recovered: Recovered, epoch:
 }
 
 /**
- * Whether each slot of the epoch up to `through` is either decided in the store, or at least has an entry there. A slot
- * that holds only a promise has no entry.
+ * Whether the store has an entry, decided or not, for every slot of the epoch up to `through`. A slot that holds only a
+ * promise has no entry.
  */
 export function holdsThrough(recovered: Recovered, epoch: Epoch, through: Index): boolean {
   const { decidedThrough, window } = storedEpoch(recovered, epoch)

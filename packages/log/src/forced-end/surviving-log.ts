@@ -44,20 +44,22 @@ export interface SurvivingLog {
  */
 const bytesMax = 256 * 1024 * 1024
 /**
- * The maximum number of surviving slots. A Map cannot hold the hashes of more. The limit is checked before any slot is
- * listed, because an absurd number in a survivor's state would exhaust the memory.
+ * The maximum number of surviving slots. Their hashes are kept in a Map, which cannot hold more. The limit is checked
+ * before the list of slots is built, because a survivor that reports an absurd slot number would otherwise make this
+ * node run out of memory.
  */
 const slotsMax = 2 ** 24 - 1
 const pageBytesMax = 2 * 1024 * 1024
 
 /**
- * Collects the surviving slots from the survivors' stores. Rejects with a LogError: `refused` if two survivors have
- * applied different entries or a survivor's slots are malformed, `unavailable` if a survivor stops answering or has
- * voted again, or if the entries exceed `bytesMax` or `slotsMax`.
+ * Collects the surviving slots from the survivors' stores. Rejects with a LogError. The code is `refused` if two
+ * survivors have applied different entries, or if a survivor's slots are malformed. The code is `unavailable` if a
+ * survivor stops answering or has voted again, or if the entries exceed `bytesMax` or `slotsMax`.
  */
 export async function readSurvivingLog(options: SurvivingLogOptions): Promise<SurvivingLog> {
   const { self, record: epochRecord, rules, states } = options
-  // This comes first, because it checks all headers. The rules would throw a MalformedError for an invalid one.
+  // Create `pages` first, because its constructor checks all headers. Otherwise, an invalid header would make `rules`
+  // throw a bare MalformedError.
   const pages = new HeldPages(options)
   const own = states.get(self)!
   const voters = epochRecord.configuration.voters.map(({ node }) => node)

@@ -1,7 +1,7 @@
 /**
- * Checks a voter's store against the state that its machine has flushed. An entry is durable before it is applied, so a
- * store that lacks an applied entry was set back. The check has to run before the loglet is opened, because the loglet
- * treats all flushed slots as decided, and soon marks them as decided in the store.
+ * Checks whether a voter's store is behind the state that its machine has flushed. An entry is durable before it is
+ * applied, so a store that lacks an applied entry must have been set back. The check has to run before the loglet is
+ * opened, because the loglet treats all flushed slots as decided, and soon marks them as decided in the store.
  */
 import { bytesEqual, type Bytes } from '@synod/codec'
 import type { LogState } from '../entries/log-state.ts'
@@ -32,8 +32,9 @@ export async function whyBehindMachine<O>(
 }
 
 /**
- * Returns the hash of the stored log at slot `to`. Returns undefined if a slot is damaged or missing. That slot is not
- * repaired here, because this node cannot help its peers with their own repairs until its log is open.
+ * Returns the hash of the stored log at slot `to`. Returns undefined if a slot is damaged or missing. A damaged slot is
+ * not repaired here, because the log is not open yet. This node could not help its peers with their repairs while it
+ * was waiting for its own.
  */
 async function storedHash(store: LogStore, chain: EpochChain, saved: LogState, to: Slot): Promise<Bytes | undefined> {
   let { slot, hash } = saved

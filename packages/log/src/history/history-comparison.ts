@@ -256,7 +256,7 @@ export class HistoryComparison {
     if (!this.#closed && this.#options.scheduler.now() - this.#member(peer).askedAt >= meetingPauseMs) void this.#ask(peer)
   }
 
-  /** Resolves with this node's knowledge of the peer, or with undefined if there was no usable answer. */
+  /** Resolves with what this node now knows about the peer, or with undefined if there was no usable answer. */
   async #ask(peer: NodeId): Promise<Member | undefined> {
     const { peers, scheduler } = this.#options
     if (this.#isReplaying()) return undefined

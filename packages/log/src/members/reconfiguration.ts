@@ -27,7 +27,7 @@ interface ReconfigurationOptions extends Omit<ForcedEndOptions, 'provide'> {
   /** The formats that this build knows. */
   readonly known: Formats
   readonly isServing: () => boolean
-  /** Compares the node's history with this node's. Resolves with false if they differ, or the node is silent. */
+  /** Resolves with true if `node` answers, and its history agrees with this node's history. */
   readonly agreesOnHistory: (node: NodeId) => Promise<boolean>
   /** The addresses in this node's config. */
   readonly addresses?: ReadonlyMap<NodeId, string>
@@ -278,8 +278,9 @@ export class Reconfiguration {
   }
 
   /**
-   * Whether the node has followed this node's history through the last forced end, if there was one. A node with
-   * discarded slots may seem to have caught up, but it can never vote. Adding it could cost the cluster its quorum.
+   * Whether `node` has caught up past the last forced end, with the same history as this node. True if no epoch was
+   * ever ended by force. A node that still has the slots that a forced end discarded may seem to have caught up, but
+   * can never vote. Adding such a node could cost the cluster its quorum.
    */
   async #hasPassedForcedEnd(node: NodeId): Promise<boolean> {
     const { epochs, exchange, agreesOnHistory } = this.#options
@@ -289,7 +290,7 @@ export class Reconfiguration {
     // Ask for the entry after the seal. Only a node that has stored the same seal answers that the epoch has ended.
     const from = next.base - ended.base + 1
     const question = encodeEntriesQuestion({ epoch, branch: ended.branch, nextBranch: next.branch }, from)
-    // A node that has diverged still answers `join`, but not this question. So silence does not mean that it is down.
+    // Silence does not mean that the node is down: a node that has diverged answers `join`, but not this question.
     const answer = await exchange.ask(node, 'entries', question, answerMs).catch(() => undefined)
     return answer !== undefined && unlessMalformed(() => decodeEntriesAnswer(answer, from)) === 'ended' && agreesOnHistory(node)
   }

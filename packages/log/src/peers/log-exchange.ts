@@ -6,8 +6,9 @@
  * An answer may hold many megabytes, and a slow link may take longer to carry it than any sensible timeout. If the
  * asker gave up and asked again, the copies would fill the link and no answer would ever arrive in time. So large
  * answers are sent in parts. Each part restarts the timeouts of all questions to that peer, because their answers may
- * be queued behind it. The exception is a question that was overtaken: the peer has answered a much later question, and
- * has sent no notice for this one. Then the question or its answer was lost.
+ * be queued behind it. Parts stop restarting a question's timeout once the peer has answered a much later question,
+ * unless the peer reports that it is still working on the earlier one. Without such a report, the earlier question or
+ * its answer must have been lost.
  *
  * In the same way, a slow disk may always need longer to read an answer than the timeout allows. So a node that is
  * still working on an answer says so at short intervals, and each of these notices restarts the question's timeout.
@@ -104,7 +105,7 @@ export class LogExchange {
   readonly #questions = new Map<number, Question>()
   /** When the latest part of a large message arrived from each peer. */
   readonly #partAt = new Map<NodeId, number>()
-  /** For each peer, when the newest question that it has answered was asked. */
+  /** For each peer, the latest `askedAt` of the questions that the peer has answered. */
   readonly #answeredUpTo = new Map<NodeId, number>()
   /** How long notices can keep a question open, by peer and topic, if `firstWorkMs` was too short. */
   readonly #slowWork = new Map<string, { readonly workMs: number; slowAt: number }>()

@@ -20,8 +20,8 @@ import { inTurn, PeerSnapshot, type AskForSnapshot } from './peer-snapshot.ts'
 import { SnapshotError } from './snapshot-error.ts'
 
 /**
- * The limit on failures before an optional installation has begun. It is lower than `failuresMax`, because the peers
- * may be unable to create a snapshot.
+ * Replaces `failuresMax` if the snapshot is optional and its installation has not begun. This limit is lower, because
+ * the peers may be unable to create a snapshot at all.
  */
 const optionalFailuresMax = 5
 
@@ -55,8 +55,9 @@ export interface InstallSnapshotOptions {
    */
   readonly failuresMax?: number
   /**
-   * Whether the node can catch up from the log instead. If so, and no peer offers a snapshot within a few attempts, the
-   * store is left as it is. That is no longer possible once the installation has begun.
+   * True if the node can catch up from the log instead. In that case, `installSnapshot` leaves the store unchanged if
+   * no peer offers a snapshot within a few attempts. Once the installation has begun, the snapshot is no longer
+   * optional.
    */
   readonly isOptional?: boolean
   /** Called if a request got no answer, or an unusable one. The next request should go to a different peer. */

@@ -50,8 +50,9 @@ export function watchMissingSlots({ scheduler, exchange, peers, chain, progress,
     const askedAt = scheduler.now()
     const answers = await Promise.all(
       peers().map(async (peer) => {
-        // The last answer may still be on a slow link, and further copies would fill that link. So a silent peer first
-        // has to answer a probe, whose answer is empty because epoch 0 has no entries.
+        // The peer's last answer may still be in transit on a slow link, and further copies would fill that link. So a
+        // silent peer has to answer a probe first. The probe asks about epoch 0, which has no entries, so the answer is
+        // empty.
         if (silent.has(peer) && (await ask(peer, encodeEntriesQuestion({ epoch: 0, branch }, 1))) === undefined) return undefined
         const answer = await ask(peer, encodeEntriesQuestion({ epoch, branch }, index))
         return answer && unlessMalformed(() => decodeEntriesAnswer(answer, index))

@@ -16,8 +16,8 @@ const content = z.strictObject({
   /** The filter from the options. A checkpoint is only valid for the filter it was made with. */
   filter: z.record(z.string(), z.unknown()).optional(),
   /**
-   * The checkpoint of the last message that was printed. A node refuses it if it has a different log, or a different
-   * event at that position.
+   * The checkpoint of the last message that was printed. A node refuses the checkpoint if the node has a different log,
+   * or a different event at that position.
    */
   checkpoint: z.string(),
 })

@@ -15,8 +15,8 @@ import type { SendBudget } from './send-budget.ts'
 
 /**
  * Once a frame reaches this size, the next message starts a new frame. A very large message, such as a page of read
- * results, is therefore always the last in its frame. Frames are small because a client sees nothing of a frame until
- * it is complete, and gives up on a node that is silent for three seconds.
+ * results, is therefore always the last in its frame. Frames are kept small because a client receives only complete
+ * frames, and gives up on a node after three seconds without one.
  */
 const frameBytes = 32 * 1024
 const fragmentBytes = 256 * 1024
