@@ -66,7 +66,7 @@ export const nodeFrameWriter = (): FrameWriter<NodeMessage> => new FrameWriter(n
 export function readClientFrame(frame: Bytes): ClientMessage[] {
   return readFrame(frame, (reader) => {
     if (frame.length - reader.remaining < messageStartMax) return clientMessages.read(reader)
-    throw new MalformedError(`a message begins after ${messageStartMax} bytes of the frame: send it in another frame`)
+    throw new MalformedError(`a message must begin within the first ${messageStartMax} bytes of a frame: send it in another frame`)
   })
 }
 

@@ -60,7 +60,7 @@ export class LogFile {
       else if (found !== version)
         throw new StoreError(
           'unknown_version',
-          `${path} has version ${found}, but this build only knows version ${version}: start the build that wrote it`,
+          `${path} has version ${found}, but this build only knows version ${version}: use the build that wrote the file`,
         )
     })
   }

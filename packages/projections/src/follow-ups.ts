@@ -40,7 +40,7 @@ export type FollowUpEvent =
 const queueMax = 500
 /** The longest single wait for the next follow-up to become due. A newly scheduled follow-up ends the wait early. */
 const waitMsMax = 60_000
-/** The pause before a failed follow-up is tried again. It doubles with each failure of that follow-up. */
+/** A failed follow-up is first tried again within this time. The time doubles with each failure of that follow-up. */
 const retryMsMin = 100
 const retryMsMax = 30_000
 /**

@@ -109,7 +109,7 @@ export async function readSurvivingLog(options: SurvivingLogOptions): Promise<Su
 }
 
 function tooFarBehind(self: NodeId, other: NodeId): LogError {
-  return new LogError('unavailable', `${self} is too far behind ${other}: try again when it has applied more`)
+  return new LogError('unavailable', `${self} is too far behind ${other}: try again when ${self} has caught up`)
 }
 
 /**

@@ -28,7 +28,7 @@ export async function whyBehindMachine<O>(
   const applied = machine.flushedHash?.()
   const stored = applied && (await storedHash(store, chain, state, flushed))
   if (applied === undefined || stored === undefined || bytesEqual(stored, applied)) return undefined
-  return `its read side is at slot ${flushed}, but its log has different entries up to that one`
+  return `its read side is at slot ${flushed}, but has applied different entries from those in its log`
 }
 
 /**

@@ -237,7 +237,7 @@ export class Reconfiguration {
     for (let said = `${node} has not answered yet`; ; await pause(scheduler, pauseMs * 2)) {
       if (signal?.aborted === true || hasEnded()) throw new LogError('unavailable', said)
       if (epochs.split?.members.includes(node) === true) {
-        said = `${node} has accepted different events since an epoch was ended by force: stop it, give it an empty database and journal folder, and start it`
+        said = `${node} has accepted different events since an epoch was ended by force: stop ${node}, give it an empty database and journal folder, and start it again`
         continue
       }
       try {
@@ -265,7 +265,7 @@ export class Reconfiguration {
         const { branch } = epochs.chain.first
         if (learner.applied === 0) await exchange.ask(node, 'entries', encodeEntriesQuestion({ epoch: 1, branch }, 1), answerMs)
         if (!(await this.#hasPassedForcedEnd(node))) {
-          said = `an epoch was ended by force, and ${node} has not caught up since then: if ${node} still has its old store, stop it, give it an empty database and journal folder, and start it`
+          said = `an epoch was ended by force, and ${node} has not caught up since then: if ${node} still has its old store, stop ${node}, give it an empty database and journal folder, and start it again`
           continue
         }
         return { ...former, ...place, node, incarnation: learner.incarnation }
