@@ -94,8 +94,7 @@ function isEncrypted(url: string): boolean {
 }
 
 function shuffle<T>(items: readonly T[]): T[] {
-  return items
-    .map((item) => ({ item, place: Math.random() }))
-    .toSorted((a, b) => a.place - b.place)
-    .map(({ item }) => item)
+  const shuffled: T[] = []
+  for (const item of items) shuffled.splice(Math.random() * (shuffled.length + 1), 0, item)
+  return shuffled
 }

@@ -209,7 +209,7 @@ function toTexts(texts: unknown, name: string): readonly string[] | undefined {
 }
 
 function isPlace(value: bigint): boolean {
-  return value >= 0n && value <= BigInt(Number.MAX_SAFE_INTEGER)
+  return value >= 0 && value <= Number.MAX_SAFE_INTEGER
 }
 
 /** Describes a wrong value in an error message. Unlike JSON.stringify, this never throws. */

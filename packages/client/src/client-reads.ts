@@ -34,8 +34,8 @@ export class ClientReads {
     if (limit > queryEventsMax) throw new InvalidArgumentError(`limit is ${limit}, but a query returns at most ${queryEventsMax} events`)
     const reading = this.#begin(toRange(undefined, { ...options, limit, direction: 'forward', filter: toFilter(filter) ?? {} }))
     const events: RecordedEvent[] = []
-    const isEnd = await takeAll(reading, (event) => events.push(event))
-    return { events, position: BigInt(reading.considered ?? 0), isEnd }
+    await takeAll(reading, (event) => events.push(event))
+    return { events, position: BigInt(reading.considered ?? 0), isEnd: reading.isAtEnd }
   }
 
   /**
@@ -61,10 +61,9 @@ export class ClientReads {
   }
 }
 
-/** Calls `take` with every event of the read. Returns whether the read reached the end of the available events. */
-async function takeAll(reading: EventReading, take: (event: RecordedEvent) => void): Promise<boolean> {
+/** Calls `take` with every event of the read. */
+async function takeAll(reading: EventReading, take: (event: RecordedEvent) => void): Promise<void> {
   for await (const event of { [Symbol.asyncIterator]: () => reading }) take(event)
-  return reading.isAtEnd
 }
 
 function toRange(stream: string | undefined, options: ReadAllOptions): ReadRange {

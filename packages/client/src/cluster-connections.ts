@@ -128,7 +128,7 @@ export class ClusterConnections implements ConnectionOwner {
     if (this.#isClosed || this.#isSatisfied()) return
     const leader = this.#leader
     const free = this.#addresses.all().filter((address) => this.#addresses.isFree(address, this.#ticker.now))
-    const isDialling = this.#addresses.all().some(({ connection }) => connection !== undefined && !connection.isOpen)
+    const isDialling = this.#addresses.connections().some(({ isOpen }) => !isOpen)
     const next = free.find(({ node }) => node !== undefined && node === leader) ?? (isDialling ? undefined : free[0])
     if (next !== undefined) this.#connect(next)
   }

@@ -208,7 +208,7 @@ function contentTypeOf(value: unknown, contentType: unknown, index: number, fiel
     throw new InvalidArgumentError(`event ${index}: ${name} must be a string such as image/png`)
   }
   if (contentType === undefined) return undefined
-  throw new InvalidArgumentError(`event ${index}: ${name} is only allowed if ${field} is a Uint8Array; anything else is stored as JSON`)
+  throw new InvalidArgumentError(`event ${index}: ${name} is only allowed if ${field} is a Uint8Array; other values are stored as JSON`)
 }
 
 function toPayload(value: unknown, index: number, field: string): Bytes | string {
@@ -260,7 +260,7 @@ function toRecorded(
 
 function undecodable({ stream, revision }: Pick<StoredRecord, 'stream' | 'revision'>, cause: Error): ProtocolViolationError {
   return new ProtocolViolationError(
-    `the event at revision ${revision} of stream ${JSON.stringify(stream)} cannot be decoded (${cause.message}): it was written by a newer client or by another kind of client`,
+    `the event at revision ${revision} of stream ${JSON.stringify(stream)} cannot be decoded (${cause.message}): it was written by a newer client or another kind of client`,
     { cause },
   )
 }

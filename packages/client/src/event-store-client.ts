@@ -190,8 +190,8 @@ export class EventStoreClient extends StreamCalls implements Client {
     return this.#closing
   }
 
-  async [Symbol.asyncDispose](): Promise<void> {
-    await this.close()
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close()
   }
 
   protected ask(call: Call, signal: AbortSignal | undefined): Promise<string> {
@@ -229,7 +229,7 @@ export class EventStoreClient extends StreamCalls implements Client {
   #enter(request: ActiveRequest): Error | undefined {
     if (this.#closing !== undefined) return new ClientClosedError()
     if (this.#active.size >= subscriptionsMax)
-      return new BusyError(`${subscriptionsMax} subscriptions are open, which is the maximum for one client: end some of them first`)
+      return new BusyError(`${subscriptionsMax} subscriptions are open, which is the maximum: end some of them first`)
     this.#active.add(request)
     this.#ticker.start()
     return undefined

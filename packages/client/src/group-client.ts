@@ -131,7 +131,7 @@ export class GroupClient implements ConsumerGroups {
       if (page.length === 0) return undefined
       for (const { event: json, ...rest } of page) {
         if (json.position <= (behind ?? 0)) {
-          throw new ProtocolViolationError(`a node listed the parked event at position ${json.position} after the one at ${behind}`)
+          throw new ProtocolViolationError(`a node listed the parked event at position ${json.position} after position ${behind}`)
         }
         behind = json.position
         yield { ...rest, event: this.#codec.decodeJsonAsStored(json) }

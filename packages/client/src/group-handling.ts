@@ -117,15 +117,15 @@ export class GroupHandling {
     if (this.#unsettled.delete(event.position)) return this.#acknowledge(waiting.delivery)
     const queue = this.#queues.get(partition)
     const first = queue?.[0]?.delivery
-    const isAgain = first?.event.position === event.position
-    if (queue !== undefined && isAgain && !first.isCurrent) {
-      queue[0] = waiting
-      if (this.#running.has(partition)) void waiting.begin()
+    if (queue !== undefined && first?.event.position === event.position) {
+      if (first.isCurrent) {
+        this.#inHand++
+        queue.splice(1, 0, waiting)
+      } else {
+        queue[0] = waiting
+        if (this.#running.has(partition)) void waiting.begin()
+      }
       return
-    }
-    if (queue !== undefined && isAgain) {
-      this.#inHand++
-      return void queue.splice(1, 0, waiting)
     }
     const delay = waiting.delivery.attempt > 1 ? (this.#retryDelay?.(waiting.delivery.attempt - 1) ?? 0) : 0
     if (delay <= 0) return this.#enqueue(waiting)

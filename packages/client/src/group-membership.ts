@@ -161,10 +161,9 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
   }
 
   protected override onUnplaced(): void {
-    this.#term = undefined
-    this.#forgetTerm()
+    this.#setTerm(undefined)
     this.dropBuffer()
-    const waiting = [...this.#waiting.values()].flat()
+    for (const waiting of this.#waiting.values()) for (const tell of waiting) tell(false)
     this.#waiting.clear()
     for (const tell of waiting) tell(false)
     this.#leaving?.done()
@@ -179,14 +178,14 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
   /** Starts a new generation and drops the buffered events of the old one. */
   #beginTerm(term: Term): void {
     this.#sendAcknowledged()
-    this.#term = term
-    this.#forgetTerm()
+    this.#setTerm(term)
     const bytes = this.#bytes
     this.dropBuffer()
     if (bytes > 0) this.giveCredit(bytes)
   }
 
-  #forgetTerm(): void {
+  #setTerm(term: Term | undefined): void {
+    this.#term = term
     this.#begun = []
     this.#acknowledged = []
     this.#answered.clear()
@@ -195,7 +194,7 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
   #onEvents(generation: number, events: readonly GroupRecord[]): void {
     const term = this.#term
     if (term?.generation !== generation)
-      return this.violate(`it delivered events of generation ${generation}, but had assigned ${term?.generation}`)
+      return this.violate(`it sent events of generation ${generation}, but had assigned ${term?.generation}`)
     // Ignore new events: the reader has stopped, and the consumer is only waiting for the outcome of its
     // acknowledgements.
     if (this.#leaving !== undefined) return

@@ -77,8 +77,7 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
   #failure: { readonly error: unknown } | undefined
   /** Decoded items that the caller has not taken yet. */
   readonly #opened: T[] = []
-  #wake: (() => void) | undefined
-  #woken: Promise<void> | undefined
+  #woken: PromiseWithResolvers<void> | undefined
 
   constructor(options: LongRequestOptions, context: LongRequestContext) {
     this.#options = options
@@ -237,7 +236,7 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
    * drops them, and then the error.
    */
   protected violate(what: string): void {
-    this.#finish({ error: new ProtocolViolationError(`${this.#connection?.url}: ${what}; start again after the last event you received`) })
+    this.#finish({ error: new ProtocolViolationError(`${this.#connection?.url}: ${what}; start again after the last event received`) })
   }
 
   /**
@@ -256,8 +255,8 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
 
   /** Wakes the waiting reader, because an item has arrived or the request has ended. */
   protected wakeReader(): void {
-    this.#wake?.()
-    this.#wake = this.#woken = undefined
+    this.#woken?.resolve()
+    this.#woken = undefined
   }
 
   /** Waits for the next item, or for the end of the request. */
@@ -266,8 +265,8 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
     this.#failure = undefined
     if (failure !== undefined) throw failure.error
     if (this.#isOver) return { done: true, value: undefined }
-    this.#woken ??= new Promise((resolve) => (this.#wake = resolve))
-    await this.#woken
+    this.#woken ??= Promise.withResolvers()
+    await this.#woken.promise
     return this.next()
   }
 

@@ -63,7 +63,7 @@ export class PageRequest extends PendingRequest<Page> {
   override onLost(): void {
     // On a slow link, a large page may take so long that the node seems to be silent, so the next request asks for a
     // smaller page.
-    this.#limit = Math.max(1, Math.floor(this.#limit / 2))
+    this.#limit = Math.max(1, this.#limit >> 1)
     super.onLost()
   }
 

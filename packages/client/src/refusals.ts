@@ -61,7 +61,7 @@ export function toClientError({ code, message, details }: RefusedMessage, { stre
   if (code === 'stream_not_found' && stream !== undefined) return new StreamNotFoundError(stream)
   if (code === 'group_not_found' && group !== undefined) return new GroupNotFoundError(group)
   const conflict = code === 'wrong_expected_revision' || code === 'condition_failed' ? toConflict(details) : undefined
-  return conflict ?? new ProtocolViolationError(`a node refused a request with ${code}, which has no meaning there: ${message}`)
+  return conflict ?? new ProtocolViolationError(`a node refused a request with ${code}, which does not match the request: ${message}`)
 }
 
 /**

@@ -35,7 +35,8 @@ export function fnv1a(bytes: Bytes, from: number, end: number, basis = 0x811c_9d
   return hash
 }
 
-const hexOfByte = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'))
+// The annotation keeps this table out of the client's bundle, which does not use it.
+const hexOfByte = /* @__PURE__ */ Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'))
 
 export function bytesToHex(bytes: Bytes): string {
   let hex = ''
