@@ -134,7 +134,7 @@ export class ClusterConnections implements ConnectionOwner {
   }
 
   tick(): void {
-    for (const connection of this.#addresses.connections()) connection.tick()
+    for (const { connection, failures } of this.#addresses.all()) connection?.tick(failures)
     this.#refresh()
     this.#closeIdle()
     this.#warnIfUnreachable()
@@ -142,7 +142,7 @@ export class ClusterConnections implements ConnectionOwner {
     this.dial()
     // Try one more address in parallel, because the first node may be hanging.
     const another = this.#addresses.all().find((address) => this.#addresses.isFree(address, this.#ticker.now))
-    if (another !== undefined && this.#servingTarget === undefined) this.#connect(another)
+    if (another !== undefined && this.#trustedTarget === undefined) this.#connect(another)
   }
 
   close(): void {
@@ -255,12 +255,18 @@ export class ClusterConnections implements ConnectionOwner {
     connection?.close()
   }
 
+  /** The node for appends, unless that node has had a problem recently. */
+  get #trustedTarget(): NodeConnection | undefined {
+    const target = this.#servingTarget
+    return target !== undefined && target.suspectUntil > this.#ticker.now ? undefined : target
+  }
+
   /** Whether the client already has all connections that it needs. */
   #isSatisfied(): boolean {
     const needs = this.#options.needs()
     if (!needs.any && !needs.leader) return true
-    const target = this.#servingTarget
-    if (target === undefined || target.suspectUntil > this.#ticker.now) return false
+    const target = this.#trustedTarget
+    if (target === undefined) return false
     return !needs.leader || this.#leader === undefined || this.#isLeader(target)
   }
 

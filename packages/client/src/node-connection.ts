@@ -49,6 +49,11 @@ export interface ConnectionOwner {
 const pingTicks = 1000 / tickMilliseconds
 const silenceTicksMax = 3000 / tickMilliseconds
 /**
+ * A slow handshake looks like silence, so each failed attempt to connect doubles the time for the next one, this many
+ * times at most. The limit is low, because an attempt whose packets were lost delays the next one.
+ */
+const handshakeDoublingsMax = 2
+/**
  * How long the client stays connected through a load balancer to a node that is not serving. Any address that is not a
  * member's own may be a load balancer, and may be the client's only way into the cluster. After this time the client
  * closes the connection, because a new connection may reach another node. The delay lets the node answer the requests
@@ -172,7 +177,8 @@ export class NodeConnection {
     }
   }
 
-  tick(): void {
+  /** `failures` is the number of attempts in a row that have failed to connect to this address. */
+  tick(failures: number): void {
     if (this.#isClosed) return
     this.#silentTicks++
     if (this.#requests.size === 0) this.idleTicks++
@@ -181,7 +187,8 @@ export class NodeConnection {
       if (this.#silentTicks > tokenTicksMax) this.#end('the token function takes too long')
       return
     }
-    if (this.#silentTicks > silenceTicksMax && [...this.#requests.values()].every(({ patience }) => this.#silentTicks > patience)) {
+    const ticksMax = silenceTicksMax << Math.min(failures, handshakeDoublingsMax)
+    if (this.#silentTicks > ticksMax && [...this.#requests.values()].every(({ patience }) => this.#silentTicks > patience)) {
       for (const request of this.#requests.values()) request.patience = Math.min(2 * this.#silentTicks, patienceTicksMax)
       this.#end(`it was silent for ${(this.#silentTicks * tickMilliseconds) / 1000} s`)
     } else if (this.notServingTicks > balancedTicksMax && !this.#topology?.members.some(({ url }) => url === this.url)) {

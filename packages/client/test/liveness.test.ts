@@ -1,7 +1,7 @@
 /** Checks that requests make progress if some node can serve them. The tests advance the client's clock themselves. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, beforeEach, expect, vi } from 'vitest'
-import { it, takeEvents } from './with-client.ts'
+import { it, takeEvents, until } from './with-client.ts'
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] }))
 afterEach(() => {
@@ -64,6 +64,34 @@ it('an event that takes five seconds to arrive is delivered to a consumer, whose
     return true
   }
   expect(await settled(client.groups.consume('g')[Symbol.asyncIterator]().next())).toMatchObject({ done: false })
+})
+
+it('a client connects to a node whose handshake takes seven seconds', async ({ world }) => {
+  const [node] = await world.nodes(1)
+  node.greets = false
+  const client = world.client([node])
+  const appended = client.append('a', event)
+  let ticks = 0
+  await secondsUntil(() => (ticks = client.status().connections.length > 0 ? ticks + 1 : 0) > 28)
+  node.greets = true
+  node.announce()
+  expect(await appended).toMatchObject({ position: 1n })
+})
+
+it('a handshake that hangs does not keep a refused request from reaching a third node', async ({ world }) => {
+  const [first, hanging, third] = await world.nodes(3)
+  const client = world.client([first])
+  await client.append('a', event)
+  hanging!.greets = false
+  first.intercept = (message, connection) => {
+    if (message.kind === 'append') connection.refuse(message.request, 'unavailable')
+    return message.kind === 'append'
+  }
+  const appended = client.append('a', event)
+  await until(() => expect(hanging!.handshakes).toBe(1))
+  vi.advanceTimersByTime(250)
+  expect(client.status().connections.map(({ url }) => url)).toContain(third!.url)
+  await appended
 })
 
 it('a consumer that gets no events does not slow down later failovers', async ({ world }) => {
