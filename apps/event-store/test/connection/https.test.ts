@@ -2,6 +2,7 @@
 import { connect as connectTcp } from 'node:net'
 import { connect as connectTls, getCACertificates, setDefaultCACertificates } from 'node:tls'
 import { once } from 'node:events'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { TestCertificates } from '@synod/certificates/testing'
 import { connect } from '@synod/client'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
@@ -45,6 +46,17 @@ test('a renewed certificate is used for new connections, without a restart', asy
   const former = await serialNumber()
   await certificates.renew('n1')
   await vi.waitFor(async () => expect(await serialNumber()).not.toBe(former), { timeout: 5000, interval: 200 })
+})
+
+test('a handshake may take more than three seconds', { timeout: 30_000 }, async () => {
+  const slow = connectTcp(node.port, '127.0.0.1')
+  await once(slow, 'connect')
+  // Fake timers do not reach the timer of a TLS handshake.
+  await sleep(3200)
+  expect(slow.destroyed).toBe(false)
+  const socket = connectTls({ socket: slow, host: '127.0.0.1', ca: certificates.of('n1').current().ca })
+  await once(socket, 'secureConnect')
+  socket.destroy()
 })
 
 test('a connection on which no handshake begins does not keep a node from stopping', async () => {

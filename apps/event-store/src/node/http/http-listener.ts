@@ -113,11 +113,8 @@ const paramLengthMax = 16_384
 
 /** When the listener closes, requests in progress have this long to finish. Then their connections are closed. */
 const closeMillisecondsMax = 5_000
-/**
- * The time limit for a TLS handshake. Without it, a stalled handshake would block shutdown, because the listener cannot
- * close until every handshake has ended.
- */
-const handshakeMillisecondsMax = 3_000
+/** The time limit for a TLS handshake. It is as long as the client's longest attempt to connect. */
+const handshakeMillisecondsMax = 12_000
 
 /** @throws what `listen` throws: `EADDRINUSE`, `EACCES`… */
 export async function openListener(options: ListenerOptions, parts: ListenerParts): Promise<HttpListener> {
@@ -161,6 +158,7 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
   }).withTypeProvider<ZodTypes>()
   if (certificates !== undefined)
     app.server.prependListener('connection', renewing(app.server as unknown as TlsServer, certificates, { secureOptions }))
+  const handshakes = certificates === undefined ? undefined : watchHandshakes(app.server)
   app.server.maxConnections = limits.connectionsMax
   limitPipelinedRequests(app.server)
   app.server.on('checkExpectation', onUnknownExpectation)
@@ -233,7 +231,7 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
 
   async function close(): Promise<void> {
     closing = true
-    await Promise.all([onClose(), closeAll(app)])
+    await Promise.all([onClose(), closeAll(app, handshakes)])
   }
 }
 
@@ -276,9 +274,29 @@ function methodFinder(routes: ReadonlyMap<string, readonly string[]>): (url: str
   return (url) => router.find('GET', url)?.store as readonly string[] | undefined
 }
 
-async function closeAll(app: App): Promise<void> {
+/**
+ * Returns a map that always holds the connections whose TLS handshake has not ended. The HTTP server cannot close these
+ * connections, but waits for them. The key consists of a connection's addresses, because Node.js offers no other link
+ * from a TLS socket to its TCP socket.
+ */
+function watchHandshakes(server: App['server']): ReadonlyMap<string, Socket> {
+  const handshakes = new Map<string, Socket>()
+  const keyOf = ({ localAddress, remoteAddress, remotePort }: Socket): string => `${localAddress} ${remoteAddress} ${remotePort}`
+  server.on('connection', (socket: Socket) => {
+    const key = keyOf(socket)
+    handshakes.set(key, socket)
+    socket.once('close', () => handshakes.get(key) === socket && handshakes.delete(key))
+  })
+  server.on('secureConnection', (socket: Socket) => handshakes.delete(keyOf(socket)))
+  return handshakes
+}
+
+async function closeAll(app: App, handshakes: ReadonlyMap<string, Socket> | undefined): Promise<void> {
   // Close each connection as soon as it becomes idle. Otherwise it would stay open until its keep-alive timeout.
-  const idle = setInterval(() => app.server.closeIdleConnections(), 20)
+  const idle = setInterval(() => {
+    app.server.closeIdleConnections()
+    for (const socket of handshakes?.values() ?? []) socket.destroy()
+  }, 20)
   const cut = setTimeout(() => app.server.closeAllConnections(), closeMillisecondsMax)
   try {
     await app.close()
