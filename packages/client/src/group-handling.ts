@@ -95,11 +95,26 @@ export class GroupHandling {
         const { value } = await membership.next()
         if (value === undefined) return
         this.#add(value)
-        while (this.#inHand >= inHandMax && this.#end === undefined) await this.#progress.promise
+        while (this.#isFull() && this.#end === undefined) await this.#progress.promise
       }
     } catch (error) {
       this.#stop(error)
     }
+  }
+
+  /**
+   * Whether `inHandMax` has been reached. Waiting events of earlier generations are dropped to make room, because they
+   * would stay forever behind a handler that hangs. The first event of a queue is kept, because it may be running.
+   */
+  #isFull(): boolean {
+    if (this.#inHand < inHandMax) return false
+    for (const queue of this.#queues.values()) {
+      for (const waiting of queue.splice(1)) {
+        if (waiting.delivery.isCurrent) queue.push(waiting)
+        else this.#inHand--
+      }
+    }
+    return this.#inHand >= inHandMax
   }
 
   /** Starts no more handlers. Events that have not begun will be delivered again, to some consumer. */

@@ -513,6 +513,23 @@ describe('handling', { concurrent: true }, () => {
     await until(() => expect(dispatcher.acknowledged).toEqual([257]))
   })
 
+  it('handles another partition, however many events earlier generations have left behind handlers that hang', async ({ world }) => {
+    const nodes = await world.nodes(1)
+    const dispatcher = new Dispatcher(nodes[0])
+    const hang = new Promise<void>(() => {})
+    const handled = world.client(nodes).groups.handle('g', (_, { partition }) => (partition > 0 ? hang : undefined), { concurrencyMax: 4 })
+    void handled.catch(() => undefined)
+    // Partition 1 is delivered twice. Then it goes to another consumer, and so does partition 2.
+    for (const [at, partition] of [1, 1, 2, 3].entries()) {
+      const generation = at + 1
+      await dispatcher.assign(generation)
+      const positions = Array.from({ length: 256 }, (_, index) => partition * 1000 + index)
+      dispatcher.deliver(generation, positions, () => partition)
+      dispatcher.deliver(generation, [generation])
+      await until(() => expect(dispatcher.acknowledged).toContain(generation))
+    }
+  })
+
   it('handles one event of a partition at a time, and several partitions concurrently', async ({ world }) => {
     const nodes = await world.nodes(1)
     const dispatcher = new Dispatcher(nodes[0])
