@@ -91,7 +91,7 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
    * because the node limits how many events this consumer can have in flight.
    */
   readonly #waiting = new Map<string, ((isSettled: boolean) => void)[]>()
-  #leaving: { readonly dueTick: number; readonly done: () => void } | undefined
+  #leaving: (PromiseWithResolvers<void> & { readonly dueTick: number }) | undefined
 
   constructor(options: MembershipOptions, codec: EventCodec, context: LongRequestContext) {
     super({ what: `the consumer of group ${JSON.stringify(options.group)}`, subject: { group: options.group }, ...options }, context)
@@ -100,7 +100,7 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
   }
 
   override tick(): void {
-    if (this.#leaving !== undefined && this.context.ticker.now >= this.#leaving.dueTick) this.#leaving.done()
+    if (this.#leaving !== undefined && this.context.ticker.now >= this.#leaving.dueTick) this.#leaving.resolve()
     super.tick()
   }
 
@@ -165,14 +165,14 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
     this.dropBuffer()
     for (const waiting of this.#waiting.values()) for (const tell of waiting) tell(false)
     this.#waiting.clear()
-    for (const tell of waiting) tell(false)
-    this.#leaving?.done()
+    this.#leaving?.resolve()
   }
 
   /** Waits for the outcome of pending acknowledgements before the consumer leaves. */
   protected override onReturn(): Promise<void> | undefined {
     if (this.#waiting.size === 0 || !this.isPlaced) return undefined
-    return new Promise((done) => (this.#leaving = { dueTick: this.context.ticker.now + leaveTicksMax, done }))
+    this.#leaving ??= { ...Promise.withResolvers<void>(), dueTick: this.context.ticker.now + leaveTicksMax }
+    return this.#leaving.promise
   }
 
   /** Starts a new generation and drops the buffered events of the old one. */
@@ -314,6 +314,6 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
     if (waiting === undefined) return
     this.#waiting.delete(key)
     for (const tell of waiting) tell(isSettled)
-    if (this.#waiting.size === 0) this.#leaving?.done()
+    if (this.#waiting.size === 0) this.#leaving?.resolve()
   }
 }

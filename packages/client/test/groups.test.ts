@@ -426,6 +426,20 @@ describe('consuming', { concurrent: true }, () => {
     expect(kinds.indexOf('cancel')).toBeGreaterThan(kinds.indexOf('acknowledge'))
   })
 
+  it('leaves even if it is told twice while it waits for the outcome of an acknowledgement', async ({ world }) => {
+    const nodes = await world.nodes(1)
+    const dispatcher = new Dispatcher(nodes[0])
+    dispatcher.settles = false
+    const deliveries = world.client(nodes).groups.consume('g')[Symbol.asyncIterator]()
+    const first = deliveries.next()
+    await dispatcher.assign(1)
+    dispatcher.deliver(1, [1])
+    void ((await first).value as GroupDelivery).ack()
+    const leaving = Promise.all([deliveries.return?.(), deliveries.return?.()])
+    nodes[0].kill()
+    expect(await leaving).toMatchObject([{ done: true }, { done: true }])
+  })
+
   it('tells the node which event has begun before it returns the event, and nothing about waiting events', async ({ world }) => {
     const nodes = await world.nodes(1)
     const dispatcher = new Dispatcher(nodes[0])
