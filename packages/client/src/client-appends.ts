@@ -2,6 +2,7 @@
 import type { StoredRecord } from '@synod/client-protocol'
 import type { Bytes } from '@synod/codec'
 import { stampRecord } from '@synod/event-record'
+import { abortable } from './abortable.ts'
 import {
   requireFewBytes,
   requireFewEntries,
@@ -93,7 +94,7 @@ export class ClientAppends {
       }
       const append = (metadata: AddedMetadata | undefined): Promise<Appended> => {
         const records = this.#codec.encode(writes.length === 1 ? writes[0]!.events : writes.flatMap(({ events }) => events), metadata)
-        return records instanceof Promise ? records.then(submit) : submit(records)
+        return records instanceof Promise ? abortable(records, signal).then(submit) : submit(records)
       }
       return hasTelemetry() ? traceAppend(writes, append) : append(addedMetadata())
     } catch (error) {

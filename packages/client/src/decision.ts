@@ -22,7 +22,6 @@ import {
 } from './client-error.ts'
 import { DecisionIds } from './decision-ids.ts'
 import type { EventType, NewEvent, RecordedEvent } from './event-types.ts'
-import { pause } from './pause.ts'
 import type { StreamInfo, StreamInfoOptions } from './stream-facts.ts'
 import type { Appended, EventPlace, EventQuery } from './vocabulary.ts'
 
@@ -105,7 +104,10 @@ export interface DecisionStore {
 const restMillisecondsMin = 10
 const restMillisecondsMax = 1000
 
-/** Decides on a stream if `source` is a name, and otherwise on a query. `decider` must be of the matching kind. */
+/**
+ * Decides on a stream if `source` is a name, and otherwise on a query. `decider` must be of the matching kind. If the
+ * signal aborts during a pause or while the decider is running, the decision ends at its next read or append.
+ */
 export async function runDecision<S>(
   store: DecisionStore,
   source: string | EventQuery,
@@ -138,7 +140,7 @@ export async function runDecision<S>(
       for (const event of result.events) if (isStream || contentMatches(source, event)) folding.take(event)
       return { state: folding.state, ...result, attempts }
     }
-    await pause(Math.random() * Math.min(restMillisecondsMin * 2 ** attempts, restMillisecondsMax), signal)
+    await new Promise((resolve) => setTimeout(resolve, Math.random() * Math.min(restMillisecondsMin * 2 ** attempts, restMillisecondsMax)))
   }
 }
 

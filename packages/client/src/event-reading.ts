@@ -5,6 +5,7 @@
  * out of order are an error.
  */
 import type { StoredRecord } from '@synod/client-protocol'
+import { abortable } from './abortable.ts'
 import { ProtocolViolationError } from './client-error.ts'
 import type { EventCodec } from './event-codec.ts'
 import type { RecordedEvent } from './event-types.ts'
@@ -96,7 +97,7 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
         this.#at++
         if (this.#at * 2 >= this.#page.length) this.#askNext()
         const decoded = this.#codec.decode(stored, this.#range.filter)
-        const events = decoded instanceof Promise ? await decoded : decoded
+        const events = decoded instanceof Promise ? await abortable(decoded, this.#range.signal) : decoded
         this.#decoded.push(...(this.#range.direction === 'forward' ? events : events.toReversed()))
         // A stored event counts towards the limit only if the caller gets at least one event from it.
         if (events.length === 0) {

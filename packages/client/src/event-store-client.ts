@@ -4,6 +4,7 @@
  * read lanes. The client also keeps the long-lived requests (subscriptions and group memberships), the connections that
  * all requests share, and a ticker that runs while anything is open or connected.
  */
+import { abortable } from './abortable.ts'
 import { toStart, toStream, toFilter } from './arguments.ts'
 import { CallRequest, type Call } from './call-request.ts'
 import type {
@@ -146,7 +147,7 @@ export class EventStoreClient extends StreamCalls implements Client {
       readStream: this.#reads.readStream.bind(this.#reads),
       readQuery: this.#reads.readQuery.bind(this.#reads),
     }
-    return withCorrelation(() => runDecision(store, source, decider, options))
+    return withCorrelation(() => abortable(runDecision(store, source, decider, options), options.signal))
   }
 
   readStream(stream: string, options: ReadOptions = {}): AsyncIterable<RecordedEvent> {

@@ -5,6 +5,7 @@
  * credit and ending. Subclasses define the request, the meaning of the answers, and the buffer.
  */
 import type { ClientMessage } from '@synod/client-protocol'
+import { abortable } from './abortable.ts'
 import { ProtocolViolationError, UnavailableError } from './client-error.ts'
 import type { ClientCounters } from './client-status.ts'
 import type { ClusterConnections } from './cluster-connections.ts'
@@ -272,7 +273,7 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
 
   async #finishOpening(opening: Promise<readonly T[]>): Promise<IteratorResult<T, undefined>> {
     try {
-      this.#opened.push(...(await opening))
+      this.#opened.push(...(await abortable(opening, this.#options.signal)))
     } catch (error) {
       throw this.#cannotOpen(error)
     }

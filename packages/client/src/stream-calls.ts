@@ -5,6 +5,7 @@
 import { parseJsonExactly } from '@synod/codec'
 import { streamOrders } from '@synod/event-record'
 import type * as shared from '@synod/event-record'
+import { abortable } from './abortable.ts'
 import type { Call } from './call-request.ts'
 import { InvalidArgumentError } from './client-error.ts'
 import type { EventCodec, EventJson } from './event-codec.ts'
@@ -43,7 +44,7 @@ export abstract class StreamCalls {
       firstRevision: BigInt(json.firstRevision),
       lastRevision: BigInt(json.lastRevision),
       length: json.length,
-      lastEvent: lastEvent ? (await this.codec.decodeJson(lastEvent)).at(-1) : undefined,
+      lastEvent: lastEvent ? (await abortable(this.codec.decodeJson(lastEvent), options.signal)).at(-1) : undefined,
     }
   }
 

@@ -1,0 +1,34 @@
+/** Checks that a signal ends an operation that is waiting for the caller's own code. */
+import { expect, onTestFinished } from 'vitest'
+import { connect, type Client } from '@synod/client'
+import { it } from './with-client.ts'
+
+const event = { type: 'T', data: 1 }
+const fold = { initialState: () => 0, evolve: () => 0 }
+const operations: Record<string, (client: Client, signal: AbortSignal, hang: () => Promise<never>) => Promise<unknown>> = {
+  append: (client, signal) => client.append('a', event, { signal }),
+  readStream: (client, signal) => Array.fromAsync(client.readStream('a', { signal })),
+  subscribe: (client, signal) => Array.fromAsync(client.subscribe({ signal })),
+  streamInfo: (client, signal) => client.streamInfo('a', { signal }),
+  decide: (client, signal, hang) => client.decide('b', { ...fold, decide: hang }, { signal }),
+}
+
+it.for(Object.entries(operations))('a signal ends %s while a schema or a decider hangs', async ([, operation], { world }) => {
+  const [node] = await world.nodes(1)
+  await world.client([node]).append('a', event)
+  node.intercept = (message, connection) => {
+    if (message.kind !== 'call') return false
+    const lastEvent = { ...event, stream: 'a', revision: 0, position: 1, metadata: null, recordedAt: new Date() }
+    connection.send({ kind: 'result', request: message.request, result: JSON.stringify({ firstRevision: 0, lastRevision: 0, lastEvent }) })
+    return true
+  }
+  const hanging = Promise.withResolvers<void>()
+  const hang = (): Promise<never> => new Promise(() => hanging.resolve())
+  const client = connect({ nodes: [node.url], events: { T: { '~standard': { version: 1, vendor: 'test', validate: hang } } } })
+  onTestFinished(() => client.close())
+  const ending = new AbortController()
+  const running = operation(client as unknown as Client, ending.signal, hang)
+  await hanging.promise
+  ending.abort(new Error('enough'))
+  await expect(running).rejects.toThrow('enough')
+})
