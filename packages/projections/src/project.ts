@@ -1,3 +1,4 @@
+import { addAbortListener } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import {
   handleEvent,
@@ -27,6 +28,8 @@ const batchMs = 250
  */
 const tracedMsMax = 60_000
 const waitMsDefault = 30_000
+/** How long `stop` waits. A statement cannot be interrupted, and may never end if the database hangs. */
+const stopMsMax = 30_000
 const pollMsMin = 2
 const pollMsMax = 200
 
@@ -69,7 +72,7 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
 
   stop(): Promise<void> {
     this.#lag.stop()
-    return this.#work.stop()
+    return abortable(this.#work.stop(), AbortSignal.timeout(stopMsMax))
   }
 
   [Symbol.asyncDispose](): Promise<void> {
@@ -82,7 +85,7 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
       const saved = Promise.withResolvers<void>()
       this.#onSaved.add(saved.resolve)
       try {
-        const { version, position: reached } = (await this.#live()) ?? { version: this.#options.version, position: 0n }
+        const { version, position: reached } = (await abortable(this.#live(), signal)) ?? { version: this.#options.version, position: 0n }
         if (reached >= position) return
         // While no new event passes the filter, the projection saves its position only occasionally. Do not wait for
         // the next save: return now if none of the events from `reached + 1` to `position` passes the filter. This
@@ -221,6 +224,14 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
       throw new Error(`position ${event.position} (${event.type} in ${event.stream}): ${reason}`, { cause: error })
     }
   }
+}
+
+/** Settles like `work`, but rejects with the signal's reason as soon as the signal aborts. The work itself goes on. */
+function abortable<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const listener = addAbortListener(signal, () => reject(signal.reason as Error))
+    void work.then(resolve, reject).then(() => listener[Symbol.dispose]())
+  })
 }
 
 /** Returns the checkpoint that is saved in place of a refused one. It matches no log, because none has identity 0. */

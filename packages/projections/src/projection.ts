@@ -79,7 +79,8 @@ export interface Projection extends AsyncDisposable {
   start(): void
   /**
    * Waits for the current transaction to end, and releases the lease so that another instance can take over
-   * immediately.
+   * immediately. Rejects with a TimeoutError after 30 s, for example if the database hangs. The instance then still
+   * stops when its transaction ends, and you can call `stop` again to wait for that.
    */
   stop(): Promise<void>
   /**

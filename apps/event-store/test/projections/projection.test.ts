@@ -1,6 +1,6 @@
 /** Runs projections in Postgres against a real node in this process. */
 import { queryObjects } from 'node:v8'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { connect, type Client } from '@synod/client'
 import { testDatabase, type TestDatabase } from '@synod/local-servers'
 import { postgresStore, project, type Projection, type ProjectionOptions } from '@synod/projections'
@@ -60,6 +60,13 @@ async function amounts(table: string): Promise<readonly number[]> {
   return (await pool.query<{ amount: number }>(`select amount from ${table} order by position`)).rows.map(({ amount }) => amount)
 }
 
+/** Makes every statement of the projection store hang, until the result is disposed of. */
+async function lockProjections(): Promise<AsyncDisposable> {
+  const connection = await pool.connect()
+  await connection.query('begin; lock table synod_projection')
+  return { [Symbol.asyncDispose]: () => connection.query('rollback').then(() => connection.release()) }
+}
+
 test('reads see what was just written, from any instance', async () => {
   const options = booked()
   await using writer = project(options)
@@ -79,6 +86,27 @@ test('waiting ends when the time is over', async () => {
   const options = booked()
   const position = await book(options.stream, 1)
   await expect(project(options).waitFor(position, { signal: AbortSignal.timeout(50) })).rejects.toMatchObject({ name: 'TimeoutError' })
+})
+
+test('waiting ends when its signal aborts, even while the database hangs', async () => {
+  const projection = project(booked())
+  await projection.table()
+  await using _ = await lockProjections()
+  const ending = new AbortController()
+  const waiting = projection.waitFor(1n, { signal: ending.signal })
+  ending.abort(new Error('enough'))
+  await expect(waiting).rejects.toThrow('enough')
+})
+
+test('stopping gives up while the database hangs, and can be repeated', async () => {
+  const options = booked()
+  await using projection = project(options)
+  projection.start()
+  await projection.waitFor(await book(options.stream, 1))
+  await using _ = await lockProjections()
+  using timeout = vi.spyOn(AbortSignal, 'timeout').mockReturnValueOnce(AbortSignal.abort(new Error('too long')))
+  await expect(projection.stop()).rejects.toThrow('too long')
+  expect(timeout).toHaveBeenCalledWith(30_000)
 })
 
 test('waiting leaves nothing in memory, even in an instance that never saves', async () => {
