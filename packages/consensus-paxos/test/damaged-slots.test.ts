@@ -173,6 +173,18 @@ test('a dead node that was removed from the cluster does not prevent the repair 
   expect(await partOf('n2', 4)).toEqual(right)
 })
 
+test('a dead node that is in the config but never joined does not prevent the repair of a reclaimed slot', async () => {
+  await filled({ pieceBytes: 1024 })
+  const right = await partOf('n1', 4)
+  await cluster.crash('n2')
+  await cluster.wait(cluster.start('n2', ['n1', 'n2', 'n3', 'n4']))
+  await cluster.propose('n1', 'after the restart')
+  await cluster.converge()
+  for (const id of ['n1', 'n3']) await reclaim(id)
+  damage('n2', [4])
+  expect(await partOf('n2', 4)).toEqual(right)
+})
+
 test('a node that is shutting down does not wait for the repair of a slot that it has to apply', async () => {
   await filled()
   for (const id of cluster.members) await cluster.crash(id)

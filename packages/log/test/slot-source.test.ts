@@ -21,7 +21,8 @@ interface Reaction {
  */
 async function search(reactions: Record<NodeId, readonly Reaction[]>, ownReadMs = 0) {
   const scheduler = new VirtualScheduler()
-  const chain = EpochChain.begin(genesis.configuration)
+  const voters = ['n1', 'n2', 'n3'].map((node) => ({ node, incarnation: genesis.incarnation }))
+  const chain = EpochChain.begin({ ...genesis.configuration, voters })
   const asked: Record<NodeId, number> = { n2: 0, n3: 0 }
   const ask = async (peer: NodeId, _topic: string, question: Bytes): Promise<Bytes> => {
     const { afterMs, act } = reactions[peer]![asked[peer]!++] ?? reactions[peer]!.at(-1)!
@@ -69,7 +70,7 @@ it('an answer that is still arriving when the search would end is waited for', a
   expect(found.outcome).toBe('n3')
 })
 
-it('a slot counts as reclaimed only if every peer says so', async () => {
+it('a slot counts as reclaimed only if every voter says so', async () => {
   const reclaimed = [{ afterMs: 10, act: 'reclaimed' }] as const
   expect((await search({ n2: reclaimed, n3: reclaimed })).outcome).toBe('reclaimed')
   expect((await search({ n2: reclaimed, n3: [{ afterMs: 5_000, act: 'sends' }] })).outcome).toBe('n3')

@@ -81,8 +81,9 @@ export class SlotSearch<T> {
     const bytes = await exchange.ask(peer, topic, question, forMs).catch(throwIfClosed)
     const answer = bytes && unlessMalformed(() => decode(bytes))
     const isRefusal = typeof answer === 'string'
-    // A node that was removed from the cluster need not answer, because it has probably been shut down for good.
-    if (isRefusal || (answer === undefined && chain.hasRemoved(peer))) this.#refusing.add(peer)
+    // Only voters have to answer. Any other peer was removed or has never joined, so it may be down for good.
+    const isVoter = chain.current.configuration.voters.some(({ node }) => node === peer)
+    if (isRefusal || (answer === undefined && !isVoter)) this.#refusing.add(peer)
     // A refusal ends the search only if no other peer may still have the slots.
     if (answer === undefined || (isRefusal && peers().some((each) => !this.#refusing.has(each)))) this.#open.delete(peer)
     else this.#outcome.resolve({ peer, answer })
