@@ -59,6 +59,13 @@ export class Replication {
     const { clock, log, reads } = this.#core
     const progress = members.get(from)
     if (progress === undefined || sequence <= progress.sequence || previous > log.last) return
+    // The follower reports that it lacks an entry that it has acknowledged. Either the reply is late, or the follower's
+    // store was set back. A set-back follower refuses the same entries again until it has fetched the missing ones. So
+    // ignore the conflicts of all messages that were sent so far, and leave the next attempt to `onTick`.
+    if (Math.max(previous, hint) <= progress.match) {
+      progress.sequence = reads.next()
+      return
+    }
     // A `conflict` reply may arrive late, and must not undo later acknowledgements.
     const missing = Math.max(hint, progress.match + 1)
     const lowest = Math.max(missing, log.first)
