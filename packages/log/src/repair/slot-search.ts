@@ -53,10 +53,10 @@ export class SlotSearch<T> {
 
   /**
    * Resolves with the first answer that has the slots, or with a refusal once all peers have refused. Resolves with
-   * undefined if the slots are no longer needed. If the search fails, it calls `onFailed`, and then resolves with
-   * undefined. No new question is asked after `patienceMs`, but the search still waits for the open ones.
+   * undefined if the slots are no longer needed, or with `failed` if no peer has sent them in time. No new question is
+   * asked after `patienceMs`, but the search still waits for the open ones.
    */
-  async run(onFailed: () => void): Promise<PeerAnswer<T> | undefined> {
+  async run(): Promise<PeerAnswer<T> | 'failed' | undefined> {
     const { scheduler } = this.#options
     const startedAt = scheduler.now()
     for (let turn = 1, searchedMs = 0; searchedMs < patienceMs || this.#open.size > 0; turn++) {
@@ -66,8 +66,7 @@ export class SlotSearch<T> {
       this.#checkIfOver()
       searchedMs = scheduler.now() - startedAt
     }
-    onFailed()
-    return undefined
+    return 'failed'
   }
 
   /** Each turn includes one more peer. Usually the first peer answers in time, and the others are never asked. */

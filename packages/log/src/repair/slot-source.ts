@@ -14,7 +14,7 @@ import { decodeLogPage, encodeLogPage, type LogPage } from '../snapshot/log-page
 import { logPages, type ReadableStore } from '../snapshot/log-pages.ts'
 import { SlotSearch, type PeerAnswer, type SlotPeers, type SlotQuestion } from './slot-search.ts'
 
-interface FetchedSlots {
+export interface FetchedSlots {
   readonly peer: NodeId
   readonly slots: readonly DecidedEntry[]
 }
@@ -83,10 +83,13 @@ export class SlotSource {
     }
   }
 
-  #search<T>(question: SlotQuestion<T>): Promise<PeerAnswer<T> | undefined> {
+  async #search<T>(question: SlotQuestion<T>): Promise<PeerAnswer<T> | undefined> {
     const { scheduler } = this.#options
-    if (scheduler.now() < this.#restsUntil) return Promise.resolve(undefined)
-    return new SlotSearch({ ...this.#options, ...question }).run(() => (this.#restsUntil = scheduler.now() + restMs))
+    if (scheduler.now() < this.#restsUntil) return undefined
+    const found = await new SlotSearch({ ...this.#options, ...question }).run()
+    if (found !== 'failed') return found
+    this.#restsUntil = scheduler.now() + restMs
+    return undefined
   }
 }
 

@@ -1,0 +1,53 @@
+/** Counts the damage that was found on this node's disk, and how much of it was repaired. */
+import type { Piece } from '../log-store.ts'
+import type { Epoch, Index } from '../slot.ts'
+
+/** A damaged slot, or the damaged kept parts of the piece that begins at `index`. */
+export interface DamagedPart {
+  /** Identifies the part, and names it in warnings. */
+  readonly name: string
+  readonly epoch: Epoch
+  readonly index: Index
+}
+
+export class DamageRecord {
+  readonly counters = { damagedSlots: 0, repairedSlots: 0 }
+  /** The damaged parts that no peer could provide, by name. They are remembered so that each is counted once. */
+  readonly #lost = new Map<string, DamagedPart>()
+
+  /** A message for the operator that describes the damage. Undefined if none was found. */
+  get summary(): string | undefined {
+    const { damagedSlots, repairedSlots } = this.counters
+    if (damagedSlots === 0) return undefined
+    const rest =
+      damagedSlots === repairedSlots ? 'and fetched again from its peers' : `and ${repairedSlots} of them fetched again from its peers`
+    return `${damagedSlots} slots of its log were found damaged ${rest}: check its disk`
+  }
+
+  /** Records that no peer could provide the part. Returns false if that was already known. */
+  onLost(part: DamagedPart): boolean {
+    if (this.#lost.has(part.name)) return false
+    this.#lost.set(part.name, part)
+    this.counters.damagedSlots++
+    return true
+  }
+
+  onSlotRepaired({ name }: DamagedPart): void {
+    if (!this.#lost.delete(name)) this.counters.damagedSlots++
+    this.counters.repairedSlots++
+  }
+
+  /** The new piece also replaces the parts that were lost earlier, and those have already been counted as damaged. */
+  onPieceReplaced(epoch: Epoch, piece: Piece): void {
+    const lost = this.forgetLost(epoch, piece)
+    if (lost === 0) this.counters.damagedSlots++
+    this.counters.repairedSlots += Math.max(1, lost)
+  }
+
+  /** Forgets the lost parts of a piece that has been rewritten. Returns how many there were. */
+  forgetLost(epoch: Epoch, { from, to }: Piece): number {
+    const lost = [...this.#lost.values()].filter((part) => part.epoch === epoch && part.index >= from && part.index <= to)
+    for (const { name } of lost) this.#lost.delete(name)
+    return lost.length
+  }
+}

@@ -1,0 +1,160 @@
+/**
+ * Replaces damaged slots, and the damaged kept parts of reclaimed pieces, with copies from the peers. Repairs run one at
+ * a time, because one repair may also fix the slots that the next repair is meant to fix.
+ */
+import type { EpochChain } from '../epochs/epoch-chain.ts'
+import { isDamage, isReclaimed, StoreError, type KeptSlot, type LogStore, type Piece, type Slice } from '../log-store.ts'
+import type { Epoch, Index, Slot } from '../slot.ts'
+import type { DamagedPart, DamageRecord } from './damage-record.ts'
+import type { FetchedSlots, SlotSource } from './slot-source.ts'
+
+interface RepairerOptions {
+  readonly store: LogStore
+  readonly source: SlotSource
+  readonly damage: DamageRecord
+  readonly chain: () => EpochChain
+  readonly decidedThrough: (epoch: Epoch) => Index
+  readonly reclaimableThrough: () => Slot
+  readonly onReplacing: () => void
+  readonly warn?: ((message: string) => void) | undefined
+}
+
+/**
+ * Thrown if a slot is damaged and can never be repaired, because every peer has reclaimed it or knows that it is void.
+ */
+export class IrreparableError extends StoreError {}
+
+export class Repairer {
+  readonly #options: RepairerOptions
+  /** Resolves when the last queued repair has ended. */
+  #repairing: Promise<void> = Promise.resolve()
+
+  constructor(options: RepairerOptions) {
+    this.#options = options
+  }
+
+  /** Resolves when the slot can be read again. Throws `why` if it cannot be repaired. */
+  repairSlot(epoch: Epoch, index: Index, why: StoreError): Promise<void> {
+    return this.#inTurn(() => this.#fetchSlot(epoch, index, why))
+  }
+
+  /** Resolves when the kept parts of a reclaimed piece can be read again. Throws `why` if they cannot be repaired. */
+  repairPiece(epoch: Epoch, piece: Piece, why: StoreError): Promise<void> {
+    return this.#inTurn(async () => {
+      const isSound = await readThrough(this.#options.store.readKept(epoch, piece.from, piece.to)).then(
+        () => true,
+        () => false,
+      )
+      if (!isSound) await this.#replacePiece(epoch, piece, why)
+    })
+  }
+
+  /** Repairs the slot or the reclaimed piece that holds the slice. Throws `why` if the slot is not damaged. */
+  async repairSlice({ epoch, index }: Slice, why: StoreError): Promise<void> {
+    const piece = this.#pieceOf(epoch, index)
+    if (piece?.keptBytes !== undefined) return this.repairPiece(epoch, piece, why)
+    if (await this.#isSound(epoch, index)) throw why
+    return this.repairSlot(epoch, index, why)
+  }
+
+  async #inTurn(run: () => Promise<void>): Promise<void> {
+    const repairing = this.#repairing.then(run)
+    this.#repairing = repairing.catch(() => {}) // the caller gets the error
+    await repairing
+  }
+
+  async #fetchSlot(epoch: Epoch, index: Index, why: StoreError): Promise<void> {
+    const { source, chain, decidedThrough } = this.#options
+    const isSound = (): Promise<boolean> => this.#isSound(epoch, index)
+    if (index > decidedThrough(epoch)) throw why
+    if (await isSound()) return
+    const fetched = await source.fetch(chain(), epoch, index, isSound)
+    if (typeof fetched === 'object') return this.#replaceSlots(epoch, index, fetched, why)
+    if (await isSound()) return
+    const piece = this.#pieceOf(epoch, index)
+    // The peers have reclaimed the piece, and this node is allowed to reclaim it too.
+    if (fetched === 'reclaimed' && piece !== undefined && this.#isReclaimable(epoch, piece)) return this.#replacePiece(epoch, piece, why)
+    this.#reportLost(slotPart(epoch, index), why)
+    throw fetched === undefined ? why : new IrreparableError(why.code, why.message)
+  }
+
+  /** Writes the slot at `index`, and the fetched slots after it for as long as they are damaged too. */
+  async #replaceSlots(epoch: Epoch, index: Index, fetched: FetchedSlots, why: StoreError): Promise<void> {
+    const { store, damage, decidedThrough, warn } = this.#options
+    const slots = fetched.slots.slice(0, 1)
+    for (const slot of fetched.slots.slice(1)) {
+      if (slot.index > decidedThrough(epoch) || (await this.#isSound(epoch, slot.index))) break
+      slots.push(slot)
+    }
+    await store.repair(epoch, slots)
+    for (const slot of slots) damage.onSlotRepaired(slotPart(epoch, slot.index))
+    const range = describeRange(epoch, { from: index, to: slots.at(-1)!.index })
+    warn?.(`${range} were damaged, and were restored from ${fetched.peer}: check the disk (${why.message})`)
+  }
+
+  /** Restores all kept parts of the piece from the peers, because this node does not know which of them were lost. */
+  async #replacePiece(epoch: Epoch, piece: Piece, why: StoreError): Promise<void> {
+    const { store, damage, warn } = this.#options
+    try {
+      await store.reclaim(epoch, piece, this.#keptByPeers(epoch, piece))
+    } catch (error) {
+      this.#reportLost(keptPart(epoch, piece), error as Error)
+      throw why
+    }
+    damage.onPieceReplaced(epoch, piece)
+    warn?.(
+      `the kept parts of ${describeRange(epoch, piece)} were damaged, and were restored from the peers: check the disk (${why.message})`,
+    )
+  }
+
+  async *#keptByPeers(epoch: Epoch, piece: Piece): AsyncIterable<readonly KeptSlot[]> {
+    const { source, chain, onReplacing } = this.#options
+    yield* source.kept(chain(), epoch, piece)
+    onReplacing()
+  }
+
+  #reportLost(part: DamagedPart, why: Error): void {
+    const { damage, warn } = this.#options
+    if (damage.onLost(part)) warn?.(`${part.name} is damaged, and no peer has it at the moment (${why.message})`)
+  }
+
+  #pieceOf(epoch: Epoch, index: Index): Piece | undefined {
+    return this.#options.store.pieces(epoch, Number.MAX_SAFE_INTEGER).find(({ to }) => to >= index)
+  }
+
+  #isReclaimable(epoch: Epoch, { to }: Piece): boolean {
+    const { chain, reclaimableThrough } = this.#options
+    const record = chain().of(epoch)
+    return record !== undefined && record.base + to <= reclaimableThrough()
+  }
+
+  async #isSound(epoch: Epoch, index: Index): Promise<boolean> {
+    try {
+      for await (const slots of this.#options.store.read(epoch, index, index)) return slots.length > 0
+      return false
+    } catch (error) {
+      if (isDamage(error)) return false
+      // The slot was reclaimed in the meantime, so the complete slot is no longer needed.
+      if (isReclaimed(error)) return true
+      throw error
+    }
+  }
+}
+
+/** Reads all batches and discards them. Rejects if one of them cannot be read. */
+export async function readThrough(batches: AsyncIterable<unknown>): Promise<void> {
+  const reading = batches[Symbol.asyncIterator]()
+  while ((await reading.next()).done !== true);
+}
+
+function slotPart(epoch: Epoch, index: Index): DamagedPart {
+  return { name: `slot ${index} of epoch ${epoch}`, epoch, index }
+}
+
+function keptPart(epoch: Epoch, piece: Piece): DamagedPart {
+  return { name: `a kept part of ${describeRange(epoch, piece)}`, epoch, index: piece.from }
+}
+
+function describeRange(epoch: Epoch, { from, to }: Pick<Piece, 'from' | 'to'>): string {
+  return `slots ${from} to ${to} of epoch ${epoch}`
+}
