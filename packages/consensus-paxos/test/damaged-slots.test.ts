@@ -185,6 +185,30 @@ test('a dead node that is in the config but never joined does not prevent the re
   expect(await partOf('n2', 4)).toEqual(right)
 })
 
+test('a slot that a peer has is repaired, although its repair is queued behind the search for a lost slot', async () => {
+  await filled()
+  const right = await partOf('n1', 20)
+  await cluster.crash('n3')
+  damage('n1', [11, 20])
+  damage('n2', [11])
+  // Both nodes search for slot 11, and each question from n2 makes n1 find that damage again.
+  const lost = Promise.allSettled([cluster.node('n1').log.slices([{ slot: 11, offset: 2, length: 6 }])])
+  await cluster.scheduler.run(25_000)
+  expect(await partOf('n1', 20)).toEqual(right)
+  expect(await lost).toMatchObject([{ reason: { code: 'damaged' } }])
+  expect(cluster.warnings.join('\n')).not.toMatch(/slot 20 of epoch 1 is damaged, and no peer has it/)
+})
+
+test('repairs that are queued behind a failed search do not each take half a minute', async () => {
+  await filled()
+  for (const id of ['n2', 'n3']) await cluster.crash(id)
+  const slots = [11, 13, 15, 17, 19]
+  damage('n1', slots)
+  const reads = slots.map((slot) => cluster.node('n1').log.slices([{ slot, offset: 2, length: 6 }]))
+  const outcomes = await cluster.wait(Promise.allSettled(reads), 50_000)
+  expect(outcomes).toMatchObject(slots.map(() => ({ reason: { code: 'damaged' } })))
+})
+
 test('a node that is shutting down does not wait for the repair of a slot that it has to apply', async () => {
   await filled()
   for (const id of cluster.members) await cluster.crash(id)

@@ -1,6 +1,6 @@
 /**
- * Replaces damaged slots, and the damaged kept parts of reclaimed pieces, with copies from the peers. Repairs run one at
- * a time, because one repair may also fix the slots that the next repair is meant to fix.
+ * Replaces damaged slots, and the damaged kept parts of reclaimed pieces, with copies from the peers. Repairs run one
+ * at a time, because one repair may also fix the slots that the next repair is meant to fix.
  */
 import type { EpochChain } from '../epochs/epoch-chain.ts'
 import { isDamage, isReclaimed, StoreError, type KeptSlot, type LogStore, type Piece, type Slice } from '../log-store.ts'
@@ -28,6 +28,8 @@ export class Repairer {
   readonly #options: RepairerOptions
   /** Resolves when the last queued repair has ended. */
   #repairing: Promise<void> = Promise.resolve()
+  /** The repairs that are waiting or running, by the name of the damaged part. */
+  readonly #queued = new Map<string, Promise<void>>()
 
   constructor(options: RepairerOptions) {
     this.#options = options
@@ -35,12 +37,12 @@ export class Repairer {
 
   /** Resolves when the slot can be read again. Throws `why` if it cannot be repaired. */
   repairSlot(epoch: Epoch, index: Index, why: StoreError): Promise<void> {
-    return this.#inTurn(() => this.#fetchSlot(epoch, index, why))
+    return this.#inTurn(slotPart(epoch, index), () => this.#fetchSlot(epoch, index, why))
   }
 
   /** Resolves when the kept parts of a reclaimed piece can be read again. Throws `why` if they cannot be repaired. */
   repairPiece(epoch: Epoch, piece: Piece, why: StoreError): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#inTurn(keptPart(epoch, piece), async () => {
       const isSound = await readThrough(this.#options.store.readKept(epoch, piece.from, piece.to)).then(
         () => true,
         () => false,
@@ -57,10 +59,17 @@ export class Repairer {
     return this.repairSlot(epoch, index, why)
   }
 
-  async #inTurn(run: () => Promise<void>): Promise<void> {
-    const repairing = this.#repairing.then(run)
+  /**
+   * Queues a repair, unless the part already has one. A peer that searches for the same slot asks several times a
+   * second, so the queue would otherwise grow faster than searches can fail.
+   */
+  #inTurn({ name }: DamagedPart, run: () => Promise<void>): Promise<void> {
+    const queued = this.#queued.get(name)
+    if (queued !== undefined) return queued
+    const repairing = this.#repairing.then(run).finally(() => this.#queued.delete(name))
+    this.#queued.set(name, repairing)
     this.#repairing = repairing.catch(() => {}) // the caller gets the error
-    await repairing
+    return repairing
   }
 
   async #fetchSlot(epoch: Epoch, index: Index, why: StoreError): Promise<void> {

@@ -35,8 +35,6 @@ const answerMs = 5_000
 const firstAnswerMs = 1_500
 /** If no answer has come after this time, the next peer is asked too, and so is each peer whose question has failed. */
 const turnMs = 300
-/** How long to keep asking. This is enough for peers that were started together with this node on slow machines. */
-const patienceMs = 30_000
 
 export class SlotSearch<T> {
   readonly #options: SlotPeers & SlotQuestion<T>
@@ -53,20 +51,20 @@ export class SlotSearch<T> {
 
   /**
    * Resolves with the first answer that has the slots, or with a refusal once all peers have refused. Resolves with
-   * undefined if the slots are no longer needed, or with `failed` if no peer has sent them in time. No new question is
-   * asked after `patienceMs`, but the search still waits for the open ones.
+   * undefined if the slots are no longer needed, or with `failed` if no peer has sent them in time. The search asks for
+   * `patienceMs`, or longer if it has not asked every peer by then. After that, it still waits for the open questions.
    */
-  async run(): Promise<PeerAnswer<T> | 'failed' | undefined> {
-    const { scheduler } = this.#options
+  async run(patienceMs: number): Promise<PeerAnswer<T> | 'failed' | undefined> {
+    const { scheduler, peers } = this.#options
     const startedAt = scheduler.now()
-    for (let turn = 1, searchedMs = 0; searchedMs < patienceMs || this.#open.size > 0; turn++) {
-      if (searchedMs < patienceMs) this.#askPeers(turn, Math.min(firstAnswerMs + searchedMs, answerMs))
+    for (let turn = 1, searchedMs = 0; ; turn++) {
+      if (searchedMs < patienceMs || turn <= peers().length) this.#askPeers(turn, Math.min(firstAnswerMs + searchedMs, answerMs))
+      else if (this.#open.size === 0) return 'failed'
       const hasEnded = await Promise.race([this.#outcome.promise.then(() => true), pause(scheduler, turnMs)])
       if (hasEnded) return this.#outcome.promise
       this.#checkIfOver()
       searchedMs = scheduler.now() - startedAt
     }
-    return 'failed'
   }
 
   /** Each turn includes one more peer. Usually the first peer answers in time, and the others are never asked. */

@@ -19,7 +19,12 @@ export interface FetchedSlots {
   readonly slots: readonly DecidedEntry[]
 }
 
-/** After a search has failed, any new search within this time fails immediately. */
+/** How long to keep asking. This is enough for peers that were started together with this node on slow machines. */
+const patienceMs = 30_000
+/**
+ * A search that begins within this time after a failed one ends as soon as it has asked every peer. Otherwise, each
+ * queued repair would wait `patienceMs` for the same absent peers.
+ */
 const restMs = 1_000
 
 const keptShape = record<{ readonly epoch: Epoch; readonly branch: Bytes; readonly from: Index; readonly to: Index }>({
@@ -85,8 +90,8 @@ export class SlotSource {
 
   async #search<T>(question: SlotQuestion<T>): Promise<PeerAnswer<T> | undefined> {
     const { scheduler } = this.#options
-    if (scheduler.now() < this.#restsUntil) return undefined
-    const found = await new SlotSearch({ ...this.#options, ...question }).run()
+    const isResting = scheduler.now() < this.#restsUntil
+    const found = await new SlotSearch({ ...this.#options, ...question }).run(isResting ? 0 : patienceMs)
     if (found !== 'failed') return found
     this.#restsUntil = scheduler.now() + restMs
     return undefined
