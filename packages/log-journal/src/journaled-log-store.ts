@@ -287,17 +287,17 @@ class JournaledLogStore implements LogStore {
   async #copy(): Promise<void> {
     clearTimeout(this.#copyTimer)
     this.#copyTimer = undefined
-    if (this.#unsaved.isEmpty) return
-    const { journal, releaser } = this.#opened!
-    const { sequence, operations } = this.#unsaved.copy()
-    try {
-      await this.#inner.write([...operations, linkOperation({ journal, sequence })])
-    } catch (error) {
-      throw this.#commits.fail(error as StoreError)
+    for (const { sequence, operations } of this.#unsaved.copies()) {
+      const { journal, releaser } = this.#opened!
+      try {
+        await this.#inner.write([...operations, linkOperation({ journal, sequence })])
+      } catch (error) {
+        throw this.#commits.fail(error as StoreError)
+      }
+      this.#unsaved.onCopied()
+      this.#copies++
+      await releaser.onCopied(sequence)
     }
-    this.#unsaved.onCopied(sequence)
-    this.#copies++
-    await releaser.onCopied(sequence)
   }
 
   #unsavedSlice({ epoch, index, offset, length }: Slice): Bytes | undefined {

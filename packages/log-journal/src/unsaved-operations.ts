@@ -1,7 +1,7 @@
 /**
  * The operations that are in the journal, but not yet in the inner store. Only their combined effect is kept. So if a
- * slot is overwritten or truncated before the next copy, it is never copied. Each effect is tagged with the number of
- * the record that caused it.
+ * slot is overwritten or truncated before it becomes part of a copy, it is never copied. Each effect is tagged with the
+ * number of the record that caused it.
  */
 import type { Bytes } from '@synod/codec'
 import type { Epoch, Index, StoredSlot, StoreOperation } from '@synod/log'
@@ -23,58 +23,53 @@ interface UnsavedEpoch {
   decided: Effect<Index> | undefined
 }
 
+/**
+ * The combined effect of consecutive records, as one write for the inner store. A copy must not be split, because
+ * applying only a part of it would produce a state that the log was never in.
+ */
 interface Copy {
   /** The sequence number of the last journal record that the copy covers. */
   readonly sequence: number
   readonly operations: readonly StoreOperation[]
+  /** The size of the records that the copy covers. */
+  readonly bytes: number
 }
+
+/**
+ * The maximum size of the records in one copy, unless a single record is larger. The inner store may limit the time of
+ * a write, so a slow store could never take a large backlog in one write.
+ */
+const copyBytesMax = 8 * 1024 * 1024
 
 export class UnsavedOperations {
   readonly #epochs = new Map<Epoch, UnsavedEpoch>()
+  /** The copies that the inner store does not have yet, oldest first. */
+  readonly #copies: Copy[] = []
   #sequence = 0
-  #copiedThrough = 0
-  /**
-   * `#newBytes` is the size of the records that were added since the last copy to the inner store began. `#copiedBytes`
-   * is the size of the records that are being copied.
-   */
+  /** The last record that is part of a copy. `#newBytes` is the size of the later records. */
+  #packedThrough = 0
   #newBytes = 0
-  #copiedBytes = 0
 
   get bytes(): number {
-    return this.#newBytes + this.#copiedBytes
-  }
-
-  get isEmpty(): boolean {
-    return this.#sequence === this.#copiedThrough
+    return this.#copies.reduce((sum, { bytes }) => sum + bytes, this.#newBytes)
   }
 
   add(sequence: number, operations: readonly StoreOperation[], bytes: number): void {
+    if (this.#newBytes + bytes > copyBytesMax) this.#pack()
     this.#sequence = sequence
     this.#newBytes += bytes
     for (const operation of operations) this.#apply(sequence, operation)
   }
 
-  /**
-   * Returns all unsaved operations as one batch for the inner store. The batch must not be split, because applying only
-   * a part of it would produce a state that the log was never in.
-   */
-  copy(): Copy {
-    const operations: StoreOperation[] = []
-    for (const [epoch, { slots, meta, truncations, decided }] of this.#epochs) {
-      if (truncations.length > 0) operations.push({ op: 'truncateFrom', epoch, index: this.voidFrom(epoch) })
-      for (const { value } of slots.values()) operations.push({ op: 'slot', epoch, ...value })
-      for (const [key, { value }] of meta) operations.push({ op: 'meta', epoch, key, value })
-      if (decided !== undefined) operations.push({ op: 'decidedThrough', epoch, index: decided.value })
-    }
-    this.#copiedBytes += this.#newBytes
-    this.#newBytes = 0
-    return { sequence: this.#sequence, operations }
+  /** Returns all unsaved operations, as copies that the inner store must get in this order. */
+  copies(): readonly Copy[] {
+    this.#pack()
+    return [...this.#copies]
   }
 
-  /** Called when the inner store has everything up to this record. */
-  onCopied(sequence: number): void {
-    this.#copiedBytes = 0
-    this.#copiedThrough = sequence
+  /** Called when the inner store has the oldest copy. */
+  onCopied(): void {
+    const { sequence } = this.#copies.shift()!
     for (const [epoch, unsaved] of this.#epochs) {
       for (const [index, slot] of unsaved.slots) {
         if (slot.sequence > sequence) break
@@ -109,6 +104,23 @@ export class UnsavedOperations {
 
   meta(epoch: Epoch): ReadonlyMap<string, Bytes> {
     return new Map([...(this.#epochs.get(epoch)?.meta ?? [])].map(([key, { value }]) => [key, value]))
+  }
+
+  /** Makes a copy of the records that are not part of one yet. */
+  #pack(): void {
+    if (this.#sequence === this.#packedThrough) return
+    const isNew = ({ sequence }: Effect<unknown>): boolean => sequence > this.#packedThrough
+    const operations: StoreOperation[] = []
+    for (const [epoch, { slots, meta, truncations, decided }] of this.#epochs) {
+      const cuts = truncations.filter(isNew).map(({ value }) => value)
+      if (cuts.length > 0) operations.push({ op: 'truncateFrom', epoch, index: Math.min(...cuts) })
+      for (const slot of slots.values()) if (isNew(slot)) operations.push({ op: 'slot', epoch, ...slot.value })
+      for (const [key, effect] of meta) if (isNew(effect)) operations.push({ op: 'meta', epoch, key, value: effect.value })
+      if (decided !== undefined && isNew(decided)) operations.push({ op: 'decidedThrough', epoch, index: decided.value })
+    }
+    this.#copies.push({ sequence: this.#sequence, operations, bytes: this.#newBytes })
+    this.#packedThrough = this.#sequence
+    this.#newBytes = 0
   }
 
   #apply(sequence: number, operation: StoreOperation): void {

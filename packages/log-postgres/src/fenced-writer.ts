@@ -24,7 +24,7 @@ import { GroupCommit, StoreError, type Epoch, type Index, type StoreCommit, type
 import { retry } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
 import { mergeOperations, operationBytes, type Merged } from './operation-merge.ts'
-import { isDamage, isPassing, storeErrorOf } from './postgres-failure.ts'
+import { isDamage, isPassing, isTimeout, storeErrorOf } from './postgres-failure.ts'
 import type { StoreSettings } from './postgres-log-store-options.ts'
 import { PieceFiller, type PieceFill } from './piece-filler.ts'
 import { PieceDirectory, type KnownPiece } from './piece-directory.ts'
@@ -230,11 +230,10 @@ export class FencedWriter {
     }
     return retry(attempt, { forMs: settings.reconnectTimeoutMs, mayRetry: isPassing }).catch((error: unknown) => {
       if (!isPassing(error)) throw error
-      throw new StoreError(
-        'unavailable',
-        `a write got no answer, and Postgres could not be reached within ${settings.reconnectTimeoutMs} ms (reconnectTimeoutMs): make sure that it is running, then restart this node: ${String(error)}`,
-        { cause: error },
-      )
+      const why = isTimeout(error)
+        ? `Postgres did not finish a write within ${settings.statementTimeoutMs} ms (statementTimeoutMs): check its disk, its locks and the network, or raise that limit`
+        : `a write got no answer, and Postgres could not be reached within ${settings.reconnectTimeoutMs} ms (reconnectTimeoutMs): make sure that it is running`
+      throw new StoreError('unavailable', `${why}, then restart this node: ${String(error)}`, { cause: error })
     })
   }
 

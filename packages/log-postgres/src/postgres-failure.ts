@@ -6,6 +6,11 @@ export function isPassing(error: unknown): boolean {
   return !(error instanceof StoreError) && mayPass(error)
 }
 
+/** Whether a statement on an open connection got no answer within `statementTimeoutMs`. pg has no code for this. */
+export function isTimeout(error: unknown): boolean {
+  return error instanceof Error && error.message === 'Query read timeout'
+}
+
 /** Whether a statement has failed because a table does not exist. */
 export function isTableGone(error: unknown): boolean {
   return error instanceof pg.DatabaseError && error.code === '42P01'

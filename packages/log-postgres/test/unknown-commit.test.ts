@@ -1,4 +1,5 @@
 import { Readable } from 'node:stream'
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { LogStore } from '@synod/log'
 import { postgresLogStore } from '@synod/log-postgres'
 import { temporaryPostgres, testDatabase, type TestDatabase } from '@synod/local-servers'
@@ -170,10 +171,24 @@ describe('a write whose answer was lost', () => {
     proxy.close()
     const behind = store.write([slot(3)])
     const [first, second] = await Promise.allSettled([lost, behind])
-    expect(first).toMatchObject({ status: 'rejected', reason: { code: 'unavailable' } })
+    expect(first).toMatchObject({ status: 'rejected', reason: { code: 'unavailable', message: expect.stringContaining('not be reached') } })
     expect(second).toMatchObject({ status: 'rejected', reason: { code: 'unavailable' } })
     await expect(store.write([slot(4)])).rejects.toMatchObject({ code: 'unavailable' })
     await expect(contents(store)).rejects.toMatchObject({ code: 'unavailable' })
+  })
+
+  it('is reported as too slow if the server accepts a new connection, but does not finish the write', async () => {
+    await openStore()
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] })
+    onTestFinished(() => void vi.useRealTimers())
+    proxy.arm({ fault: 'slowStatement', ...write }, { fault: 'slowStatement', text: 'for update' })
+    const outcome = Promise.allSettled([store.write([slot(2)])])
+    for (const left of [1, 0]) {
+      while (proxy.armed() > left) await sleep(1)
+      vi.advanceTimersByTime(30_000)
+    }
+    const message = expect.stringContaining('Postgres did not finish a write within 30000 ms (statementTimeoutMs)')
+    expect(await outcome).toMatchObject([{ reason: { code: 'unavailable', message } }])
   })
 
   it('kills the store as damaged if the database has forgotten acknowledged writes', async () => {
