@@ -6,10 +6,10 @@
  * If the connection is lost during COMMIT, it is unknown whether the commit happened. So the next connection locks the
  * mark's row before reading it. Taking the lock waits until the earlier transaction has ended.
  */
-import { applySessionSettings, connectionOptions, retry } from '@synod/postgres-schema'
+import { applySessionSettings, connectionOptions, PostgresClient, retry } from '@synod/postgres-schema'
 import { finished } from 'node:stream/promises'
 import { ReadSideError, type Flush } from '@synod/events'
-import pg from 'pg'
+import type pg from 'pg'
 import { from as copyFrom } from 'pg-copy-streams'
 import { writeCells } from './cell-rows.ts'
 import { flushRows } from './flush-rows.ts'
@@ -89,7 +89,7 @@ export class FlushConnection {
   async #connected(): Promise<pg.Client> {
     if (this.#closed) throw new ReadSideError('closed', 'the read side was closed')
     if (this.#client !== undefined) return this.#client
-    const client = new pg.Client(connectionOptions(this.#settings, 'synod-events-flush'))
+    const client = new PostgresClient(connectionOptions(this.#settings, 'synod-events-flush'))
     // When the connection fails, any running query fails too, and `flush` handles that failure. If no query is running,
     // the next flush reconnects.
     client.on('error', () => {

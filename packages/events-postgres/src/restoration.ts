@@ -3,12 +3,11 @@
  * transaction that also increments the page count, so the count is right even after a crash. The mark (mark.ts) is set
  * after the last page.
  */
-import { applySessionSettings, connectionOptions, isLockTimeout } from '@synod/postgres-schema'
+import { applySessionSettings, connectionOptions, isLockTimeout, PostgresClient } from '@synod/postgres-schema'
 import { finished } from 'node:stream/promises'
 import type { Bytes } from '@synod/codec'
 import { ReadSideError, type ReadSideMark } from '@synod/events'
 import type { MachineRestoration } from '@synod/log'
-import pg from 'pg'
 import { from as copyFrom } from 'pg-copy-streams'
 import { copiedTables } from './copy-pages.ts'
 import { readSideErrorOf } from './postgres-failure.ts'
@@ -29,7 +28,7 @@ interface RestorationColumns {
 }
 
 export class Restoration implements MachineRestoration {
-  readonly #client: pg.Client
+  readonly #client: PostgresClient
   readonly #schema: string
   readonly #name: string
   readonly #mark: ReadSideMark
@@ -39,7 +38,7 @@ export class Restoration implements MachineRestoration {
   #isFinished = false
   #closing: Promise<void> | undefined
 
-  private constructor(client: pg.Client, schema: string, name: string, mark: ReadSideMark, settings: string) {
+  private constructor(client: PostgresClient, schema: string, name: string, mark: ReadSideMark, settings: string) {
     this.#client = client
     this.#schema = schema
     this.#name = name
@@ -49,8 +48,7 @@ export class Restoration implements MachineRestoration {
 
   /** Takes over the read side. Its schema must be up to date. On failure, rejects with a ReadSideError. */
   static async begin(options: CheckedOptions, name: string, mark: ReadSideMark, settings: string): Promise<Restoration> {
-    const client = new pg.Client(connectionOptions(options, 'synod-events-restore'))
-    client.on('error', () => {}) // the query that is running, or the next one, fails too
+    const client = new PostgresClient(connectionOptions(options, 'synod-events-restore'))
     const restoration = new Restoration(client, options.schema, name, mark, settings)
     try {
       await client.connect()

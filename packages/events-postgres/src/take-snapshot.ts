@@ -6,11 +6,11 @@
  * when the read side is next opened. If another session holds a lock on the table, the table is kept, and the next
  * snapshot reuses it.
  */
-import { applySessionSettings, connectionOptions, dropUnlessLocked } from '@synod/postgres-schema'
+import { applySessionSettings, connectionOptions, dropUnlessLocked, PostgresClient } from '@synod/postgres-schema'
 import type { Bytes } from '@synod/codec'
 import { ReadSideError, snapshotHeader } from '@synod/events'
 import type { MachineSnapshot } from '@synod/log'
-import pg from 'pg'
+import type pg from 'pg'
 import { to as copyTo } from 'pg-copy-streams'
 import { copiedTables, copyPages, form } from './copy-pages.ts'
 import { checkMark, markColumns, markOf, type OwnedMark } from './mark.ts'
@@ -35,13 +35,11 @@ export async function takeSnapshot(
 ): Promise<MachineSnapshot> {
   const { schema, statementTimeoutMs } = options
   const { query_timeout: _, ...connection } = connectionOptions(options, 'synod-events-snapshot')
-  const client = new pg.Client(connection)
-  client.on('error', () => {}) // the query that is running, or the next one, fails too
+  const client = new PostgresClient(connection)
   // Copying a table may take arbitrarily long, so the timeout applies to each page and not to each query.
   const startTimer = (): NodeJS.Timeout =>
     setTimeout(
-      () =>
-        client.connection.stream.destroy(new Error(`no page of the snapshot came within ${statementTimeoutMs} ms (statementTimeoutMs)`)),
+      () => client.cut(new Error(`no page of the snapshot came within ${statementTimeoutMs} ms (statementTimeoutMs)`)),
       statementTimeoutMs,
     )
   let timer = startTimer()

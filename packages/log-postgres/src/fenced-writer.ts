@@ -21,7 +21,7 @@
  * crash, it flushes what it has recovered before it accepts connections.
  */
 import { GroupCommit, StoreError, type Epoch, type Index, type StoreCommit, type StoreOperation } from '@synod/log'
-import { retry } from '@synod/postgres-schema'
+import { retry, type PostgresClient } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
 import { mergeOperations, operationBytes, type Merged } from './operation-merge.ts'
 import { isDamage, isPassing, isTimeout, storeErrorOf } from './postgres-failure.ts'
@@ -29,7 +29,7 @@ import type { StoreSettings } from './postgres-log-store-options.ts'
 import { PieceFiller, type PieceFill } from './piece-filler.ts'
 import { PieceDirectory, type KnownPiece } from './piece-directory.ts'
 import { addPiece, beginOwned, readPieces } from './piece-tables.ts'
-import { connectForWriting, type WriteConnection } from './write-connection.ts'
+import { connectForWriting } from './write-connection.ts'
 import { writeStatements, type WriteStatement } from './write-statement.ts'
 
 /** The connection is replaced after this many new pieces (see `#addPiece`). */
@@ -45,7 +45,7 @@ interface WriterOptions {
   readonly boot: number
   /** The value of `write_sequence` when the store was opened. */
   readonly sequence: number
-  readonly connection: WriteConnection
+  readonly connection: PostgresClient
   readonly directory: PieceDirectory
   /** Makes a piece writable again after a write has found a damaged page in it. */
   readonly salvage: (client: ClientBase, piece: KnownPiece) => Promise<void>
@@ -58,7 +58,7 @@ export class FencedWriter {
   readonly #options: WriterOptions
   readonly #statement: (sequence: number, merged: Merged) => WriteStatement
   readonly #filler: PieceFiller
-  #connection: WriteConnection | undefined
+  #connection: PostgresClient | undefined
   #sequence: number
   readonly commits: GroupCommit<StoreOperation>
   readonly #counters = {
@@ -222,7 +222,7 @@ export class FencedWriter {
       try {
         this.#connection ??= await connectForWriting(settings)
         if (isNew) this.#counters.reconnects++
-        await run(this.#connection.client, isNew)
+        await run(this.#connection, isNew)
       } catch (error) {
         this.#cut()
         throw error

@@ -5,12 +5,13 @@
  * transaction, and all calls use one connection until the store is closed. Nothing else is written at the same time.
  */
 import type { Epoch, KeptEntry, Piece } from '@synod/log'
+import type { PostgresClient } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
 import type { KnownPiece, PieceDirectory, PieceRow } from './piece-directory.ts'
 import { beginOwned, createKeptTable, createSlotsTable, insertParts, nextNumber, replacePieces } from './piece-tables.ts'
 import { storeErrorOf } from './postgres-failure.ts'
 import type { StoreSettings } from './postgres-log-store-options.ts'
-import { connectForWriting, type WriteConnection } from './write-connection.ts'
+import { connectForWriting } from './write-connection.ts'
 
 type Range = Pick<Piece, 'from' | 'to'>
 
@@ -18,7 +19,7 @@ export class KeptWriter {
   readonly #settings: StoreSettings
   readonly #boot: number
   readonly #directory: PieceDirectory
-  #connection: WriteConnection | undefined
+  #connection: PostgresClient | undefined
 
   constructor(settings: StoreSettings, boot: number, directory: PieceDirectory) {
     this.#settings = settings
@@ -33,7 +34,7 @@ export class KeptWriter {
   async write(epoch: Epoch, range: Range, entries: readonly KeptEntry[]): Promise<void> {
     try {
       this.#connection ??= await connectForWriting(this.#settings)
-      await this.#write(this.#connection.client, epoch, range, entries)
+      await this.#write(this.#connection, epoch, range, entries)
     } catch (error) {
       this.#connection?.cut()
       throw storeErrorOf(error)

@@ -221,11 +221,11 @@ class PostgresLogStore implements LogStore {
         cluster,
         this.#directory,
         (epoch, from) =>
-          readUndecided(connection.client, this.#settings.schema, this.#directory, epoch, from, (first, last) =>
+          readUndecided(connection, this.#settings.schema, this.#directory, epoch, from, (first, last) =>
             this.#readAll(epoch, first, last),
           ),
       )
-      const unused = await dropUnnamedTables(connection.client, this.#settings.schema, recovered.boot, this.#directory)
+      const unused = await dropUnnamedTables(connection, this.#settings.schema, recovered.boot, this.#directory)
       const repairer = new SlotRepairer(this.#settings, recovered.boot, this.#directory)
       const writer = new FencedWriter({
         settings: this.#settings,

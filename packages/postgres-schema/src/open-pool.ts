@@ -1,14 +1,13 @@
 import pg from 'pg'
+import { PostgresClient } from './postgres-client.ts'
 
 /**
  * Opens a pool whose connections may be lost at any time. When a connection is lost, its running statement fails, and
- * the pool opens another connection. pg also emits an `error` event for each lost connection, which would crash the
- * process if there were no listener. A listener on the pool only covers idle connections, so this function also adds a
- * listener to each connection.
+ * the pool opens another connection. The pool also emits an `error` event for each idle connection that is lost, which
+ * would crash the process if there were no listener.
  */
 export function openPool(options: pg.PoolConfig): pg.Pool {
-  const pool = new pg.Pool(options)
+  const pool = new pg.Pool({ ...options, Client: PostgresClient })
   pool.on('error', () => {})
-  pool.on('connect', (client) => client.on('error', () => {}))
   return pool
 }

@@ -1,0 +1,30 @@
+import pg from 'pg'
+
+/** How long Postgres has to close its side of a connection after the session has been ended. */
+const endMsMax = 1000
+
+/**
+ * A pg client whose connection may be lost at any time. It differs from `pg.Client` in two ways:
+ *
+ * - A lost connection does not crash the process. The running statement, or the next one, reports the error.
+ * - `end` takes at most a second. pg would wait until Postgres closes its side, which never happens if the connection
+ *   has gone silent. The open socket would also keep the process running.
+ */
+export class PostgresClient extends pg.Client {
+  constructor(options?: pg.ClientConfig) {
+    super(options)
+    this.on('error', () => {})
+  }
+
+  /** Closes the connection without waiting. The outcome of a running statement is unknown. It fails with `reason`. */
+  cut(reason?: Error): void {
+    this.connection.stream.destroy(reason)
+  }
+
+  override end(): Promise<void>
+  override end(callback: (error: Error) => void): void
+  override end(callback?: (error: Error) => void): Promise<void> | void {
+    setTimeout(() => this.cut(), endMsMax).unref()
+    return callback === undefined ? super.end() : super.end(callback)
+  }
+}
