@@ -10,14 +10,9 @@ import { ReadSideError, type ReadSideMark } from '@synod/events'
 import type { MachineRestoration } from '@synod/log'
 import { from as copyFrom } from 'pg-copy-streams'
 import { copiedTables } from './copy-pages.ts'
+import { runLongStatement } from './long-statement.ts'
 import { readSideErrorOf } from './postgres-failure.ts'
 import type { CheckedOptions } from './postgres-read-side-options.ts'
-
-/**
- * The timeout for ANALYZE and DELETE, set to the longest delay that a timer allows. Both can take long on large tables.
- * If they timed out once, they would time out again on every startup.
- */
-const longStatementMsMax = 2 ** 31 - 1
 
 const tableNames = copiedTables.map((columns) => columns.split(' ')[0])
 
@@ -29,6 +24,7 @@ interface RestorationColumns {
 
 export class Restoration implements MachineRestoration {
   readonly #client: PostgresClient
+  readonly #options: CheckedOptions
   readonly #schema: string
   readonly #name: string
   readonly #mark: ReadSideMark
@@ -38,9 +34,10 @@ export class Restoration implements MachineRestoration {
   #isFinished = false
   #closing: Promise<void> | undefined
 
-  private constructor(client: PostgresClient, schema: string, name: string, mark: ReadSideMark, settings: string) {
+  private constructor(client: PostgresClient, options: CheckedOptions, name: string, mark: ReadSideMark, settings: string) {
     this.#client = client
-    this.#schema = schema
+    this.#options = options
+    this.#schema = options.schema
     this.#name = name
     this.#mark = mark
     this.#settings = settings
@@ -49,7 +46,7 @@ export class Restoration implements MachineRestoration {
   /** Takes over the read side. Its schema must be up to date. On failure, rejects with a ReadSideError. */
   static async begin(options: CheckedOptions, name: string, mark: ReadSideMark, settings: string): Promise<Restoration> {
     const client = new PostgresClient(connectionOptions(options, 'synod-events-restore'))
-    const restoration = new Restoration(client, options.schema, name, mark, settings)
+    const restoration = new Restoration(client, options, name, mark, settings)
     try {
       await client.connect()
       await applySessionSettings(client, { synchronous_commit: 'off' })
@@ -76,10 +73,7 @@ export class Restoration implements MachineRestoration {
   async finish(): Promise<void> {
     if (this.#isFinished) return
     const { slot, position, streams } = this.#mark
-    const analyze = {
-      text: `analyze ${tableNames.map((table) => `"${this.#schema}".${table}`).join(', ')}`,
-      query_timeout: longStatementMsMax,
-    }
+    const analyze = `analyze ${tableNames.map((table) => `"${this.#schema}".${table}`).join(', ')}`
     // This commit waits for the disk, which makes all pages durable. ANALYZE is necessary because Postgres has no
     // statistics for planning queries yet.
     await this.#transaction(async () => {
@@ -91,7 +85,7 @@ export class Restoration implements MachineRestoration {
         this.#settings,
       ])
       await this.#client.query(`update "${this.#schema}".restoration set is_finished = true`)
-      await this.#client.query(analyze)
+      await runLongStatement(this.#client, this.#options, analyze)
     })
     this.#isFinished = true
   }
@@ -136,8 +130,8 @@ export class Restoration implements MachineRestoration {
     } catch (error) {
       if (!isLockTimeout(error)) throw error
       const deletes = tables.map((table) => `delete from ${table}`).join('; ')
-      const statement = { text: `rollback to savepoint unchanged; ${deletes}`, query_timeout: longStatementMsMax }
-      await this.#client.query(statement)
+      await this.#client.query('rollback to savepoint unchanged')
+      await runLongStatement(this.#client, this.#options, deletes)
     }
   }
 

@@ -399,7 +399,10 @@ test('a snapshot is restored however long its statistics take', async () => {
   await holder.query('begin; lock table synod_events.slots in share update exclusive mode')
   const finished = restoration.finish()
   finished.catch(() => {}) // awaited below
-  await new Promise((resolve) => setTimeout(resolve, 3_000))
+  // Each check whether ANALYZE is still running opens a connection. Two checks would be enough to give up on it.
+  const connecting = vi.spyOn(pg.Client.prototype, 'connect')
+  onTestFinished(() => connecting.mockRestore())
+  await Promise.race([finished, vi.waitUntil(() => connecting.mock.calls.length >= 3, 50_000)])
   await holder.end()
   await finished
   await restoration.close()

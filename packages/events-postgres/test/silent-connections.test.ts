@@ -3,6 +3,7 @@ import { once } from 'node:events'
 import { connect, createServer, Socket, type AddressInfo } from 'node:net'
 import { postgresReadSide } from '@synod/events-postgres'
 import { testDatabase } from '@synod/local-servers'
+import pg from 'pg'
 import { expect, onTestFinished, test, vi } from 'vitest'
 
 const name = 'a'.repeat(64)
@@ -89,4 +90,25 @@ test('a restoration closes', async () => {
   const restoration = await side.restore(name, await header(), 's')
   silenceAll()
   await expect(restoration.close()).resolves.toBeUndefined()
+})
+
+test.each(['analyze', 'delete from'])('a restoration fails if "%s" gets no answer, and the next one succeeds', async (statement) => {
+  const { side, header, silenceAt, connectionString, database } = await setUp(2000)
+  const snapshot = await header()
+  const restore = async (name: string): Promise<void> => {
+    const restoration = await side.restore(name, snapshot, 's')
+    await restoration.finish()
+    await restoration.close()
+  }
+  await restore('b'.repeat(64))
+  // A restoration uses DELETE only while a dump holds the tables. The setting shortens the wait for the lock.
+  const dump = new pg.Client({ connectionString })
+  await dump.connect()
+  await using _ = { [Symbol.asyncDispose]: () => dump.end() }
+  await dump.query(`alter database ${database} set deadlock_timeout = 10`)
+  await dump.query('begin; lock table synod_events.slots in access share mode')
+  silenceAt(statement)
+  await expect(restore(name)).rejects.toMatchObject({ code: 'unavailable', message: expect.stringContaining('no longer running') })
+  await restore(name)
+  expect(await side.open('s')).toEqual(mark)
 })
