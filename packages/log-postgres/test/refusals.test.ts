@@ -1,6 +1,7 @@
 import { StoreError, type LogStore } from '@synod/log'
 import { postgresLogStore, store as factory } from '@synod/log-postgres'
 import { freePort, temporaryPostgres, testDatabase, type TestDatabase } from '@synod/local-servers'
+import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { contents, entries, run, slot } from './store-fixture.ts'
 
@@ -250,6 +251,25 @@ describe('other refusals', () => {
     expect(boots.toSorted((left, right) => left - right)).toEqual([1, 2, 3, 4, 5])
     await Promise.all(stores.map((store) => store.close()))
   })
+})
+
+it('a new store opens while another application in the database creates and drops tables', async () => {
+  await using mine = await testDatabase()
+  const other = new pg.Client({ connectionString: mine.connectionString })
+  await other.connect()
+  await other.query('set synchronous_commit = off')
+  const opening = new AbortController()
+  const churn = async (): Promise<void> => {
+    for (let at = 1; !opening.signal.aborted; at++) await other.query(`create table t${at} (a int); drop table if exists t${at - 1}`)
+  }
+  const churning = churn()
+  try {
+    for (const schema of ['a', 'b', 'c', 'd']) await (await openOn(mine.connectionString, { schema })).close()
+  } finally {
+    opening.abort()
+    await churning
+    await other.end()
+  }
 })
 
 it('writes that are called together share a transaction', async () => {

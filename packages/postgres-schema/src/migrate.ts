@@ -1,3 +1,4 @@
+import type { DatabaseIntrospector } from 'kysely'
 import type { Migration } from 'kysely/migration'
 import type pg from 'pg'
 
@@ -37,8 +38,10 @@ export async function migrate(
     up: async (db) => void (await sql.raw(`set local search_path to "${schema}"; ${statements}`).execute(db)),
   })
   const provided = Object.fromEntries(Object.entries(migrations).map(([name, statements]) => [name, toMigration(statements)]))
+  const dialect = new PostgresDialect({ pool })
+  dialect.createIntrospector = () => introspectorOf(pool, schema)
   const migrator = new Migrator({
-    db: new Kysely({ dialect: new PostgresDialect({ pool }) }),
+    db: new Kysely({ dialect }),
     provider: { getMigrations: () => Promise.resolve(provided) },
     migrationTableName: table,
     migrationLockTableName: 'migration_lock',
@@ -48,6 +51,21 @@ export async function migrate(
   if (error === undefined) return
   await missing() // a newer build may have migrated the schema in the meantime
   throw error instanceof Error ? error : new Error(`the migration of the schema ${schema} failed`, { cause: error })
+}
+
+/**
+ * Tells the migrator whether the schema and its tables exist. kysely's own introspector examines every table in the
+ * database, and fails if another application drops one of them at that moment.
+ */
+function introspectorOf(pool: pg.Pool, schema: string): DatabaseIntrospector {
+  const names = async (text: string): Promise<{ name: string }[]> => (await pool.query<{ name: string }>(text, [schema])).rows
+  return {
+    getSchemas: () => names('select nspname as name from pg_namespace where nspname = $1'),
+    getTables: async () => {
+      const tables = await names('select tablename as name from pg_tables where schemaname = $1')
+      return tables.map(({ name }) => ({ name, schema, isView: false, isForeign: false, columns: [] }))
+    },
+  }
 }
 
 async function appliedMigrations(pool: pg.Pool, schema: string): Promise<readonly string[]> {
