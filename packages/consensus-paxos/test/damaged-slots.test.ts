@@ -185,6 +185,21 @@ test('a dead node that is in the config but never joined does not prevent the re
   expect(await partOf('n2', 4)).toEqual(right)
 })
 
+test('a dead node without a vote does not prevent the repair of a reclaimed slot right after a failed search', async () => {
+  await filled({ pieceBytes: 1024 })
+  const right = await partOf('n1', 4)
+  await cluster.crash('n3')
+  await cluster.change('n1', { kind: 'remove', node: 'n3' })
+  await reclaim('n1')
+  await cluster.crash('n1')
+  damage('n2', [4])
+  await expect(partOf('n2', 4)).rejects.toMatchObject({ code: 'damaged' })
+  await cluster.wait(cluster.start('n1'))
+  // Each failed search makes the next one short. A short search gets the refusal of n1 before n3 has timed out.
+  const again = () => partOf('n2', 4)
+  expect(await again().catch(again).catch(again)).toEqual(right)
+})
+
 test('a slot that a peer has is repaired, although its repair is queued behind the search for a lost slot', async () => {
   await filled()
   const right = await partOf('n1', 20)

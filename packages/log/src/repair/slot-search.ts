@@ -43,6 +43,8 @@ export class SlotSearch<T> {
   readonly #open = new Set<NodeId>()
   /** The peers from which the slots cannot be expected. They are still asked. */
   readonly #refusing = new Set<NodeId>()
+  /** The latest answer of a peer that will never have the slots. */
+  #refusal: PeerAnswer<T> | undefined
   #isChecking = false
 
   constructor(options: SlotPeers & SlotQuestion<T>) {
@@ -77,13 +79,14 @@ export class SlotSearch<T> {
     this.#open.add(peer)
     const bytes = await exchange.ask(peer, topic, question, forMs).catch(throwIfClosed)
     const answer = bytes && unlessMalformed(() => decode(bytes))
-    const isRefusal = typeof answer === 'string'
-    // Only voters have to answer. Any other peer was removed or has never joined, so it may be down for good.
+    if (typeof answer === 'string') this.#refusal = { peer, answer }
+    else if (answer !== undefined) return this.#outcome.resolve({ peer, answer })
+    // Only voters have to answer. Any other peer was removed or has not joined yet, so it may be down for good.
     const isVoter = chain.current.configuration.voters.some(({ node }) => node === peer)
-    if (isRefusal || (answer === undefined && !isVoter)) this.#refusing.add(peer)
+    if (answer !== undefined || !isVoter) this.#refusing.add(peer)
     // A refusal ends the search only if no other peer may still have the slots.
-    if (answer === undefined || (isRefusal && peers().some((each) => !this.#refusing.has(each)))) this.#open.delete(peer)
-    else this.#outcome.resolve({ peer, answer })
+    if (this.#refusal !== undefined && peers().every((each) => this.#refusing.has(each))) this.#outcome.resolve(this.#refusal)
+    else this.#open.delete(peer)
   }
 
   /** The search does not wait for this check, because a failing disk may need many seconds for each read. */
