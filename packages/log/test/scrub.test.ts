@@ -4,7 +4,7 @@ import { pause } from '@synod/scheduler'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
 import { expect, it } from 'vitest'
 import { StoreError, type LogStore } from '../src/log-store.ts'
-import { IrreparableError } from '../src/repair/repairing-log-store.ts'
+import { IrreparableError } from '../src/repair/repairer.ts'
 import { Scrub } from '../src/repair/scrub.ts'
 import { genesis } from './support/open-node.ts'
 

@@ -25,8 +25,6 @@ import { DamageRecord } from './damage-record.ts'
 import { readThrough, Repairer } from './repairer.ts'
 import type { SlotSource } from './slot-source.ts'
 
-export { IrreparableError } from './repairer.ts'
-
 interface RepairingLogStoreOptions {
   readonly store: LogStore
   readonly recovered: Recovered

@@ -10,7 +10,7 @@ import { StoreError, type LogStore, type Recovered } from '../log-store.ts'
 import { logValue, writeLogValue } from '../store/log-values.ts'
 import type { Slot } from '../slot.ts'
 import { repeat } from '../waiting.ts'
-import { IrreparableError } from './repairing-log-store.ts'
+import { IrreparableError } from './repairer.ts'
 
 type SlotRange = ReturnType<EpochChain['ranges']> extends Iterable<infer Range> ? Range : never
 
