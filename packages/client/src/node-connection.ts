@@ -96,7 +96,7 @@ export class NodeConnection {
    * connections share.
    */
   topologyNumber = 0
-  /** How many ticks this connection has had no open request. */
+  /** How many ticks this connection has had no open request. The time for its handshake does not count. */
   idleTicks = 0
   /** How many ticks the node has been reporting that it is not serving. */
   notServingTicks = 0
@@ -181,7 +181,7 @@ export class NodeConnection {
   tick(failures: number): void {
     if (this.#isClosed) return
     this.#silentTicks++
-    if (this.#requests.size === 0) this.idleTicks++
+    if (this.isOpen && this.#requests.size === 0) this.idleTicks++
     if (this.#topology?.isServing === false) this.notServingTicks++
     if (this.#socket === undefined) {
       if (this.#silentTicks > tokenTicksMax) this.#end('the token function takes too long')

@@ -78,6 +78,15 @@ it('a client connects to a node whose handshake takes seven seconds', async ({ w
   expect(await appended).toMatchObject({ position: 1n })
 })
 
+it('a client that knows several nodes waits the full twelve seconds for a handshake', async ({ world }) => {
+  const nodes = await world.nodes(2)
+  for (const node of nodes) node.greets = false
+  const client = world.client(nodes, { readTimeout: 120_000 })
+  void client.streamInfo('a').catch(() => undefined)
+  await secondsUntil(() => client.status().counters.connectionsFailed === 6)
+  expect(client.status().lastProblem).toContain('it was silent for 12.25 s')
+})
+
 it('a handshake that hangs does not keep a refused request from reaching a third node', async ({ world }) => {
   const [first, hanging, third] = await world.nodes(3)
   const client = world.client([first])
