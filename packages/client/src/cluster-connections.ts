@@ -123,13 +123,14 @@ export class ClusterConnections implements ConnectionOwner {
 
   /**
    * Connects to one more node if the client still lacks a connection that it needs and a suitable address is available.
+   * Unless `isParallel` is true, only the leader is dialled while another attempt is in progress.
    */
-  dial(): void {
+  dial(isParallel = false): void {
     if (this.#isClosed || this.#isSatisfied()) return
     const leader = this.#leader
     const free = this.#addresses.all().filter((address) => this.#addresses.isFree(address, this.#ticker.now))
-    const isDialling = this.#addresses.connections().some(({ isOpen }) => !isOpen)
-    const next = free.find(({ node }) => node !== undefined && node === leader) ?? (isDialling ? undefined : free[0])
+    const mustWait = !isParallel && this.#addresses.connections().some(({ isOpen }) => !isOpen)
+    const next = free.find(({ node }) => node !== undefined && node === leader) ?? (mustWait ? undefined : free[0])
     if (next !== undefined) this.#connect(next)
   }
 
@@ -138,11 +139,9 @@ export class ClusterConnections implements ConnectionOwner {
     this.#refresh()
     this.#closeIdle()
     this.#warnIfUnreachable()
-    if (this.#isClosed || this.#isSatisfied()) return
     this.dial()
     // Try one more address in parallel, because the first node may be hanging.
-    const another = this.#addresses.all().find((address) => this.#addresses.isFree(address, this.#ticker.now))
-    if (another !== undefined && this.#trustedTarget === undefined) this.#connect(another)
+    if (this.#trustedTarget === undefined) this.dial(true)
   }
 
   close(): void {
