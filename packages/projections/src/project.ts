@@ -70,9 +70,18 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
     this.#lag.start()
   }
 
-  stop(): Promise<void> {
+  async stop(): Promise<void> {
     this.#lag.stop()
-    return abortable(this.#work.stop(), AbortSignal.timeout(stopMsMax))
+    const timeout = AbortSignal.timeout(stopMsMax)
+    try {
+      await abortable(this.#work.stop(), timeout)
+    } catch (error) {
+      if (error !== timeout.reason) throw error
+      throw new DOMException(
+        `the projection ${this.#options.name} has not stopped within ${stopMsMax / 1000} s: check its database and its handlers, and call stop again`,
+        'TimeoutError',
+      )
+    }
   }
 
   [Symbol.asyncDispose](): Promise<void> {

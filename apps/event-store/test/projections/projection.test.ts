@@ -104,8 +104,9 @@ test('stopping gives up while the database hangs, and can be repeated', async ()
   projection.start()
   await projection.waitFor(await book(options.stream, 1))
   await using _ = await lockProjections()
-  using timeout = vi.spyOn(AbortSignal, 'timeout').mockReturnValueOnce(AbortSignal.abort(new Error('too long')))
-  await expect(projection.stop()).rejects.toThrow('too long')
+  using timeout = vi.spyOn(AbortSignal, 'timeout').mockReturnValueOnce(AbortSignal.abort())
+  const message = expect.stringContaining(`${options.name} has not stopped within 30 s`) as string
+  await expect(projection.stop()).rejects.toMatchObject({ name: 'TimeoutError', message })
   expect(timeout).toHaveBeenCalledWith(30_000)
 })
 
