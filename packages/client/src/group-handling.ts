@@ -95,7 +95,7 @@ export class GroupHandling {
         const { value } = await membership.next()
         if (value === undefined) return
         this.#add(value)
-        while (this.#isFull() && this.#end === undefined) await this.#progress.promise
+        while (!this.#makeRoom() && this.#end === undefined) await this.#progress.promise
       }
     } catch (error) {
       this.#stop(error)
@@ -103,18 +103,19 @@ export class GroupHandling {
   }
 
   /**
-   * Whether `inHandMax` has been reached. Waiting events of earlier generations are dropped to make room, because they
-   * would stay forever behind a handler that hangs. The first event of a queue is kept, because it may be running.
+   * Returns whether there is room for another event. At `inHandMax`, the waiting events of earlier generations are
+   * dropped, because they would stay forever behind a hung handler. The first event of a queue may be running, so it is
+   * kept.
    */
-  #isFull(): boolean {
-    if (this.#inHand < inHandMax) return false
+  #makeRoom(): boolean {
+    if (this.#inHand < inHandMax) return true
     for (const queue of this.#queues.values()) {
       for (const waiting of queue.splice(1)) {
         if (waiting.delivery.isCurrent) queue.push(waiting)
         else this.#inHand--
       }
     }
-    return this.#inHand >= inHandMax
+    return this.#inHand < inHandMax
   }
 
   /** Starts no more handlers. Events that have not begun will be delivered again, to some consumer. */

@@ -8,6 +8,7 @@ import { decodeLink, linkKey, linkOperation, type JournalLink } from './journal-
 import { hasRecords, isEndLost, journalRecords, ordered, type FoundSegment } from './recover-journal.ts'
 import { RecoveredState } from './recovered-state.ts'
 import type { SegmentHeader } from './segment-file.ts'
+import { copyBytesMax } from './unsaved-operations.ts'
 
 export interface Replayed {
   readonly recovered: Recovered
@@ -15,7 +16,6 @@ export interface Replayed {
   readonly link: JournalLink | undefined
 }
 
-const batchBytes = 8 * 1024 * 1024
 const unknownJournal = 'its database does not know its journal: the database is an older copy, or a different database'
 
 export async function replayJournal(store: LogStore, opened: Recovered, segments: readonly FoundSegment[]): Promise<Replayed> {
@@ -93,7 +93,7 @@ class Replay {
         return 'its database has lost slots that came from a peer'
       for (const operation of operations) if (operation.op !== 'kept') this.#add(operation)
       this.#reached = sequence
-      if (this.#bytes >= batchBytes) await this.#save()
+      if (this.#bytes >= copyBytesMax) await this.#save()
     }
     if (last > this.#reached) return `records ${this.#reached + 1} to ${last} of its journal are damaged`
     if (isEndLost(segments, lastSegment)) return `files of its journal after record ${last} are missing or too short`

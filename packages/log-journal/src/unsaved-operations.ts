@@ -39,7 +39,7 @@ interface Copy {
  * The maximum size of the records in one copy, unless a single record is larger. The inner store may limit the time of
  * a write, so a slow store could never take a large backlog in one write.
  */
-const copyBytesMax = 8 * 1024 * 1024
+export const copyBytesMax = 8 * 1024 * 1024
 
 export class UnsavedOperations {
   readonly #epochs = new Map<Epoch, UnsavedEpoch>()
