@@ -66,7 +66,9 @@ function fromPool(pool: PgPool<PgConnection>): SqlClient<PgConnection> {
       const connection = await connect(pool)
       let isBroken = false
       try {
-        await connection.query('begin')
+        // The default of the database may be a stricter level. Instances that wait for a lease would then fail with
+        // serialization errors, and so would projections that have nothing in common but the table of leases.
+        await connection.query('begin isolation level read committed')
         const result = await run(connection)
         // Postgres answers COMMIT with ROLLBACK if a statement failed and `run` ignored the error.
         const { command } = await connection.query('commit')

@@ -1,5 +1,5 @@
 import { Socket } from 'node:net'
-import { testDatabase } from '@synod/local-servers'
+import { runStatement, testDatabase } from '@synod/local-servers'
 import { postgresStore, type ProjectionStore } from '@synod/projections'
 import { projectionStoreConformance, type ProjectionDatabase } from '@synod/projections/conformance'
 import { CompiledQuery, Kysely, PostgresDialect, sql, type Transaction } from 'kysely'
@@ -44,6 +44,26 @@ test('a failed statement that the handler ignored is not taken for a success', a
   await expect(ignoring).rejects.toThrow('rolled back')
   expect((await database.store().versions('seats'))[0]?.position).toBe(0n)
   await database.dispose()
+})
+
+test.each(['repeatable read', 'serializable'])('an instance can wait for the lease if the default isolation level is %s', async (level) => {
+  await using database = await testDatabase()
+  await runStatement(database.connectionString, `alter database ${database.database} set default_transaction_isolation = '${level}'`)
+  const pool = new Pool({ connectionString: database.connectionString })
+  try {
+    const store = postgresStore(pool)
+    const options = { name: 'seats', version: 1, leaseMs: 600_000, create: () => undefined }
+    const lease = await store.acquire(options)
+    let waiting: Promise<unknown> | undefined
+    await lease?.save({ position: 1n, checkpoint: '1@log' }, false, async () => {
+      waiting = store.acquire(options).catch((error: unknown) => error)
+      const blocked = `select from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'`
+      await expect.poll(async () => (await pool.query(blocked)).rowCount, { timeout: 30_000 }).toBe(1)
+    })
+    expect(await waiting).toBeUndefined()
+  } finally {
+    await pool.end()
+  }
 })
 
 test('an instance that pauses within a transaction does not keep the lease', async () => {
