@@ -325,7 +325,7 @@ class PostgresReadSide implements ReadSide {
   }
 
   #migrate(): Promise<void> {
-    return migrate(this.#reads.pool, this.#settings.schema, migrations, (message) => new ReadSideError('unknown_version', message))
+    return migrate(this.#reads.pool, this.#settings.schema, migrations, (code, message) => new ReadSideError(code, message))
   }
 
   /** Throws if a restoration was begun but not finished. Also deletes pages that earlier snapshots have left behind. */

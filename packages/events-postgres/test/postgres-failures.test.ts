@@ -472,6 +472,17 @@ test('the defaults of a database do not break flushes, snapshots or restorations
   await expectFlushes(restored, 1)
 })
 
+test('the schema of the log is refused, and the error does not blame another build', async () => {
+  const { connectionString } = await testDatabase()
+  await query(connectionString, `create schema synod; create table synod.migration (name, timestamp) as values ('0001_log', '')`)
+  const side = postgresReadSide({ connectionString, schema: 'synod' })
+  opened.push(side)
+  await expect(side.open('s')).rejects.toMatchObject({
+    code: 'invalid_options',
+    message: expect.stringContaining('set the option "schema"'),
+  })
+})
+
 test('the name of the schema may be a keyword of SQL', async () => {
   const { connectionString } = await testDatabase()
   const side = postgresReadSide({ connectionString, schema: 'user' })

@@ -256,7 +256,7 @@ class PostgresLogStore implements LogStore {
   }
 
   #migrate(): Promise<void> {
-    return migrate(this.#reader.pool, this.#settings.schema, migrations, (message) => new StoreError('unknown_version', message))
+    return migrate(this.#reader.pool, this.#settings.schema, migrations, (code, message) => new StoreError(code, message))
   }
 
   async #readAll(epoch: Epoch, from: Index, to: Index): Promise<StoredSlot[]> {

@@ -211,6 +211,32 @@ describe('other refusals', () => {
     })
   })
 
+  it('a role that may not create the schema is told what to run, and needs no other rights', async () => {
+    const [role, schema] = [`r${Math.random().toString(36).slice(2)}`, 'granted']
+    await run(database.connectionString, `create role ${role} login password 'p'`)
+    const connectionString = `postgres://${role}:p@${database.host}:${database.port}/${database.database}`
+    await expect(openOn(connectionString, { schema })).rejects.toMatchObject({
+      code: 'invalid_options',
+      message: expect.stringContaining('CREATE SCHEMA "granted" AUTHORIZATION <role>'),
+    })
+    await run(database.connectionString, `CREATE SCHEMA "granted" AUTHORIZATION ${role}`)
+    const store = await openOn(connectionString, { schema })
+    await store.write([slot(1)])
+    expect(await contents(store)).toEqual(entries(1))
+  })
+
+  it.each([
+    ['of_read_side', `migration (name, timestamp) as values ('0001_events', '')`],
+    ['with_other_migrations', 'migration (id integer, name text)'],
+    ['with_same_name', 'meta (id integer)'],
+  ])('the schema %s, which has the tables of something else, is refused', async (schema, table) => {
+    await run(database.connectionString, `create schema ${schema}; create table ${schema}.${table}`)
+    await expect(openOn(database.connectionString, { schema })).rejects.toMatchObject({
+      code: 'invalid_options',
+      message: expect.stringContaining('set the option "schema"'),
+    })
+  })
+
   it('too many outstanding bytes kill the store', async () => {
     const store = await openOn(database.connectionString, { schema: 'bounded', outstandingBytesMax: 1000 })
     const writes = await Promise.allSettled(Array.from({ length: 20 }, (_, at) => store.write([slot(at + 1, 'x'.repeat(100))])))

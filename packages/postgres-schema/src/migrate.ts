@@ -1,6 +1,6 @@
 import type { DatabaseIntrospector } from 'kysely'
 import type { Migration } from 'kysely/migration'
-import type pg from 'pg'
+import pg from 'pg'
 
 const table = 'migration'
 
@@ -10,23 +10,45 @@ const table = 'migration'
  */
 export type Migrations = Readonly<Record<string, string>>
 
+/** Returns the error for a schema that cannot be used, however often the node is restarted. */
+type Refusal = (code: 'unknown_version' | 'invalid_options', message: string) => Error
+
 /**
- * Brings a schema up to date in one transaction. Only one process migrates at a time. If the schema has migrations that
- * this build does not know, because another build applied them, this function changes nothing and throws the error
- * returned by `newerSchema`.
+ * Brings a schema up to date in one transaction. Only one process migrates at a time. Throws the refusal
+ * `unknown_version` if another build has applied migrations that this build does not know. Throws the refusal
+ * `invalid_options` if the schema belongs to something else, or if the role lacks a privilege.
  */
-export async function migrate(
-  pool: pg.Pool,
-  schema: string,
-  migrations: Migrations,
-  newerSchema: (message: string) => Error,
-): Promise<void> {
+export async function migrate(pool: pg.Pool, schema: string, migrations: Migrations, refusal: Refusal): Promise<void> {
+  try {
+    await applyMissing(pool, schema, migrations, refusal)
+  } catch (error) {
+    if (!(error instanceof pg.DatabaseError)) throw error
+    if (error.code === '42501')
+      throw refusal(
+        'invalid_options',
+        `the role in the connection string must own the schema ${schema} and its tables (${error.message}). If the schema does not exist, run: CREATE SCHEMA "${schema}" AUTHORIZATION <role>;`,
+      )
+    // 42P07 means that one of our table names is taken, and 42703 that a table with such a name has other columns.
+    if (error.code === '42P07' || error.code === '42703') throw refusal('invalid_options', sharedSchema(schema, error.message))
+    throw error
+  }
+}
+
+function sharedSchema(schema: string, evidence: string): string {
+  return `the schema ${schema} is used by something else (${evidence}). The log and the read side each need their own schema: set the option "schema" to an unused name`
+}
+
+async function applyMissing(pool: pg.Pool, schema: string, migrations: Migrations, refusal: Refusal): Promise<void> {
   const known = Object.keys(migrations)
   const missing = async (): Promise<readonly string[]> => {
     const applied = await appliedMigrations(pool, schema)
     const unknown = applied.filter((name) => !known.includes(name))
+    // Every build begins with the same migration, so a schema without any known migration is not from another build.
+    if (unknown.length > 0 && unknown.length === applied.length)
+      throw refusal('invalid_options', sharedSchema(schema, `it has the migration ${unknown[0]}`))
     if (unknown.length > 0)
-      throw newerSchema(
+      throw refusal(
+        'unknown_version',
         `another build has migrated the schema ${schema} to ${unknown.join(', ')}, but this build only knows ${known.join(', ')}: start the build that migrated it`,
       )
     return known.filter((name) => !applied.includes(name))
