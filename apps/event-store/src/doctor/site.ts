@@ -114,7 +114,7 @@ export class Site {
     return [
       this.on(
         node.id,
-        'delete its store. These commands use the database name from docs/operating.md; change it if yours differs:',
+        'delete its store. These commands use the database name from docs/operating.md; change it if yours differs. If anything else uses that database, keep the database, and drop only the two schemas of this node (by default synod_log and synod_events):',
         'systemctl stop synod',
         'sudo -u postgres dropdb synod',
         'sudo -u postgres createdb synod --owner synod',
