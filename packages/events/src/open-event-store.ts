@@ -58,6 +58,15 @@ export function openEventStore(options: OpenEventStoreOptions): OpenedEventStore
   const reads = new StoreReads(parts)
   const subscriptions = new StoreSubscriptions(parts)
   const groups = new StoreGroups({ ...parts, node, instance: formatUuid(drawId()) })
+  const close = async (): Promise<void> => {
+    places.close()
+    subscriptions.close()
+    const left = groups.close()
+    // Wait until the consumers have left, because they may still have acknowledgements to propose.
+    if (!groups.isIdle) await left
+    proposing.close()
+  }
+  let closing: Promise<void> | undefined
   const store: OpenedEventStore = {
     append: (request, signalled = {}) => appends.append(request, signalled),
     readStream: (stream, range) => reads.readStream(stream, range),
@@ -72,14 +81,7 @@ export function openEventStore(options: OpenEventStoreOptions): OpenedEventStore
     subjects,
     position: () => machine.position(),
     counters: () => ({ ...subscriptions.counters(), ...places.counters(), ...groups.counters() }),
-    async close() {
-      places.close()
-      subscriptions.close()
-      const left = groups.close()
-      // Wait until the consumers have left, because they may still have acknowledgements to propose.
-      if (!groups.isIdle) await left
-      proposing.close()
-    },
+    close: () => (closing ??= close()),
   }
   return openedEvents(store, subjects)
 }

@@ -218,9 +218,11 @@ export class StoreGroups implements ConsumerGroups {
     return this.#dispatchers.size === 0
   }
 
-  /** Ends all consumers. Gives them time to get their acknowledged events settled and to leave their groups. */
+  /**
+   * Ends all consumers. Gives them time to get their acknowledged events settled and to leave their groups. The store
+   * calls this only once.
+   */
   async close(): Promise<void> {
-    if (this.#closed) return
     this.#closed = true
     this.#end('this node is shutting down: consume at another one')
     this.#liveness.stop()

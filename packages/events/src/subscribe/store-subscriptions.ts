@@ -1,4 +1,5 @@
 /** Keeps track of the open subscriptions, and works out where each new one starts. */
+import { shuttingDown } from '../append/store-proposing.ts'
 import { checkInteger, checkStreamName, invalid } from '../check-arguments.ts'
 import { CheckpointClock } from './checkpoint-clock.ts'
 import { checkFilter } from '../read/event-filter.ts'
@@ -15,20 +16,19 @@ const oneEvent = (): number => 1
 
 export class StoreSubscriptions {
   readonly #parts: SubscriptionParts
-  readonly #proposing: StoreParts['proposing']
   readonly #places: StoreParts['places']
   /** The open subscriptions, which `close` ends. */
   readonly #subscriptions = new Set<AbortController>()
+  #isClosed = false
 
-  constructor({ machine: { index }, limits, reader, proposing, places }: StoreParts) {
+  constructor({ machine: { index }, limits, reader, places }: StoreParts) {
     const clock = new CheckpointClock(index.scheduler, () => index.tail.head, limits)
     this.#parts = { index, reader, limits, clock, budget: new PageBudget(limits.subscriptionBytesMax) }
-    this.#proposing = proposing
     this.#places = places
   }
 
   subscribe(options: SubscribeOptions): AsyncIterable<SubscriptionMessage> {
-    this.#proposing.checkOpen()
+    if (this.#isClosed) throw shuttingDown()
     const { stream, from, after, filter } = options
     const { limits } = this.#parts
     if (stream !== undefined) checkStreamName(stream, limits)
@@ -47,11 +47,12 @@ export class StoreSubscriptions {
   }
 
   close(): void {
+    this.#isClosed = true
     for (const subscription of this.#subscriptions) subscription.abort()
   }
 
   async *#messages(options: SubscribeOptions, filter: EventFilter | undefined): AsyncGenerator<SubscriptionMessage, void, undefined> {
-    this.#proposing.checkOpen()
+    if (this.#isClosed) throw shuttingDown()
     const { room = oneEvent, releaseRoom, signal, after } = options
     const { subscriptionsMax } = this.#parts.limits
     if (this.#subscriptions.size >= subscriptionsMax) {

@@ -80,6 +80,11 @@ export class Subscription implements Checkpointed {
     this.#hasFired = true
     this.#resume()
   }
+  readonly #onAbort = (): void => {
+    // Leave the clock now, because `close` is only called if the reader asks for another message.
+    this.#leaveClock()
+    this.#resume()
+  }
   #phase: 'look' | 'page' | 'report' | 'wait' = 'look'
   #wake: (() => void) | undefined
   #ticket: Ticket | undefined
@@ -131,7 +136,7 @@ export class Subscription implements Checkpointed {
     this.#considered = range.considered
     this.#checkpointed = range.considered
     this.#leaveClock = parts.clock.enter(this)
-    signal.addEventListener('abort', this.#resume)
+    signal.addEventListener('abort', this.#onAbort)
     void isCurrent.then(() => {
       this.#isCurrent = true
       this.#resume()
@@ -199,7 +204,7 @@ export class Subscription implements Checkpointed {
   }
 
   close(): void {
-    this.#signal.removeEventListener('abort', this.#resume)
+    this.#signal.removeEventListener('abort', this.#onAbort)
     this.#leaveClock()
     this.#ticket?.cancel()
     this.#delivery?.held.release()

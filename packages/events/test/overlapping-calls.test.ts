@@ -1,0 +1,51 @@
+// Tests calls that overlap with another call on the same store, subscription or consumer.
+import { describe, expect, test } from 'vitest'
+import { systemScheduler, type Scheduler } from '@synod/scheduler'
+import { openNode, take, type TestNode } from './node.ts'
+import { append } from './subscribing.ts'
+
+/** Starts a consumer that has acknowledged the only event, which is not settled yet. */
+async function acknowledgeOne(node: TestNode): Promise<void> {
+  await node.store.groups.put('g', { partitions: 1 })
+  await append(node, 'a')
+  const consumer = node.store.groups.consume('g', {})
+  const messages = consumer.messages()[Symbol.asyncIterator]()
+  for (;;) {
+    const { done, value } = await messages.next()
+    if (done === true) throw new Error('the consumer has ended')
+    if (value.kind === 'events') return consumer.acknowledge(value.generation, [1])
+  }
+}
+
+describe('a store that closes', () => {
+  test('lets its consumers settle their events and leave, even if it is closed twice at once', async () => {
+    const node = await openNode()
+    await acknowledgeOne(node)
+    await Promise.all([node.store.close(), node.store.close()])
+    expect(node.machine.index.groups.get('g')?.members.size).toBe(0)
+  })
+
+  test('refuses a subscription that begins while its consumers are leaving', async () => {
+    const node = await openNode()
+    await acknowledgeOne(node)
+    const messages = node.store.subscribe({})
+    const closing = node.store.close()
+    await expect(take(messages, () => false)).rejects.toMatchObject({ code: 'unavailable' })
+    await closing
+  })
+
+  test('leaves no timer behind for a subscription whose reader does not ask for another message', async () => {
+    const timers = new Set<unknown>()
+    const scheduler: Scheduler = {
+      ...systemScheduler,
+      at(_, run) {
+        timers.add(run)
+        return () => timers.delete(run)
+      },
+    }
+    const { store } = await openNode({ scheduler })
+    await store.subscribe({})[Symbol.asyncIterator]().next()
+    await store.close()
+    expect(timers.size).toBe(0)
+  })
+})
