@@ -1,8 +1,10 @@
 // Tests calls that overlap with another call on the same store, subscription or consumer.
+import { once } from 'node:events'
+import { Readable } from 'node:stream'
 import { describe, expect, test } from 'vitest'
 import { systemScheduler, type Scheduler } from '@synod/scheduler'
 import { openNode, take, type TestNode } from './node.ts'
-import { append } from './subscribing.ts'
+import { append, turns } from './subscribing.ts'
 
 /** Starts a consumer that has acknowledged the only event, which is not settled yet. */
 async function acknowledgeOne(node: TestNode): Promise<void> {
@@ -47,5 +49,28 @@ describe('a store that closes', () => {
     await store.subscribe({})[Symbol.asyncIterator]().next()
     await store.close()
     expect(timers.size).toBe(0)
+  })
+})
+
+describe('a stream from `Readable.from` that is destroyed while it waits for a message', () => {
+  async function destroyWhileWaiting(messages: AsyncIterable<unknown>): Promise<void> {
+    const stream = Readable.from(messages)
+    await once(stream, 'data')
+    await turns()
+    await once(stream.destroy(), 'close')
+  }
+
+  test('ends its subscription', async () => {
+    const { store } = await openNode({ limits: { subscriptionsMax: 1 } })
+    await destroyWhileWaiting(store.subscribe({}))
+    await take(store.subscribe({}), () => true)
+  })
+
+  test('makes its consumer leave the group', async () => {
+    const { store } = await openNode()
+    await store.groups.put('g', {})
+    await destroyWhileWaiting(store.groups.consume('g', {}).messages())
+    await expect.poll(() => store.groups.get('g'), { timeout: 10_000 }).toMatchObject({ consumers: [] })
+    await store.close()
   })
 })

@@ -7,6 +7,7 @@ import { checkInteger, checkPrincipal, checkReadLimit, checkText, invalid } from
 import type { EventIndex } from '../machine/event-machine.ts'
 import type { Consistency, EventPlace } from '../event-store.ts'
 import { EventStoreError } from '../event-store-error.ts'
+import { interruptible } from '../interruptible.ts'
 import { linearize } from '../read/linearize.ts'
 import { shuttingDown } from '../append/store-proposing.ts'
 import type { ChangeOptions } from '../retention/stream-retention.ts'
@@ -191,7 +192,8 @@ export class StoreGroups implements ConsumerGroups {
       messages: () => {
         if (isAsked) throw invalid('the messages of a consumer can only be read once: call consume again')
         isAsked = true
-        return this.#messages(group, name, options, (joined) => (place = joined))
+        const messages = this.#messages(group, name, options, (joined) => (place = joined))
+        return interruptible(messages, () => place?.consumer.end())
       },
       begin: (generation, positions) => place?.dispatcher.begin(place.consumer, generation, positions),
       acknowledge: (generation, positions) => place?.dispatcher.acknowledge(place.consumer, generation, positions),

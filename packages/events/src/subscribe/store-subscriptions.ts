@@ -6,6 +6,7 @@ import { checkFilter } from '../read/event-filter.ts'
 import type { EventFilter, SubscribeOptions, SubscriptionMessage } from '../event-store.ts'
 import { EventStoreError } from '../event-store-error.ts'
 import { Fingerprints } from './fingerprints.ts'
+import { interruptible } from '../interruptible.ts'
 import { PageBudget } from '../read/page-budget.ts'
 import type { StoreParts } from '../store-parts.ts'
 import { readFailure } from '../read/store-reads.ts'
@@ -38,7 +39,8 @@ export class StoreSubscriptions {
     if (after !== undefined) checkInteger('after.position', after.position)
     if (from !== undefined && after !== undefined) throw invalid('give from or after, not both')
     const checked = filter === undefined ? {} : checkFilter(filter, limits)
-    return this.#messages(options, Object.keys(checked).length === 0 ? undefined : checked)
+    const ending = new AbortController()
+    return interruptible(this.#messages(options, Object.keys(checked).length === 0 ? undefined : checked, ending), () => ending.abort())
   }
 
   counters(): Readonly<Record<string, number>> {
@@ -51,7 +53,11 @@ export class StoreSubscriptions {
     for (const subscription of this.#subscriptions) subscription.abort()
   }
 
-  async *#messages(options: SubscribeOptions, filter: EventFilter | undefined): AsyncGenerator<SubscriptionMessage, void, undefined> {
+  async *#messages(
+    options: SubscribeOptions,
+    filter: EventFilter | undefined,
+    ending: AbortController,
+  ): AsyncGenerator<SubscriptionMessage, void, undefined> {
     if (this.#isClosed) throw shuttingDown()
     const { room = oneEvent, releaseRoom, signal, after } = options
     const { subscriptionsMax } = this.#parts.limits
@@ -61,7 +67,6 @@ export class StoreSubscriptions {
         `this node has ${subscriptionsMax} subscriptions, which is its limit: subscribe at another node, or end some subscriptions`,
       )
     }
-    const ending = new AbortController()
     const abort = (): void => ending.abort()
     signal?.addEventListener('abort', abort)
     if (signal?.aborted === true) abort()
