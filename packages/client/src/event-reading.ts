@@ -137,9 +137,11 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
     this.#askNext()
     const requested = this.#requested
     if (requested === undefined) return this.#end()
-    const page = await requested.promise
-    // A concurrent call of next() has already taken this page.
-    if (this.#requested !== requested) return
+    const page = await requested.promise.catch((error: unknown) => {
+      if (this.#requested === requested) throw error
+    })
+    // The read has ended in the meantime, or a concurrent call of next() has already taken this page.
+    if (page === undefined || this.#requested !== requested) return
     this.#requested = undefined
     const { events } = page
     if (events.length > this.#requestedMax)
@@ -197,7 +199,8 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
     if (this.#isOver) return
     this.#isOver = true
     this.#page = []
-    this.#requested?.fail(new Error('this page is no longer needed'))
+    // Cancel the request. It needs no error, because `#turnPage` ignores a page that is no longer wanted.
+    this.#requested?.fail(undefined)
     this.#requested = undefined
   }
 }

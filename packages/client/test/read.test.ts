@@ -141,6 +141,16 @@ describe('reading', { concurrent: true }, () => {
     expect(await asked).toMatchObject({ code: 'client_closed' })
   })
 
+  it('ends without an error if the reader stops while it waits for a page', async ({ world }) => {
+    const reading = world
+      .client(await world.nodes(1))
+      .readAll()
+      [Symbol.asyncIterator]()
+    const waiting = reading.next()
+    await reading.return?.()
+    expect(await waiting).toEqual({ done: true, value: undefined })
+  })
+
   it('reports a node that returns earlier events or invalid bytes', async ({ world }) => {
     const nodes = await world.nodes(1)
     fill(nodes[0], 'a', 2000)
