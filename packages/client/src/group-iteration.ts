@@ -10,7 +10,7 @@ export class GroupIteration implements AsyncIterator<GroupDelivery, undefined, u
   readonly #membership: AsyncIterator<WaitingDelivery, undefined, undefined>
   readonly #onFailure: ConsumeOptions['onFailure']
   /** If a stored event was upcast to several events, these are the parts that have not been returned yet. */
-  #parts: readonly GroupDelivery[] = []
+  readonly #parts: GroupDelivery[] = []
 
   constructor(membership: AsyncIterator<WaitingDelivery, undefined, undefined>, onFailure: ConsumeOptions['onFailure']) {
     this.#membership = membership
@@ -19,8 +19,7 @@ export class GroupIteration implements AsyncIterator<GroupDelivery, undefined, u
 
   async next(): Promise<IteratorResult<GroupDelivery, undefined>> {
     for (;;) {
-      const [part, ...others] = this.#parts
-      this.#parts = others
+      const part = this.#parts.shift()
       if (part?.isCurrent === true) return { done: false, value: part }
       if (part !== undefined) continue
       const { value } = await this.#membership.next()
@@ -28,7 +27,7 @@ export class GroupIteration implements AsyncIterator<GroupDelivery, undefined, u
       const { delivery, parts, problem } = value
       await value.begin()
       if (problem === undefined) {
-        this.#parts = parts
+        this.#parts.push(...parts)
         continue
       }
       if (!delivery.isCurrent) continue

@@ -440,6 +440,20 @@ describe('consuming', { concurrent: true }, () => {
     expect(await leaving).toMatchObject([{ done: true }, { done: true }])
   })
 
+  it('returns every part of an upcast event if two workers share the iterator', async ({ world }) => {
+    const nodes = await world.nodes(1)
+    const dispatcher = new Dispatcher(nodes[0])
+    const split = { A: () => 1, B: () => 2 }
+    await using client = connect({ nodes: [nodes[0].url], upcast: { T: split } })
+    const deliveries = client.groups.consume('g')[Symbol.asyncIterator]()
+    const takeTwo = () => Promise.all([deliveries.next(), deliveries.next()])
+    const first = takeTwo()
+    await dispatcher.assign(1)
+    dispatcher.deliver(1, [1, 2, 3])
+    const taken = [...(await first), ...(await takeTwo())]
+    expect(taken.map(({ value }) => `${value?.event.position}${value?.event.type}`)).toEqual(['1A', '1B', '2A', '2B'])
+  })
+
   it('tells the node which event has begun before it returns the event, and nothing about waiting events', async ({ world }) => {
     const nodes = await world.nodes(1)
     const dispatcher = new Dispatcher(nodes[0])
