@@ -284,6 +284,8 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
   #cannotOpen(error: unknown): unknown {
     this.#dropItems()
     this.#finish(undefined)
+    // The caller gets only one error, even if the request has also failed, for example because of the same abort.
+    this.#failure = undefined
     return error
   }
 

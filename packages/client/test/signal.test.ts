@@ -32,3 +32,14 @@ it.for(Object.entries(operations))('a signal ends %s while a schema or a decider
   ending.abort(new Error('enough'))
   await expect(running).rejects.toThrow('enough')
 })
+
+it('a subscription reports an abort only once, even if its schema is checking an event', async ({ world }) => {
+  const [node] = await world.nodes(1)
+  await world.client([node]).append('a', event)
+  const ending = new AbortController()
+  const validate = (): Promise<never> => new Promise(() => ending.abort(new Error('enough')))
+  await using client = connect({ nodes: [node.url], events: { T: { '~standard': { version: 1, vendor: 'test', validate } } } })
+  const messages = client.subscribe({ signal: ending.signal })[Symbol.asyncIterator]()
+  await expect(messages.next()).rejects.toThrow('enough')
+  expect(await messages.next()).toEqual({ done: true, value: undefined })
+})
