@@ -483,6 +483,16 @@ test('the schema of the log is refused, and the error does not blame another bui
   })
 })
 
+test('a database that admits no connections for a while is unavailable, and the error does not blame the schema', async () => {
+  const { connectionString, host, port, database } = await testDatabase()
+  const role = `role_of_${database}`
+  await query(connectionString, `create role ${role} login password 'p'; revoke connect on database ${database} from public`)
+  onTestFinished(async () => void (await query(connectionString, `drop role ${role}`)))
+  const side = postgresReadSide({ connectionString: `postgres://${role}:p@${host}:${port}/${database}` })
+  opened.push(side)
+  await expect(side.open('s')).rejects.toMatchObject({ code: 'unavailable' })
+})
+
 test('the name of the schema may be a keyword of SQL', async () => {
   const { connectionString } = await testDatabase()
   const side = postgresReadSide({ connectionString, schema: 'user' })

@@ -19,6 +19,9 @@ type Refusal = (code: 'unknown_version' | 'invalid_options', message: string) =>
  * `invalid_options` if the schema belongs to something else, or if the role lacks a privilege.
  */
 export async function migrate(pool: pg.Pool, schema: string, migrations: Migrations, refusal: Refusal): Promise<void> {
+  // Connect outside of the `try`, because a role that may not connect also gets 42501. That can be temporary.
+  const client = await pool.connect()
+  client.release()
   try {
     await applyMissing(pool, schema, migrations, refusal)
   } catch (error) {
