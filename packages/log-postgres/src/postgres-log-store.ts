@@ -26,7 +26,7 @@ import {
   type StoredSlot,
   type StoreOperation,
 } from '@synod/log'
-import { migrate } from '@synod/postgres-schema'
+import { firstUseOfSchema, migrate } from '@synod/postgres-schema'
 import { FencedWriter } from './fenced-writer.ts'
 import { KeptWriter } from './kept-writer.ts'
 import { readUndecided } from './lost-votes.ts'
@@ -64,6 +64,10 @@ export const store: LogStoreFactory = {
   create: ({ options, warn, onCommit }) => new PostgresLogStore(checkOptions(options), warn, onCommit),
 }
 
+function refusal(code: StoreError['code'], message: string): StoreError {
+  return new StoreError(code, message)
+}
+
 class PostgresLogStore implements LogStore {
   readonly #settings: StoreSettings
   readonly #warn: NonNullable<LogStoreOptions['warn']>
@@ -86,7 +90,8 @@ class PostgresLogStore implements LogStore {
   async genesis(): Promise<Genesis | undefined> {
     this.#refuseClosed()
     try {
-      return await readFounding(this.#reader.pool, this.#settings.schema)
+      const [{ pool }, { schema }] = [this.#reader, this.#settings]
+      return await firstUseOfSchema(pool, schema, refusal, () => readFounding(pool, schema))
     } catch (error) {
       throw storeErrorOf(error)
     }
@@ -256,7 +261,7 @@ class PostgresLogStore implements LogStore {
   }
 
   #migrate(): Promise<void> {
-    return migrate(this.#reader.pool, this.#settings.schema, migrations, (code, message) => new StoreError(code, message))
+    return migrate(this.#reader.pool, this.#settings.schema, migrations, refusal)
   }
 
   async #readAll(epoch: Epoch, from: Index, to: Index): Promise<StoredSlot[]> {

@@ -2,7 +2,7 @@ import { StoreError, type LogStore } from '@synod/log'
 import { postgresLogStore, store as factory } from '@synod/log-postgres'
 import { freePort, temporaryPostgres, testDatabase, type TestDatabase } from '@synod/local-servers'
 import pg from 'pg'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { contents, entries, run, slot } from './store-fixture.ts'
 
 const genesis = {
@@ -31,6 +31,14 @@ async function openOn(connectionString: string, options: { outstandingBytesMax?:
   return store
 }
 afterAll(() => Promise.all(opened.map((store) => store.close())))
+
+/** Creates a role without any rights. It is dropped after the test, because all databases of a server share its roles. */
+async function temporaryRole(): Promise<{ role: string; connectionString: string }> {
+  const role = `r${Math.random().toString(36).slice(2)}`
+  await run(database.connectionString, `create role ${role} login password 'p'`)
+  onTestFinished(async () => void (await run(database.connectionString, `drop owned by ${role} cascade; drop role ${role}`)))
+  return { role, connectionString: `postgres://${role}:p@${database.host}:${database.port}/${database.database}` }
+}
 
 describe('unsafe settings', () => {
   it.each(['fsync', 'full_page_writes', 'synchronous_commit'])(
@@ -212,9 +220,8 @@ describe('other refusals', () => {
   })
 
   it('a role that may not create the schema is told what to run, and needs no other rights', async () => {
-    const [role, schema] = [`r${Math.random().toString(36).slice(2)}`, 'granted']
-    await run(database.connectionString, `create role ${role} login password 'p'`)
-    const connectionString = `postgres://${role}:p@${database.host}:${database.port}/${database.database}`
+    const { role, connectionString } = await temporaryRole()
+    const schema = 'granted'
     await expect(openOn(connectionString, { schema })).rejects.toMatchObject({
       code: 'invalid_options',
       message: expect.stringContaining('CREATE SCHEMA "granted" AUTHORIZATION <role>'),
@@ -223,6 +230,17 @@ describe('other refusals', () => {
     const store = await openOn(connectionString, { schema })
     await store.write([slot(1)])
     expect(await contents(store)).toEqual(entries(1))
+  })
+
+  it('a schema of another role is already refused by `genesis`, which a node calls first', async () => {
+    const { connectionString } = await temporaryRole()
+    await run(database.connectionString, 'create schema of_another_role')
+    const store = postgresLogStore({ connectionString, schema: 'of_another_role' })
+    opened.push(store)
+    await expect(store.genesis()).rejects.toMatchObject({
+      code: 'invalid_options',
+      message: expect.stringContaining('must own the schema of_another_role'),
+    })
   })
 
   it.each([

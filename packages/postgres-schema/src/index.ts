@@ -2,7 +2,7 @@ export { copiedRows, copySignature, copyTrailer, endOfRow, readRows } from './co
 export type { CopiedRow } from './copy-rows.ts'
 export { dropUnlessLocked } from './drop-unless-locked.ts'
 export { checkOptions, connectionOptions } from './options.ts'
-export { migrate } from './migrate.ts'
+export { firstUseOfSchema, migrate } from './migrate.ts'
 export type { Migrations } from './migrate.ts'
 export { openPool } from './open-pool.ts'
 export { PostgresClient } from './postgres-client.ts'

@@ -18,12 +18,20 @@ type Refusal = (code: 'unknown_version' | 'invalid_options', message: string) =>
  * `unknown_version` if another build has applied migrations that this build does not know. Throws the refusal
  * `invalid_options` if the schema belongs to something else, or if the role lacks a privilege.
  */
-export async function migrate(pool: pg.Pool, schema: string, migrations: Migrations, refusal: Refusal): Promise<void> {
+export function migrate(pool: pg.Pool, schema: string, migrations: Migrations, refusal: Refusal): Promise<void> {
+  return firstUseOfSchema(pool, schema, refusal, () => applyMissing(pool, schema, migrations, refusal))
+}
+
+/**
+ * Calls `run`, which uses a schema that has not been checked yet. Throws the refusal `invalid_options` if `run` fails
+ * because the schema belongs to something else, or because the role lacks a privilege.
+ */
+export async function firstUseOfSchema<T>(pool: pg.Pool, schema: string, refusal: Refusal, run: () => Promise<T>): Promise<T> {
   // Connect outside of the `try`, because a role that may not connect also gets 42501. That can be temporary.
   const client = await pool.connect()
   client.release()
   try {
-    await applyMissing(pool, schema, migrations, refusal)
+    return await run()
   } catch (error) {
     if (!(error instanceof pg.DatabaseError)) throw error
     if (error.code === '42501')
