@@ -325,7 +325,12 @@ class PostgresReadSide implements ReadSide {
   }
 
   #migrate(): Promise<void> {
-    return migrate(this.#reads.pool, this.#settings.schema, migrations, (code, message) => new ReadSideError(code, message))
+    return migrate(
+      this.#reads.pool,
+      this.#settings.schema,
+      migrations,
+      (code, message) => new ReadSideError(code, `the Postgres read side cannot start: ${message}`),
+    )
   }
 
   /** Throws if a restoration was begun but not finished. Also deletes pages that earlier snapshots have left behind. */

@@ -479,7 +479,7 @@ test('the schema of the log is refused, and the error does not blame another bui
   opened.push(side)
   await expect(side.open('s')).rejects.toMatchObject({
     code: 'invalid_options',
-    message: expect.stringContaining('set the option "schema"'),
+    message: expect.stringMatching(/^the Postgres read side .*set the option "schema"/),
   })
 })
 

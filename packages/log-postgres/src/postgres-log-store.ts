@@ -65,7 +65,7 @@ export const store: LogStoreFactory = {
 }
 
 function refusal(code: StoreError['code'], message: string): StoreError {
-  return new StoreError(code, message)
+  return new StoreError(code, `the Postgres log store cannot start: ${message}`)
 }
 
 class PostgresLogStore implements LogStore {
