@@ -37,7 +37,7 @@ const pauseAfterFailureMilliseconds = 50
 
 /**
  * Runs a closed loop: `inFlight` appends are in flight at any time, and each is followed by the next as soon as it is
- * answered.
+ * answered. The first `inFlight` appends are always sent, however short the round is.
  */
 export async function runRound(target: Target, { inFlight, milliseconds, countsMessages = true, signal }: RoundOptions): Promise<Round> {
   const protocol = countsMessages ? target.protocol : undefined
@@ -52,7 +52,8 @@ export async function runRound(target: Target, { inFlight, milliseconds, countsM
   const startedAt = performance.now()
   const endsAt = startedAt + milliseconds
   const keepAppending = async (): Promise<void> => {
-    for (let sentAt = performance.now(); sentAt < endsAt && !signal.aborted; sentAt = performance.now()) {
+    do {
+      const sentAt = performance.now()
       try {
         await target.append(turn++)
         microseconds.record(Math.max(1, Math.round((performance.now() - sentAt) * 1000)))
@@ -61,7 +62,7 @@ export async function runRound(target: Target, { inFlight, milliseconds, countsM
         failed[0] ??= (error as Error).message
         await sleep(pauseAfterFailureMilliseconds)
       }
-    }
+    } while (performance.now() < endsAt && !signal.aborted)
   }
   await Promise.all(Array.from({ length: inFlight }, keepAppending))
   const elapsed = performance.now() - startedAt

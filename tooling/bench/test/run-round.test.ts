@@ -33,6 +33,11 @@ it('does not count failed appends, and reports the reason of one', async () => {
   expect(round.failure).toBe('no quorum 1')
 })
 
+it('sends the first appends even if the time of the round is over before they start', async () => {
+  const target = targetOf(() => setImmediate())
+  expect(await runRound(target, { inFlight: 3, milliseconds: 0, signal: new AbortController().signal })).toMatchObject({ appends: 3 })
+})
+
 it('ends with the reason of its signal', async () => {
   const ending = new AbortController()
   const target = targetOf((turn) => (turn === 20 ? Promise.resolve(ending.abort(new Error('told to stop'))) : setImmediate()))
@@ -46,7 +51,12 @@ it('takes the median of odd and even numbers of values', () => {
 })
 
 it('counts the processor time of the store, including its child processes', { timeout: 60_000 }, async () => {
-  const burner = `while (process.cpuUsage().user < 400_000); console.log("done")`
+  // The work begins when the append does, and the processes stay alive until they have been measured.
+  const burner = `process.stdin.on('data', () => {
+    const before = process.cpuUsage()
+    while (process.cpuUsage(before).user < 400_000);
+    console.log('done')
+  })`
   // The process that does the work is a child of the process in `pids`.
   const parent = spawn(
     process.execPath,
@@ -55,8 +65,13 @@ it('counts the processor time of the store, including its child processes', { ti
       stdio: ['pipe', 'pipe', 'inherit'],
     },
   )
-  const target = { ...targetOf(() => once(parent.stdout, 'data').then(() => undefined)), pids: [parent.pid ?? 0] }
+  const append = async (): Promise<void> => {
+    parent.stdin.write('start')
+    await once(parent.stdout, 'data')
+  }
+  const target = { ...targetOf(append), pids: [parent.pid ?? 0] }
   const round = await runRound(target, { inFlight: 1, milliseconds: 1, signal: new AbortController().signal })
+  parent.stdin.end()
   await once(parent, 'close')
   expect(round.appends).toBe(1)
   expect(processorSeconds([1])).toBeTypeOf('number')
