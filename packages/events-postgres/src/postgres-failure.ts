@@ -1,6 +1,5 @@
 import { ReadSideError, rebuildHint } from '@synod/events'
-import { mayPass } from '@synod/postgres-schema'
-import pg from 'pg'
+import { describeFailure, mayPass } from '@synod/postgres-schema'
 
 export function isPassing(error: unknown): boolean {
   return !(error instanceof ReadSideError) && mayPass(error)
@@ -8,14 +7,8 @@ export function isPassing(error: unknown): boolean {
 
 export function readSideErrorOf(error: unknown): ReadSideError {
   if (error instanceof ReadSideError) return error
-  const cause = error instanceof Error ? error : new Error(String(error))
-  const code = error instanceof pg.DatabaseError ? (error.code ?? '') : ''
-  const said = `${cause.message}${code === '' ? '' : ` (SQLSTATE ${code})`}`
+  const { cause, code, said, remedy } = describeFailure(error)
   if (code === 'XX001' || code === 'XX002')
     return new ReadSideError('damaged', `Postgres found its own data damaged (${said}): ${rebuildHint}`, { cause })
-  return new ReadSideError(
-    'unavailable',
-    `the read side's Postgres cannot be used: check that it is running, can be reached and has free disk space, then start this node again: ${said}`,
-    { cause },
-  )
+  return new ReadSideError('unavailable', `the read side's Postgres cannot be used: ${remedy}, then restart this node: ${said}`, { cause })
 }

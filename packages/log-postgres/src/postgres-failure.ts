@@ -1,5 +1,5 @@
 import { StoreError } from '@synod/log'
-import { mayPass } from '@synod/postgres-schema'
+import { describeFailure, mayPass } from '@synod/postgres-schema'
 import pg from 'pg'
 
 export function isPassing(error: unknown): boolean {
@@ -27,23 +27,9 @@ export function isDamage(error: unknown): boolean {
 /** Converts any error into a StoreError, as the LogStore interface requires. */
 export function storeErrorOf(error: unknown): StoreError {
   if (error instanceof StoreError) return error
-  const cause = error instanceof Error ? error : new Error(String(error))
-  const code = error instanceof pg.DatabaseError ? (error.code ?? '') : ''
-  const said = `${cause.message}${code === '' ? '' : ` (SQLSTATE ${code})`}`
-  if (code === '53100')
-    return new StoreError('disk_full', `the disk of Postgres is full: free some space, then restart this node: ${said}`, { cause })
+  const { cause, code, said, remedy } = describeFailure(error)
   if (code === 'XX001' || code === 'XX002')
     return new StoreError('damaged', `Postgres has found damaged data: replace this node: ${said}`, { cause })
-  if (code === '28P01' || code === '28000' || code === '3D000' || code === '42501') {
-    return new StoreError('unavailable', `Postgres rejects the user or the database in the connection string: correct it: ${said}`, {
-      cause,
-    })
-  }
-  return new StoreError(
-    'unavailable',
-    `Postgres cannot be used: make sure that it is running and reachable, then restart this node: ${said}`,
-    {
-      cause,
-    },
-  )
+  const message = `the log store's Postgres cannot be used: ${remedy}, then restart this node: ${said}`
+  return new StoreError(code === '53100' ? 'disk_full' : 'unavailable', message, { cause })
 }

@@ -1,5 +1,6 @@
 export { copiedRows, copySignature, copyTrailer, endOfRow, readRows } from './copy-rows.ts'
 export type { CopiedRow } from './copy-rows.ts'
+export { describeFailure } from './describe-failure.ts'
 export { dropUnlessLocked } from './drop-unless-locked.ts'
 export { checkOptions, connectionOptions } from './options.ts'
 export { firstUseOfSchema, migrate } from './migrate.ts'

@@ -4,9 +4,10 @@ import pg from 'pg'
 const endMsMax = 1000
 
 /**
- * A pg client whose connection may be lost at any time. It differs from `pg.Client` in two ways:
+ * A pg client whose connection may be lost at any time. It differs from `pg.Client` in three ways:
  *
  * - A lost connection does not crash the process. The running statement, or the next one, reports the error.
+ * - A login that fails in pg itself, for example without a password, closes the socket. pg would leave it open.
  * - `end` takes at most a second. pg would wait until Postgres closes its side, which never happens if the connection
  *   has gone silent. The open socket would also keep the process running.
  */
@@ -14,6 +15,7 @@ export class PostgresClient extends pg.Client {
   constructor(options?: pg.ClientConfig) {
     super(options)
     this.on('error', () => {})
+    this.connection.on('error', () => this.cut())
   }
 
   /** Closes the connection without waiting. The outcome of a running statement is unknown. It fails with `reason`. */

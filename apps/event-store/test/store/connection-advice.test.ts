@@ -1,0 +1,63 @@
+// Tests that both Postgres packages give the right advice when they cannot connect.
+import { subscribe, unsubscribe } from 'node:diagnostics_channel'
+import { appendFileSync, chownSync, copyFileSync, statSync } from 'node:fs'
+import type { Socket } from 'node:net'
+import { dirname, join } from 'node:path'
+import { CertificateFolder } from '@synod/certificates'
+import { postgresReadSide } from '@synod/events-postgres'
+import { freePort, temporaryPostgres, testDatabase, type TemporaryPostgres, type TestDatabase } from '@synod/local-servers'
+import { postgresLogStore } from '@synod/log-postgres'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+
+let plain: TestDatabase
+let encrypted: TemporaryPostgres
+let authority: string
+
+beforeAll(async () => {
+  plain = await testDatabase()
+  encrypted = await temporaryPostgres()
+  const { dataDir } = encrypted
+  const certificates = new CertificateFolder({ folder: join(dirname(dataDir), 'certificates'), cluster: 'c' })
+  await certificates.createAuthority(1)
+  await certificates.issue('postgres', 1, ['another-host'])
+  authority = certificates.authority
+  // Postgres must own its key, and it runs as another user if this test runs as root.
+  const { uid, gid } = statSync(dataDir)
+  copyFileSync(certificates.pathOf('postgres'), join(dataDir, 'server.pem'))
+  chownSync(join(dataDir, 'server.pem'), uid, gid)
+  appendFileSync(join(dataDir, 'postgresql.auto.conf'), `ssl = on\nssl_cert_file = 'server.pem'\nssl_key_file = 'server.pem'\n`)
+  encrypted = await encrypted.restart()
+})
+afterAll(() => Promise.all([plain.drop(), encrypted.remove()]))
+
+describe.for(
+  Object.entries({
+    'the log store': (connectionString: string) => {
+      const store = postgresLogStore({ connectionString })
+      return store.genesis().finally(() => store.close())
+    },
+    'the read side': (connectionString: string) => {
+      const side = postgresReadSide({ connectionString })
+      return side.open('s').finally(() => side.close())
+    },
+  }),
+)('%s', ([, open]) => {
+  test.for<[string, () => string | Promise<string>, string]>([
+    ['no server', async () => `postgres://u:p@127.0.0.1:${await freePort()}/d`, 'running and reachable'],
+    ['no Unix socket', () => 'postgres://u:p@localhost/d?host=/nowhere', 'running and reachable'],
+    ['a wrong password', () => plain.connectionString.replace(plain.password, 'wrong'), 'the user, the password and the database'],
+    ['no password', () => plain.connectionString.replace(`:${plain.password}`, ''), 'the user, the password and the database'],
+    ['an unknown database', () => `${plain.connectionString}_not`, 'the user, the password and the database'],
+    ['a server without TLS', () => `${plain.connectionString}?sslmode=verify-full`, 'sslmode'],
+    ['an unknown authority', () => `${encrypted.connectionString}?sslmode=verify-full`, 'sslrootcert'],
+    ['the certificate of another host', () => `${encrypted.connectionString}?sslmode=verify-full&sslrootcert=${authority}`, 'the host'],
+    ['a missing authority', () => `${encrypted.connectionString}?sslmode=verify-full&sslrootcert=/nowhere.pem`, 'sslrootcert'],
+  ])('says what to do about %s, and leaves no socket open', async ([, connectionString, advice], { onTestFinished }) => {
+    const sockets: Socket[] = []
+    const onSocket = (message: unknown): void => void sockets.push((message as { socket: Socket }).socket)
+    subscribe('net.client.socket', onSocket)
+    onTestFinished(() => void unsubscribe('net.client.socket', onSocket))
+    await expect(open(await connectionString())).rejects.toMatchObject({ code: 'unavailable', message: expect.stringContaining(advice) })
+    await expect.poll(() => sockets.filter(({ destroyed }) => !destroyed).length).toBe(0)
+  })
+})

@@ -1,0 +1,30 @@
+import pg from 'pg'
+
+export interface PostgresFailure {
+  readonly cause: Error
+  /** The SQLSTATE, or an empty string if the error did not come from the server. */
+  readonly code: string
+  /** The message of `cause`, followed by the SQLSTATE if there is one. */
+  readonly said: string
+  /** What the operator can do to make Postgres usable again. */
+  readonly remedy: string
+}
+
+/** Describes any error of pg, for the messages of the log store and the read side. */
+export function describeFailure(error: unknown): PostgresFailure {
+  const cause = error instanceof Error ? error : new Error(String(error))
+  const code = error instanceof pg.DatabaseError ? (error.code ?? '') : ''
+  return { cause, code, said: `${cause.message}${code === '' ? '' : ` (SQLSTATE ${code})`}`, remedy: remedyFor(cause) }
+}
+
+/** pg's own errors have no code, so they are recognised by their message. */
+function remedyFor({ code = '', syscall, message }: NodeJS.ErrnoException): string {
+  if (code === '53100') return 'free some space on its disk'
+  if (['28P01', '28000', '3D000', '42501'].includes(code) || message.includes('client password must be'))
+    return 'check the user, the password and the database in the connection string'
+  if (message.includes('does not support SSL')) return 'turn on TLS in Postgres, or remove sslmode from the connection string'
+  if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') return 'connect to the host that is named in its certificate'
+  if (/CERT|SIGNATURE/.test(code)) return 'check that its certificate is valid, and set sslrootcert to the file of its authority'
+  if (syscall === 'open') return 'check the files that sslrootcert, sslcert and sslkey name in the connection string'
+  return 'make sure that it is running and reachable'
+}
