@@ -1,6 +1,6 @@
 /** Checks the links of all pages in the repository, and that the sidebar has all pages of docs/. */
 import { existsSync, globSync, readFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { dirname, join, sep } from 'node:path'
 import { createMarkdownRenderer } from 'vitepress'
 import { expect, test } from 'vitest'
 import { anchorOf, clone, isPage, pageOf, repositoryLinks } from '../src/repository-links.ts'
@@ -34,6 +34,13 @@ test('no link leads nowhere', async () => {
   dead.push(...links.filter(({ to }) => !leadsSomewhere(to)).map(({ from, to }) => `${from}: ${to}`))
   expect(links.length).toBeGreaterThan(300)
   expect(dead).toEqual([])
+})
+
+test('every source file that ARCHITECTURE.md names exists', () => {
+  const sources = globSync('{apps,packages}/*/src/**/*.{ts,tsx}', { cwd: clone }).map((path) => `/${path.replaceAll(sep, '/')}`)
+  const named = readFileSync(join(clone, 'ARCHITECTURE.md'), 'utf8').match(/(?<=`)[\w/.-]+\.tsx?(?=`)/g) ?? []
+  expect(named.length).toBeGreaterThan(50)
+  expect(named.filter((name) => !sources.some((path) => path.endsWith(`/${name}`)))).toEqual([])
 })
 
 test('the sidebar has every page of docs/, and no other ones', () => {

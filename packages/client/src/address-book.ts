@@ -60,7 +60,7 @@ export class AddressBook {
   /**
    * Updates the addresses from the member list that a node reported. If an address in the list is unusable, returns a
    * description of the problem. A node that is not serving may have an old list, for example because it is starting or
-   * was removed. So after its report, addresses are removed only if the client knows more than `membersMax`.
+   * was removed. So its report removes no addresses, unless the client has more than `membersMax` of them.
    */
   learn(members: readonly Member[], isServing: boolean): string | undefined {
     const urls = new Map<string, string>()

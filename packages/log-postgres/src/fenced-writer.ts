@@ -117,9 +117,9 @@ export class FencedWriter {
 
   /**
    * Makes the store fail if the database has lost a commit that it had acknowledged, which can happen after a failover
-   * to a standby. Without this check, a reader could mistake an old vote for the decided entry, or conclude that a kept
-   * part no longer exists. The check compares both `write_sequence` and the number of reclaimed slots, because storing
-   * reclaimed slots does not change `write_sequence`.
+   * to a standby. Without this check, a reader could mistake an old vote for the decided entry, or miss data that was kept
+   * from a reclaimed slot. It is not enough to check `write_sequence`, which does not change when slots are recorded as
+   * reclaimed. So the number of reclaimed slots is checked too.
    */
   async refuseSetBack(client: ClientBase): Promise<void> {
     const { settings, directory } = this.#options

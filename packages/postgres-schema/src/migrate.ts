@@ -54,7 +54,7 @@ async function applyMissing(pool: pg.Pool, schema: string, migrations: Migration
   const missing = async (): Promise<readonly string[]> => {
     const applied = await appliedMigrations(pool, schema)
     const unknown = applied.filter((name) => !known.includes(name))
-    // Every build begins with the same migration, so a schema without any known migration is not from another build.
+    // Every build has the same first migration. So if all migrations are unknown, the schema belongs to something else.
     if (unknown.length > 0 && unknown.length === applied.length)
       throw refusal('invalid_options', sharedSchema(schema, `it has the migration ${unknown[0]}`))
     if (unknown.length > 0)

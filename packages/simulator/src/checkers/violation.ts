@@ -29,7 +29,7 @@ export interface Violation {
     | 'verdict'
     /** A subscription skipped, repeated or reordered events. */
     | 'subscription'
-    /** A filtered page does not contain exactly the matching events, or reports the wrong end position. */
+    /** A page does not contain exactly the events that it should, or reports the wrong end position. */
     | 'query'
     /** A consumer group skipped an event, delivered events in the wrong order, or forgot an acknowledgement. */
     | 'group'
