@@ -32,13 +32,21 @@ afterAll(() => Promise.all([plain.drop(), encrypted.remove()]))
 
 describe.for(
   Object.entries({
-    'the log store': (connectionString: string) => {
+    'the log store': async (connectionString: string) => {
       const store = postgresLogStore({ connectionString })
-      return store.genesis().finally(() => store.close())
+      try {
+        await store.genesis()
+      } finally {
+        await store.close()
+      }
     },
-    'the read side': (connectionString: string) => {
+    'the read side': async (connectionString: string) => {
       const side = postgresReadSide({ connectionString })
-      return side.open('s').finally(() => side.close())
+      try {
+        await side.open('s')
+      } finally {
+        await side.close()
+      }
     },
   }),
 )('%s', ([, open]) => {
