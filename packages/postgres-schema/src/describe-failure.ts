@@ -20,9 +20,11 @@ export function describeFailure(error: unknown): PostgresFailure {
 /** pg's own errors have no code, so they are recognised by their message. */
 function remedyFor({ code = '', syscall, message }: NodeJS.ErrnoException): string {
   if (code === '53100') return 'free some space on its disk'
+  if (message.includes('pg_hba.conf'))
+    return 'check that pg_hba.conf admits this host, user and database, and set sslmode=verify-full if it requires TLS'
   if (['28P01', '28000', '3D000', '42501'].includes(code) || message.includes('client password must be'))
     return 'check the user, the password and the database in the connection string'
-  if (message.includes('does not support SSL')) return 'turn on TLS in Postgres, or remove sslmode from the connection string'
+  if (message.includes('does not support SSL')) return 'turn on TLS in Postgres, or set sslmode=disable in the connection string'
   if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') return 'connect to the host that is named in its certificate'
   if (/CERT|SIGNATURE/.test(code)) return 'check that its certificate is valid, and set sslrootcert to the file of its authority'
   if (syscall === 'open') return 'check the files that sslrootcert, sslcert and sslkey name in the connection string'

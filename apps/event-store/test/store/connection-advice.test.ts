@@ -1,6 +1,6 @@
 // Tests that both Postgres packages give the right advice when they cannot connect.
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
-import { appendFileSync, chownSync, copyFileSync, statSync } from 'node:fs'
+import { appendFileSync, chownSync, copyFileSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import type { Socket } from 'node:net'
 import { dirname, join } from 'node:path'
 import { CertificateFolder } from '@synod/certificates'
@@ -26,6 +26,8 @@ beforeAll(async () => {
   copyFileSync(certificates.pathOf('postgres'), join(dataDir, 'server.pem'))
   chownSync(join(dataDir, 'server.pem'), uid, gid)
   appendFileSync(join(dataDir, 'postgresql.auto.conf'), `ssl = on\nssl_cert_file = 'server.pem'\nssl_key_file = 'server.pem'\n`)
+  const rules = join(dataDir, 'pg_hba.conf')
+  writeFileSync(rules, `hostnossl all needs_tls all reject\n${readFileSync(rules, 'utf8')}`)
   encrypted = await encrypted.restart()
 })
 afterAll(() => Promise.all([plain.drop(), encrypted.remove()]))
@@ -57,6 +59,7 @@ describe.for(
     ['no password', () => plain.connectionString.replace(`:${plain.password}`, ''), 'the user, the password and the database'],
     ['an unknown database', () => `${plain.connectionString}_not`, 'the user, the password and the database'],
     ['a server without TLS', () => `${plain.connectionString}?sslmode=verify-full`, 'sslmode'],
+    ['a server that requires TLS', () => `postgres://needs_tls:p@${new URL(encrypted.connectionString).host}/d`, 'sslmode=verify-full'],
     ['an unknown authority', () => `${encrypted.connectionString}?sslmode=verify-full`, 'sslrootcert'],
     ['the certificate of another host', () => `${encrypted.connectionString}?sslmode=verify-full&sslrootcert=${authority}`, 'the host'],
     ['a missing authority', () => `${encrypted.connectionString}?sslmode=verify-full&sslrootcert=/nowhere.pem`, 'sslrootcert'],
@@ -67,5 +70,12 @@ describe.for(
     onTestFinished(() => void unsubscribe('net.client.socket', onSocket))
     await expect(open(await connectionString())).rejects.toMatchObject({ code: 'unavailable', message: expect.stringContaining(advice) })
     await expect.poll(() => sockets.filter(({ destroyed }) => !destroyed).length).toBe(0)
+  })
+
+  test('gives advice about a server without TLS that also works if sslrootcert is set', async () => {
+    const withMode = (mode: string): string => `${plain.connectionString}?sslrootcert=${authority}&${mode}`
+    // It is not enough to remove sslmode, because sslrootcert also turns on TLS.
+    await expect(open(withMode(''))).rejects.toThrow('sslmode=disable')
+    await open(withMode('sslmode=disable'))
   })
 })
