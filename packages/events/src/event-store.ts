@@ -85,8 +85,8 @@ export interface ReadOptions {
   readonly bytesMax?: number
   readonly consistency: Consistency
   /**
-   * The read waits until this node has applied this position. The read therefore sees the event at that position even
-   * with consistency `local`, no matter which node handled the append.
+   * The read waits until this node has applied this position. For example, pass the position that an append returned.
+   * The read then sees that append even with consistency `local`, no matter which node handled it.
    */
   readonly atLeast?: number
   readonly signal?: AbortSignal
@@ -183,7 +183,8 @@ export interface EventStore {
   /**
    * Lists the streams that have visible events. When sorted by `lastChange`, all pages describe the streams as they
    * were when the first page was read. So no stream is missed or listed twice, even if streams change in the meantime.
-   * The exception is a stream whose last event at that time has since been hidden: it may be missing.
+   * There is one exception: a stream may be missing if retention hides the event that was its last when the first page
+   * was read.
    */
   listStreams(options: ListStreamsOptions): Promise<StreamPage>
   /** Reads and changes stream metadata, which determines how long events are kept. Also deletes streams. */

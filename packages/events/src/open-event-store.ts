@@ -36,8 +36,8 @@ export interface OpenEventStoreOptions {
 
 export interface OpenedEventStore extends EventStore {
   /**
-   * The current numbers of subscriptions, pages, waiting reads and groups, with their limits. The node's metrics look
-   * some of these counters up by name, and use the names of the others as labels.
+   * The current numbers of subscriptions, pages, waiting reads and groups, with their limits. The names matter: the
+   * node's metrics look up some counters by name, and export the rest with the name as a label.
    */
   counters(): Readonly<Record<string, number>>
 }

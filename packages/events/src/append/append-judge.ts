@@ -37,7 +37,7 @@ import { isAsExpected, isShown, type Visibility } from '../machine/visibility.ts
 type Violation = Extract<Verdict, { kind: 'violated' }>['revisions'][number]
 
 /**
- * Verdicts that are not stored under an idempotency key, because they do not depend on what the caller asked for.
+ * These verdicts are not stored under an idempotency key, because they say nothing about the caller's request itself.
  * `malformed` means that the proposing node has a bug. After `conditionOutdated` or `keyOutdated`, the proposing node
  * proposes the append again.
  */
@@ -185,8 +185,9 @@ export class AppendJudge implements CommandPart<AppendCommand> {
   }
 
   #isHidden({ stream, revision, position }: EventPlace): boolean {
-    // A stream whose state is not loaded has no hidden events. This is because the state is missing only if no stream
-    // had hidden events when the batch was prefetched, and no command in the batch has referred to this stream since.
+    // The state is missing only if `streamsOf` left the stream out, because nothing was hidden when the batch was
+    // prefetched. A command that has hidden events since then would have loaded their stream. So a stream without a
+    // loaded state has no hidden events.
     const state = this.#streams.get(stream)
     return state !== undefined && !isShown(this.#visibility.hiddenIn(state), revision, position)
   }

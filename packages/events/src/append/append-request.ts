@@ -169,9 +169,9 @@ function bodyOf(record: Bytes, at: number): RecordBody {
 }
 
 /**
- * Hashes the request before this node adds the time and missing ids. The log keeps the hash, so the hash must not
- * depend on data that may have to be forgotten. Otherwise, an attacker could guess the data and use the hash to confirm
- * the guess.
+ * Hashes the request before this node adds the time and missing ids. The data of events with a subject is left out,
+ * because the hash stays in the log after the subject is forgotten. An attacker could otherwise guess the data, and use
+ * the hash to confirm the guess.
  */
 function digest(command: AppendCommand, records: readonly Bytes[]): Bytes {
   const hash = createHash('sha256').update(encodeAppendCommand(command))

@@ -9,10 +9,10 @@
  * up again.
  *
  * A slot may hold a thousand conditions, so a check must not visit each event. Positions are therefore grouped in
- * blocks of 32, and a hash table has a 32-bit mask for each mark and block, which says which events of the block have
- * that mark. A check takes about one step per block for each mark of the condition. Each process chooses its hash
- * function at random, so that a client cannot choose tags that all land in one bucket. The choice does not affect the
- * result of a check.
+ * blocks of 32. For each mark and block, a hash table has a 32-bit mask that says which events of the block have the
+ * mark. A check takes about one step per block for each mark of the condition. Each process chooses its hash function
+ * at random, so that a client cannot choose tags that all land in one bucket. The choice does not affect the result of
+ * a check.
  */
 import type { Term } from '../read-side/terms.ts'
 
@@ -26,14 +26,14 @@ export function markOf(term: Term): number {
 }
 
 /**
- * The limit for the product of two numbers: the marks in a condition, and the marks in the events that it is checked
- * against. Nothing else is applied during a check, and a check takes at most about `comparisonsMax / 32` steps. The
- * limit affects verdicts, so it must be the same on every node.
+ * Limits the work of one check, because no other command is applied while it runs. The work is the number of marks in
+ * the condition, times the number of marks in the events that are checked. A check at this limit takes about
+ * `comparisonsMax / 32` steps. The limit affects verdicts, so it must be the same on every node.
  */
 const comparisonsMax = 2 ** 22
 /**
- * The hash table need not grow. Because of `comparisonsMax`, a check has to skip at most about 1,000 unrelated marks in
- * the buckets that it searches.
+ * The hash table has a fixed number of buckets, and need not grow. A check that stays within `comparisonsMax` finds at
+ * most about 1,000 unrelated marks in the buckets that it searches (`comparisonsMax / 2 ** bucketBits`).
  */
 const bucketBits = 12
 
@@ -53,7 +53,10 @@ export class ConditionWindow {
   #bits = new Uint32Array(1024)
   /** For each mark, where the next older mark of its bucket is. A bucket lists a mark only once per block. */
   #older = new Float64Array(1024)
-  /** For each bucket, where its newest mark is. A bucket's list ends at the first place that has left the window. */
+  /**
+   * For each bucket, the index of its newest mark. Following `#older` from there lists the bucket's marks. The list
+   * ends at the first mark that has left the window.
+   */
   readonly #newest = new Float64Array(2 ** bucketBits).fill(-1)
   readonly #factor = crypto.getRandomValues(new Int32Array(1))[0]! | 1
   /**
@@ -195,7 +198,10 @@ function blockOf(position: number, base: number): number {
   return ((position | 0) - base) >>> 5
 }
 
-/** Returns a ring buffer of twice the length. Both halves are copies, so each element is found at its new place. */
+/**
+ * Returns a ring buffer of twice the length. An element's new index is either its old index, or that index plus the old
+ * length. Copying the ring into both halves covers both cases.
+ */
 function doubled<Ring extends Uint32Array | Float64Array>(ring: Ring): Ring {
   const larger = new (ring.constructor as new (length: number) => Ring)(ring.length * 2)
   larger.set(ring)

@@ -17,8 +17,8 @@ export interface Condition {
   /** The last position of the range that the lookup searched. 0 if the condition has not been looked up yet. */
   readonly through: number
   /**
-   * The newest event that matched and was visible. `tooBroad` if the lookup hit its limit first, without finding a
-   * match and without checking all events.
+   * The newest visible event that matched. `tooBroad` if the lookup reached its limit before it had found a match or
+   * checked all events.
    */
   readonly found: EventPlace | 'tooBroad' | undefined
 }

@@ -3,8 +3,8 @@ import { recordIdOffset } from '@synod/event-record'
 import type { CommandWrite } from './append-command.ts'
 
 /**
- * A random odd factor for hashing ids. It must be random because a Set hashes numbers without a seed. With a fixed
- * factor, a client could choose ids that all land in the same bucket of the Set.
+ * A random odd factor for hashing ids. The hashes go into a Set, and a Set always puts a given number in the same
+ * bucket. So with a fixed factor, a client could choose ids that all land in one bucket.
  */
 const factor = crypto.getRandomValues(new Int32Array(1))[0]! | 1
 

@@ -27,8 +27,8 @@ export const requestedActions = [
 export interface RequestedChange {
   readonly slot: Slot
   /**
-   * The time in milliseconds since 1970, taken from the append's own events, or for other changes from the newest event
-   * or tick before the change. Undefined if the given entries have no such event or tick.
+   * The time in milliseconds since 1970. An append has the time of its own events. Any other change has the time of the
+   * last event or tick before it. Undefined if the given entries have no event or tick before the change.
    */
   readonly time?: number
   /** The name of whoever requested the change. Empty if it is not known. */

@@ -8,9 +8,9 @@ import { termOf, type Term } from '../read-side/terms.ts'
 export type SampleSlot = readonly number[]
 
 /**
- * Builds flushes from a short notation and remembers their contents, so it also serves as the simplest possible model
- * of a read side. Offsets and lengths are derived from positions, and a slot's index from its number, so that every row
- * differs. All events share a category, and some have a type or a tag, depending on their position.
+ * Builds flushes from a short notation (`SampleSlot`). It remembers their contents, so it also serves as a simple model
+ * of a read side. To make every row different, it derives an event's offset and length from its position, and a slot's
+ * index from the slot number. All events share a category, and some have a type or a tag, depending on their position.
  */
 export class SampleFlushes {
   mark: ReadSideMark = { slot: 0, position: 0, streams: 0 }

@@ -30,8 +30,8 @@ export function snapshotConformance(make: () => Promise<ReadSideUnderTest>): voi
     }
 
     /**
-     * Takes a snapshot, and checks that its pages can be read again with the same bytes that `takeSnapshot` passed to
-     * its callback.
+     * Takes a snapshot. Checks that reading a page again gives the same bytes that `takeSnapshot` passed to its
+     * callback.
      */
     const take = async (onPage = async (): Promise<void> => {}): Promise<Taken> => {
       const samples = Object.assign(new SampleFlushes(), structuredClone(from.samples))

@@ -27,9 +27,9 @@ export interface ConsumeOptions {
   /** Called when the store will not use the bytes that `room` last granted, as in SubscribeOptions. */
   readonly releaseRoom?: () => void
   /**
-   * Aborting this signal ends the consumer, and the events whose handlers have begun count as failed. The exception is
-   * an abort reason that is an EventStoreError, which means that the node itself has ended the consumer. Then no event
-   * counts as failed, and the iteration throws that error.
+   * Aborting this signal ends the consumer, and the events whose handlers have begun count as failed. The node itself
+   * ends a consumer by aborting with an EventStoreError as the reason. In that case, no event counts as failed, and the
+   * iteration throws the error.
    */
   readonly signal?: AbortSignal
 }

@@ -37,8 +37,8 @@ export interface PartitionReport {
    */
   readonly through: number
   /**
-   * The positions of events that were acknowledged, skipped or hidden since the last report. All such events after
-   * `through` are listed. An event at or before `through` is listed only if it was replayed, had failed or was parked.
+   * The positions of events that were acknowledged, skipped or hidden since the last report. Positions at or before
+   * `through` are left out, unless the event was replayed, had failed or was parked.
    */
   readonly settled: readonly number[]
   readonly failures: readonly Failure[]

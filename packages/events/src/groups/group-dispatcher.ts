@@ -62,8 +62,9 @@ export class GroupDispatcher implements EventSource {
   #isLooking = false
   #isProgressDue = false
   /**
-   * True if joins and leaves get a turn before the next settlement. It is set when a settlement begins, and cleared
-   * when the next command is chosen, a consumer begins to leave, or the settlement has to be repeated.
+   * While this is true, joins and leaves are proposed before the next settlement. The flag is set when a settlement
+   * begins. It is cleared when the next command is chosen, when a consumer begins to leave, and when the settlement has
+   * to be repeated.
    */
   #isAfterSettlement = false
   #cancelProgress = (): void => {}
@@ -245,16 +246,16 @@ export class GroupDispatcher implements EventSource {
     const { group, instance } = this.#options
     const settlement = local && GroupSettlement.begin(local, group, instance, this.#isProgressDue)
     if (settlement === undefined) return undefined
-    // Clear the flag only when there is something to report. If there is nothing, the scan may simply not have advanced
-    // yet, so the flag stays set.
+    // `#isProgressDue` is only cleared here, where there is something to report. Until then it stays set, so that the
+    // progress is reported as soon as the scan has made some.
     this.#isProgressDue = false
     this.#isAfterSettlement = true
     return {
       command: settlement.command,
       onVerdict: (verdict) => this.#onSettled(verdict, settlement),
       onUnknown: () => {
-        // Repeat the settlement before any join or leave. Those would start a new generation, in which the settlement
-        // is stale.
+        // Repeat the settlement before any join or leave. A join or leave would start a new generation, and the
+        // settlement would then be refused as stale.
         this.#isAfterSettlement = false
         settlement.onUnknown(this.#local)
       },
@@ -343,8 +344,9 @@ export class GroupDispatcher implements EventSource {
 }
 
 /**
- * Records a failed attempt for each event whose handler had started. It does not matter why the consumer went away,
- * because the event itself may have crashed it. No attempt is counted for events that were still waiting.
+ * Records a failed attempt for each event whose handler had started. This happens whatever the reason why the consumer
+ * went away, because handling one of these events may have crashed the consumer. No attempt is counted for events that
+ * were still waiting.
  */
 function failBegun({ inFlight }: LocalConsumer): void {
   for (const [position, { feed, begunAt }] of inFlight)

@@ -108,8 +108,8 @@ export class GroupLiveness {
       const isSilent = heard?.seen === seen && now - heard.at >= limits.groupMemberSilenceMs
       if (isSilent || wasThisNode) {
         this.#heard.set(instance, { seen, at: now })
-        // If the proposal fails, this node repeats it: at the next check for its own earlier instance, and otherwise
-        // after another `groupMemberSilenceMs`. The other nodes also propose to expire the instance.
+        // A failure can be ignored, because this node repeats the proposal after another `groupMemberSilenceMs`. For
+        // its own earlier instance, it does so at the next check. The other nodes also propose to expire the instance.
         void propose({ kind: 'expire', instance, seen }).catch(() => {})
       }
     }

@@ -1,8 +1,8 @@
 /**
  * Reads the events for all of a group's consumers on this node in one shared scan. Each partition remembers how far it
  * has been read. Once a partition is full, the scan skips it until it is at most half full, in both events and bytes.
- * The scan alternates between the partition that is farthest behind and the one that is farthest ahead, so that neither
- * has to wait long.
+ * The scan takes turns: it reads one page for the partition that is farthest behind, and then one for the partition
+ * that is farthest ahead. So neither has to wait long.
  */
 import { pause, type Scheduler } from '@synod/scheduler'
 import type { GroupDefinition } from './consumer-groups.ts'
@@ -146,8 +146,8 @@ export class GroupScan {
       const key = keys[at]!
       const feed = reading.get(key.spread % partitions)
       if (feed === undefined || event.position < feed.next) continue
-      // Call `passed` before `hasRoom`. It may settle failed events that have become hidden, and `hasRoom` has to count
-      // those towards `settledAboveMax`.
+      // Call `passed` first, because it may settle failed events that have become hidden. `hasRoom` has to count these
+      // events towards `settledAboveMax`.
       feed.passed(event.position - 1)
       if (feed.hasRoom(share)) {
         feed.take(event, key.name)

@@ -61,8 +61,8 @@ export class GroupSettlement {
 
   /**
    * Called when it is unknown whether the command was applied. If the generation has not changed, everything is
-   * reported again. If the generation has changed, the command has either been applied already or never will be, and
-   * the replicated state shows which.
+   * reported again. If the generation has changed, the command can no longer take effect. The replicated state then
+   * shows whether it already has.
    */
   onUnknown(present: LocalGroup | undefined): void {
     for (const feed of this.#feeds) {

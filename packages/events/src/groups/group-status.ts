@@ -130,8 +130,8 @@ interface Seen {
 }
 
 /**
- * Tracks how long each partition has gone without progress. If a partition's consumer is on another node, this duration
- * is all that the status can report, because only the other node knows why the partition is stuck. Progress is only
+ * Tracks how long each partition has gone without progress. If a partition's consumer is on another node, only that
+ * node knows why the partition is stuck. The status on this node can then report only the duration. Progress is only
  * sampled periodically, so the tracking costs nothing between samples.
  */
 export class ProgressWatch {

@@ -41,8 +41,8 @@ export class LocalConsumer {
   /** The generation of the last `assigned` notice. */
   assignedGeneration: number | undefined
   /**
-   * The time at which the consumer gives up trying to join. Infinite once the consumer has been a member, because a
-   * former member keeps trying to rejoin.
+   * The time at which the consumer gives up trying to join. It is set to Infinity after the first join, so a consumer
+   * that has to join again never gives up.
    */
   joinBy: number
   /**
@@ -109,8 +109,8 @@ export class LocalConsumer {
   }
 
   /**
-   * Adds a notice, or merges it with the previous one if both have the same kind and generation. Merging copies the
-   * previous notice, so nothing is merged into a notice that is already long.
+   * Adds a notice, or merges it with the previous one if both have the same kind and generation. A long notice is not
+   * extended, because each merge copies all its positions.
    */
   notify(notice: GroupNotice): void {
     const last = this.#notices.at(-1)
@@ -131,9 +131,9 @@ export class LocalConsumer {
   }
 
   /**
-   * Whether the consumer may get another event of this partition. The events that wait behind a hung handler can fill
-   * the whole window. So while an answer is overdue, each partition may have one unanswered event even if the window is
-   * full.
+   * Whether the consumer may get another event of this partition. If a handler hangs, the events that wait behind it
+   * can fill the whole window and block all partitions. So while an answer is overdue, each partition may have one
+   * unanswered event even if the window is full.
    */
   mayGet(feed: PartitionFeed): boolean {
     if (this.#hasWindow) return true

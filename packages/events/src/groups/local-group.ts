@@ -96,10 +96,10 @@ export class LocalGroup implements FeedSet {
   }
 
   /**
-   * Lets the stopped partitions try again to park their waiting events, if the group has room. A partition also tries
-   * again without room if the replicated state no longer records it as stopped. That happens when the one event
-   * recorded in `stoppedAt` is settled while others still wait. Reporting those events again lets the status say why
-   * the partition is stuck.
+   * Lets the stopped partitions try again to park their waiting events, if the group has room. One case needs another
+   * try even without room. The replicated state records only one waiting event per partition (`stoppedAt`). Once that
+   * event is settled, the partition no longer looks stopped, although other events may still wait. Trying again records
+   * one of them, so that the status can say why the partition is stuck.
    */
   resumeStopped(): void {
     const hasRoom = this.view.setAside < this.view.definition.parkedMax

@@ -4,9 +4,10 @@
  * free place among the parked events, and its partition is stopped. Every rule serves one of two goals:
  *
  * - A replay must deliver the events of a key in order. So when an event is parked, later events with its key are
- *   parked too (`follows`), and no event gets room before an earlier one with its key (`inOrder`, `holdBack`).
- * - A partition must not stay stopped forever. A replayed event keeps its room until it is settled. So it never waits
- *   for room (`waitIfRefused`), and a stopped partition still delivers it (`mayDeliver`).
+ *   parked too (`follows`). And when room is short, the earlier events of a key get it first (`inOrder`, `holdBack`).
+ * - A partition must not stay stopped forever. Room is freed by replaying events and settling them, so a stopped
+ *   partition still delivers replayed events (`mayDeliver`). A replayed event keeps its room until it is settled, so it
+ *   never has to wait for room (`waitIfRefused`).
  */
 import type { Failure } from './group-command.ts'
 import type { Parked } from './partition-state.ts'
@@ -53,8 +54,8 @@ export class Parking {
 
   /**
    * Returns true if the event has to be parked because an earlier event with the same key is parked. For a replayed
-   * event, this ignores events that were parked before the replay, because the operator chose to replay the event in
-   * spite of them.
+   * event, only events that were parked after the replay count. The operator chose to replay it even though the others
+   * were still parked.
    */
   follows({ event, key, reopened }: OpenEvent): boolean {
     if (reopened === undefined) return this.hasKey(key)
@@ -67,8 +68,8 @@ export class Parking {
 
   /**
    * Called when the state machine has applied a failure without parking its event. Returns true if parking was refused,
-   * in which case the event now waits for room. Parking is never refused for a replayed event, although it can seem so
-   * if `attemptsMax` was lowered in the meantime.
+   * in which case the event now waits for room. A replayed event never waits, because it still has its room. If it has
+   * reached `attemptsMax` without being parked, that limit was lowered after the failure was applied.
    */
   waitIfRefused({ reopened }: OpenEvent, failure: Failure, attemptsMax: number): boolean {
     const isRefused = reopened === undefined && (failure.parks || failure.attempt >= attemptsMax)

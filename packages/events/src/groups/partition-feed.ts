@@ -31,7 +31,10 @@ export interface HeldEvent {
   stage: 'waiting' | 'atConsumer' | 'failing'
   /** How many deliveries have failed. */
   attempts: number
-  /** True if the event is `failing` because its consumer rejected it or was late, not by the feed's own decision. */
+  /**
+   * True if the event is `failing` because its consumer rejected it or was late. False if the feed itself decided to
+   * park the event.
+   */
   isRejected: boolean
 }
 
@@ -93,8 +96,8 @@ export class PartitionFeed {
     this.#group = group
     this.next = this.view.settled + 1
     // Skip the events directly after `settled` that were settled individually (`above`), for example because the last
-    // report parked them. Without this, a full `above` would block the feed forever: the feed has no room to read past
-    // these events, and they only leave `above` when it reports a position beyond them.
+    // report parked them. Otherwise, the feed could be blocked forever. While `above` is full, the feed reads nothing
+    // (`hasRoom`). But `above` only shrinks when the feed reports that it has got past these events.
     while (this.view.above.has(this.next)) this.next++
     this.#reopened = [...this.view.reopened.keys()]
     this.#replayed = new Set(this.#reopened)
@@ -148,8 +151,8 @@ export class PartitionFeed {
   }
 
   /**
-   * True if there is something to report to the log. Progress alone, without acknowledgements or failures, is only
-   * worth a report once `above` in the replicated state is half full.
+   * True if there is something to report to the log. Acknowledgements and failures always count. Mere progress counts
+   * only once `above` in the replicated state is half full, because reporting progress removes positions from `above`.
    */
   get hasPending(): boolean {
     const { acknowledged, failures } = this.#pending
@@ -247,8 +250,9 @@ export class PartitionFeed {
     const { acknowledged, failures } = (this.#inFlight = this.#pending)
     this.#pending = empty()
     const { through, partition, number } = this
-    // The report already covers all positions up to `through`, so `settled` normally lists only later positions. An
-    // earlier position is listed too if the replicated state has, or may have, a separate entry for it.
+    // The report already covers all positions up to `through`, so `settled` normally lists only later positions. But
+    // the replicated state has separate entries for replayed, failed and parked events. To remove such an entry, the
+    // report must list its position, even if it is before `through`.
     const { reopened, attempts, parked, stoppedAt } = this.view
     const known = [reopened, attempts, parked, this.#uncertain]
     const settled = [...acknowledged].filter(
@@ -375,8 +379,8 @@ export class PartitionFeed {
   }
 
   /**
-   * Removes a parked event, and immediately asks to park the waiting events with the same key. Otherwise, an event that
-   * is read later could take the remaining room before them.
+   * Removes an event that has just been parked, and immediately asks to park the waiting events with the same key.
+   * Otherwise, an event that is read later could be parked first, and leave no room for them.
    */
   #onParked(parked: HeldEvent): void {
     this.#drop(parked)

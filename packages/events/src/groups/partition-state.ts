@@ -99,8 +99,8 @@ export class PartitionState implements PartitionView {
     const failed = failures.filter(({ position }) => this.isOpen(position))
     const firstFailures = failed.filter(({ position }) => !this.attempts.has(position)).length
     if (this.above.size + added + failed.length > room) return false
-    // The limit allows one extra entry for each replayed event, because all of them may have failed too. `parkedMax`
-    // bounds their number.
+    // Every replayed event may have an entry in `attempts` too, so the limit is raised by the number of replayed
+    // events. That number is at most `parkedMax`.
     if (this.attempts.size + firstFailures > 2 * room + this.reopened.size) return false
     for (const position of settled) this.#settle(position)
     for (const failure of failures) this.#fail(failure, rules)

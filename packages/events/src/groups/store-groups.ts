@@ -176,8 +176,9 @@ export class StoreGroups implements ConsumerGroups {
     const parked = view === undefined ? [] : [...parkedPlaces(view)].filter(({ position }) => isWanted(position))
     const verdict = found(group, await this.#propose({ kind: 'replay', group, ...(positions !== undefined && { positions }) }, principal))
     if (verdict.result !== 'done') return { replayed: 0 }
-    // Subtract the hidden events, which the verdict counts although they are not delivered again. The difference can be
-    // negative, because another command may have removed some of them from the parked events in the meantime.
+    // The verdict also counts hidden events, which are not delivered again, so subtract them. The difference can be
+    // negative: `parked` was listed before the proposal, and may include events that were no longer parked when the
+    // replay was applied.
     return { replayed: Math.max(0, verdict.count - (await this.#hidden(parked)).length) }
   }
 

@@ -36,7 +36,8 @@ export function writeLimits(writer: ByteWriter, limits: Partial<ClusterLimits>):
 
 /**
  * Decodes the limits, or throws a MalformedError. Names and values are not validated here, because the proposing node
- * has already done that. Also, every build must reach the same verdict, even if it knows a different set of limits.
+ * has already done that. Validating them here would also be unsafe: two builds that know different limits could reach
+ * different verdicts.
  */
 export function readLimits(reader: ByteReader): Partial<ClusterLimits> {
   const limits: Record<string, number> = {}

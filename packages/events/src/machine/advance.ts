@@ -6,14 +6,15 @@
  * Readers with filters are kept in an index, and looked up by an event's type, tags and stream. So an append is not
  * slowed down by readers that are not interested in it. A filter is registered under keys, chosen so that every event
  * that passes the filter has at least one of these keys. Each item of the filter contributes one of its tags as a key.
- * An item without tags contributes all its types. A filter without items uses its categories as keys or, failing that,
- * its prefixes. Looking up an event's keys gives the candidate filters, and the event is then checked against each
- * candidate in full.
+ * An item without tags contributes all its types. A filter without items uses its categories as keys, or its prefixes
+ * if it has no categories. Looking up an event's keys gives the candidate filters, and the event is then checked
+ * against each candidate in full.
  *
  * These checks run synchronously, so a filter that is often a candidate but rarely matches would slow down the whole
  * node. To prevent that, a filter that rejects an event is *moved*: it is registered under other keys, which this event
- * does not have. The filter is then no longer a candidate for similar events. If a filter is moved too often, its
- * ticket fires early, and the reader does the filtering itself.
+ * does not have. For example, a filter that needs the tags `a` and `b` starts under `a`. After an event that has only
+ * `a`, it is moved to `b`, and is no longer a candidate for such events. If a filter is moved too often, its ticket
+ * fires early, and the reader does the filtering itself.
  */
 import { categoryOf, contentMatches, streamMatches } from '@synod/event-record'
 import type { Scheduler } from '@synod/scheduler'
@@ -158,9 +159,9 @@ export class Advance {
   }
 
   /**
-   * Returns the stream's category and prefix keys, but only those that have registered readers. The result stays valid
-   * for further events of this stream, because a filter that rejects an event is only moved to keys that the event does
-   * not have.
+   * Returns the stream's category and prefix keys, but only those that have registered readers. The result can be
+   * reused for the stream's next events, even if filters are moved in between. A filter is only moved to keys that the
+   * rejected event does not have, so it is never moved to a key of this stream.
    */
   #streamKeys(stream: string): readonly string[] {
     const keys = [categoryKey(categoryOf(stream))]

@@ -26,8 +26,8 @@ export interface CommandPart<C> {
    */
   streamsOf?(command: C): Iterable<string>
   /**
-   * Fetches data that does not affect any verdict, but that this node must have when the command is applied. Returns
-   * undefined if there is nothing to wait for.
+   * Fetches data that this node must have when the command is applied, such as encryption keys. The data must not
+   * affect any verdict. Returns undefined if there is nothing to wait for.
    */
   prepare?(command: C): Promise<void> | undefined
   /** Applies a command and returns its verdict. Must be synchronous, and must return a verdict for every command. */

@@ -86,8 +86,8 @@ export interface EventMachine extends Required<StateMachine<Verdict>> {
   /** The last applied position. */
   position(): number
   /**
-   * Returns the machine's counters. The node's metrics look some of them up by name, and use the names of the others as
-   * labels.
+   * Returns the machine's counters. Their names matter: the node's metrics look up some counters by name, and export
+   * the rest with the name as a label.
    */
   counters(): Readonly<Record<string, number>>
   /** Flushes everything that has been applied so far. */

@@ -16,8 +16,8 @@ import type { EndedSlot } from './slot-builder.ts'
 import { recordBytes, type Tail } from './tail.ts'
 
 /**
- * While the applied slots contain nothing to flush, the read side's mark is advanced only once per this many slots. It
- * costs next to nothing to apply these slots again after a restart.
+ * If the applied slots contain nothing to flush, a flush still runs after this many slots, just to advance the read
+ * side's mark. That is often enough, because it costs next to nothing to apply these slots again after a restart.
  */
 const idleSlots = 4096
 
@@ -239,8 +239,9 @@ export class Flusher {
 }
 
 /**
- * Estimates how many rows a slot adds to a transaction. Each event, idempotency key and cell counts as one row. The row
- * of each event also covers two of the slot's new terms. Any new terms that are left over count as one row each.
+ * Estimates how many rows a slot adds to a transaction. Each event, idempotency key and cell counts as one row. So does
+ * each new term, except that two new terms per event are free. For example, 10 events with 25 new terms count as 15
+ * rows.
  */
 function rowsOf({ record, terms, keys, cells }: AppliedSlot): number {
   const events = record.offsets.length

@@ -9,7 +9,10 @@ import type { KeyRow } from '../read-side/read-side.ts'
 export class IdempotencyKeys {
   readonly #max: number
   readonly #rows = new Map<string, KeyRow>()
-  /** Yields the next key to forget. A new iterator would have to skip all deleted rows each time, which is slow. */
+  /**
+   * Yields the next key to forget. This one iterator is reused, because a new iterator would first have to skip all the
+   * Map's deleted entries, which is slow.
+   */
   readonly #oldest = this.#rows.keys()
   #sequence = 0
 
@@ -37,8 +40,8 @@ export class IdempotencyKeys {
   }
 
   remember(principal: string, key: string, digest: Bytes, answer: Bytes): KeyRow {
-    // Copy `digest` and `answer`, because they are views that would keep a whole log entry in memory. They may be
-    // Buffers, whose `slice` does not copy.
+    // Copy `digest` and `answer`, because they are views that would keep a whole log entry in memory. `slice` is not
+    // enough, because it does not copy a Buffer.
     const row = { sequence: this.#sequence + 1, principal, key, digest: new Uint8Array(digest), answer: new Uint8Array(answer) }
     this.load(row)
     return row

@@ -22,8 +22,8 @@ export class StreamState {
    */
   retention: RetentionState
   /**
-   * The object to which postings for the stream's category were last added (postings-index.ts). It is cached here to
-   * save a lookup.
+   * The object that collects the unflushed postings of the stream's category (postings-index.ts). It is cached here to
+   * save a lookup for each event.
    */
   category: RecentTerm | undefined = undefined
   /**

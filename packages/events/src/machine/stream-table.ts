@@ -25,9 +25,9 @@ export class StreamTable {
   readonly #cacheMax: number
   readonly #hot = new Map<string, StreamState>()
   /**
-   * A compact record of the newest streams and their last revisions. A revision stored here is only valid if the stream
-   * is not in `#hot`, `#young`, `#old` or `#pinned`. No revision is stored for a stream whose retention has ever been
-   * changed.
+   * A compact record of the newest streams and their last revisions. If a stream is also in `#hot`, `#young`, `#old` or
+   * `#pinned`, the state there counts, because the revision here may be out of date. Once a stream's retention has been
+   * changed, no revision is stored for it here.
    */
   readonly #known: KnownStreams
   #young = new Map<string, StreamState>()
@@ -182,8 +182,8 @@ export class StreamTable {
       const missing = wanted.filter((name) => this.#inMemory(name) === undefined)
       const generation = this.#generation
       const read = missing.length === 0 ? [] : await this.#read(missing)
-      // If the cache has started two new generations during the read, it may have dropped a state that is newer than
-      // the one just read. So read again.
+      // A command may have changed a stream during the read. The cache then has the newer state, but may drop it after
+      // starting two new generations. If that many have started, read again.
       if (this.#generation - generation > 1) continue
       const found = new Map(read.map((state) => [state.name, this.#keep(state)]))
       for (const name of wanted) {
@@ -319,8 +319,9 @@ export class StreamTable {
   }
 
   /**
-   * Caches a state that a reader has loaded, if there is room. A reader must not evict the states that are needed to
-   * apply commands, nor fill the cache with streams that do not exist.
+   * Caches a state that a reader has loaded, if there is room. It never evicts anything, because the cached states may
+   * be needed to apply commands. Streams that do not exist are not cached, so that readers cannot fill the cache with
+   * them.
    */
   #keep(state: StreamState): StreamState {
     const known = this.get(state.name)

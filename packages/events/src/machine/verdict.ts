@@ -1,6 +1,7 @@
 /**
- * The machine's answers to commands. An answer to an append identifies each stream by its index in the command's list
- * of writes, which the caller knows. Answers to appends with an idempotency key are stored, so they have to be small.
+ * The machine's answers to commands. Answers to appends have to be small, because they are stored if the append has an
+ * idempotency key. So they do not contain stream names. They refer to a stream by its index in the command's list of
+ * writes, which the caller knows.
  */
 import { bytes, list, messages, record, u53, type Bytes, type Shape } from '@synod/codec'
 import type { GroupVerdict } from '../groups/group-command.ts'

@@ -190,8 +190,9 @@ export class PostingsIndex {
   }
 
   /**
-   * Adds a position to a term, and returns the RecentTerm that now holds the term's positions. That is `given`, unless
-   * a flush has emptied `given` and another RecentTerm has since taken its place.
+   * Adds a position to a term, and returns the RecentTerm that now holds the term's positions. This is usually `given`.
+   * But `given` may come from a cache and be out of date: after a flush has emptied it, a new RecentTerm may have been
+   * created for the same term.
    */
   #push(given: RecentTerm, position: number): RecentTerm {
     if (!given.isListed) return this.#list(given, position)

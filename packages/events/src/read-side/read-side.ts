@@ -4,8 +4,8 @@
  * can be rebuilt from the log, a flush need not be durable when it resolves. But flushes must take effect in order, and
  * each must update the data and the mark (ReadSideMark) atomically.
  *
- * Nothing is ever updated except the mark and the cells. For example, no field holds the last revision of a stream,
- * because that revision can be read from the stream's last event.
+ * Only the mark and the cells are ever updated in place. For example, a stream has no field for its last revision,
+ * which would have to be updated. That revision is read from the stream's last event instead.
  */
 import type { Bytes } from '@synod/codec'
 import type { MachineRestoration, MachineSnapshot, Slot } from '@synod/log'
@@ -136,8 +136,8 @@ export interface ReadSide {
   /**
    * Opens the read side and takes ownership of it. Any other process that has it open will fail at its next flush. The
    * first call to `open` stores `settings`, and every later call must pass the same settings. Rejects with a
-   * ReadSideError on failure. The read side must call `onFailure` if a later read reveals a permanent failure.
-   * Otherwise, an idle node would keep running even though it cannot read.
+   * ReadSideError on failure. If a later read finds that the read side has failed permanently, the read side must call
+   * `onFailure`. An idle node does not flush, so it would otherwise keep running although it cannot read.
    */
   open(settings: string, onFailure?: (error: ReadSideError) => void): Promise<ReadSideMark>
   /**
@@ -219,8 +219,8 @@ export interface ReadSide {
    */
   slotsIn(page: Bytes): readonly SlotRow[]
   /**
-   * Returns the read side's counters. The node's metrics look some of them up by name, and use the names of the others
-   * as labels.
+   * Returns the read side's counters. Their names matter: the node's metrics look up some counters by name, and export
+   * the rest with the name as a label.
    */
   counters(): Readonly<Record<string, number>>
   /** Closes the read side, but lets a running flush finish. Idempotent. */

@@ -9,8 +9,8 @@ import type { EventPlace, RecordedEvent } from '../event-store.ts'
 import { rebuildHint, ReadSideError } from '../read-side/read-side.ts'
 
 /**
- * Neighbouring records share a buffer of at most this size. The buffer stays in memory as long as one of its records is
- * in use, so it must not be much larger than what a reader takes at a time.
+ * Neighbouring records share a buffer of at most this size. The whole buffer stays in memory as long as one of its
+ * records is in use. So this size must not be much larger than the batch of records that a reader takes at a time.
  */
 const sharedBytesMax = 64 * 1024
 

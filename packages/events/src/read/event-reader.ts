@@ -174,7 +174,8 @@ export class EventReader {
       const [start] = await this.#log.slices(places.map(({ slot, offset }) => ({ slot, offset, length: fingerprintedBytes })))
       return start && fingerprintOf(start)
     } catch (error) {
-      // The log has its own warning for damaged slots. Failing here would block subscribers that do not need the event.
+      // Do not fail, because that would block subscribers that need only the events after this one. The log already
+      // warns about the damaged slot.
       if (error instanceof StoreError && error.code === 'damaged') return undefined
       throw error
     }

@@ -1,7 +1,8 @@
 /**
  * Callers begin or resume at a place that they have saved: a position, or a revision of a stream. That place may not
  * exist in this log: it may come from another cluster, or this cluster may have been re-created or restored from a
- * backup since the place was saved. A reader that waited for such a place would silently miss every event up to it.
+ * backup since the place was saved. If the reader simply waited until this log reached the place, it would silently
+ * miss every event up to there.
  *
  * If this node has not reached the place, it may just be lagging behind the node that returned the place. So this node
  * first does a linearizable read. After that read, everything that was acknowledged earlier has been applied here. If

@@ -4,8 +4,9 @@
  *
  * A list of streams has several pages, and all of them describe the streams as of the same position, `head`. The walk
  * for a later page does not know which streams were on the earlier pages. So for each stream that it finds, the walk
- * checks whether the stream has a later event, up to `head`. If so, the stream was on an earlier page. The lookup is
- * skipped if all later events are in memory, because the walk covers those anyway.
+ * checks whether the stream has a later event, up to `head`. If so, the stream was on an earlier page. This check is
+ * skipped if all later events are in memory. The walk for each page goes through all events in memory, so it has then
+ * seen the later events itself.
  */
 import type { EventIndex } from '../machine/event-machine.ts'
 import type { SlotRecord } from '../machine/slot-builder.ts'

@@ -2,8 +2,8 @@
  * Limits the total memory of a node's subscriptions. A page is only a copy of data in the log, so it can be dropped and
  * read again. When the total exceeds `subscriptionBytesMax`, the page whose reader has gone longest without taking
  * events is dropped. The events that a reader is working on cannot be dropped. If those events alone exceed the budget,
- * a subscription has to wait for its next page until another one finishes its events or ends. New pages get smaller as
- * the number of pages grows, so pages rarely have to be dropped.
+ * no new page is read until some reader has finished with its events, or its subscription has ended. New pages get
+ * smaller as the number of pages grows, so pages rarely have to be dropped.
  *
  * Pages that are still being read are not counted yet. At most `storeReadsMax` pages are read from storage at a time,
  * and further reads wait their turn. Pages from memory are available immediately, so they do not wait.

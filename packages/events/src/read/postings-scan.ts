@@ -21,8 +21,9 @@ const [firstFetch, lastFetch] = [64, 1024]
 /** The maximum number of individual keys to look up at once. */
 const pointsMax = 64
 /**
- * A list looks up the upcoming keys one by one if they span more than this many times the range of keys that its last
- * run of postings covered. Otherwise it fetches another run of consecutive postings.
+ * Decides how a list fetches missing postings. Suppose that its last run of postings covered 1,000 positions. If the
+ * keys that will be sought next are spread over more than `pointsStretches` × 1,000 positions, the list looks up just
+ * those keys. Otherwise it fetches another run of consecutive postings.
  */
 const pointsStretches = 4
 /** The maximum number of postings lookups (`PostingsQuestion`) in one call to the read side. */
@@ -31,8 +32,8 @@ const questionsMax = 1024
 export const missing = 'missing'
 
 /**
- * The result of seeking a key. No key from the requested key (inclusive) to `at` (exclusive) passes the filter. If
- * `isHit` is true, `at` passes the filter. If it is false, `at` is the next key to seek.
+ * The result of seeking a key. The seek has moved from the requested key to `at`, and all the keys that it skipped fail
+ * the filter. If `isHit` is true, `at` passes the filter. Otherwise, `at` is the next key to seek.
  */
 export interface Reached {
   readonly at: number
@@ -159,8 +160,8 @@ class TermList implements Seek {
     }
     this.#at = leap(this.#keys, this.#at, key)
     const at = this.#keys[this.#at]
-    // If the run has no key at or after `key`, neither has the rest of the list. This is because `key` is at most
-    // `#last`, and `#last` is only above the run's last key if the run extends to the end of the scan.
+    // `#last` is normally the run's last key, so a key is found. If none is found, `#last` is Infinity: the run extends
+    // to the end of the scan, and the list has no more keys.
     return at === undefined ? nowhere : { at, isHit: true }
   }
 

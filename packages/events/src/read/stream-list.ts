@@ -3,8 +3,8 @@
  * limited.
  *
  * When the list is ordered by last change, all pages describe the streams as they were when the first page was read. So
- * a stream that changes while the caller goes through the pages is neither missed nor listed twice. The exception is a
- * stream whose last event at that time has since been hidden: it may be missing.
+ * a stream that changes while the caller goes through the pages is neither missed nor listed twice. There is one
+ * exception: a stream may be missing if retention hides the event that was its last when the first page was read.
  */
 import { unlessMalformed } from '@synod/codec'
 import { recordTimeBytes, recordTimeOf, type ListedStream } from '@synod/event-record'

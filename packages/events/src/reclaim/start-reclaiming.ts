@@ -4,10 +4,10 @@
  * bound. Only the records of visible events are kept.
  *
  * The bound is the lowest of three slots. The first is the slot up to which every voter has flushed, according to
- * decided ticks: no peer will ask for those slots again. The second is the slot up to which this node no longer needs
- * the log in order to restart. The third is the slot up to which this node has flushed: for those slots, its read side
- * knows which records have to be kept. A record may be reclaimed after a reader has found its event but before the
- * record is read. The reader then leaves the event out, because the event is hidden by then.
+ * decided ticks. No peer will ask for those slots again. The second is the last slot that this node does not need for a
+ * restart. The third is the slot up to which this node has flushed, because the read side is needed to find the records
+ * to keep. A record may be reclaimed after a reader has found its event but before the record is read. The reader then
+ * leaves the event out, because the event is hidden by then.
  *
  * The work is throttled: it proceeds in steps of a few slots, each followed by a pause several times as long. A piece
  * that does not change is looked at less and less often.

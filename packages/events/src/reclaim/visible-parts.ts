@@ -11,8 +11,8 @@ import { isShown, type Hidden } from '../machine/visibility.ts'
 /** The maximum number of slot rows that one step looks at. */
 const stepRows = 32
 /**
- * A step ends with the slot in which it reaches this many events. Each event may belong to another stream that has to
- * be looked up, and the node does nothing else while it handles the result.
+ * A step takes no more slots once it has this many events. The limit keeps steps short: each event may need a lookup of
+ * its stream, and the node does nothing else while it processes the results.
  */
 const stepEvents = 4096
 /**

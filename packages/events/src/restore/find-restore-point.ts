@@ -94,8 +94,8 @@ class History {
       if (backup.takenAt > newest.takenAt) continue
       const manifest = await folder.manifest(backup)
       if (!isOneHistory(manifest, last)) continue
-      // Skip this backup if its log has diverged. Compare it with the next backup, because that one is the least likely
-      // to have reclaimed this backup's last slot.
+      // Skip this backup if its log has diverged. To check that, compare its last slot with the same slot in a later
+      // backup. Use the next backup, because the slot is least likely to have been reclaimed there.
       const next = backups.find((each) => each.manifest.slot >= manifest.slot)?.manifest ?? last
       if (!(await endDifferently(folder, manifest, next))) backups.unshift({ backup, manifest, position: positionOf(manifest) })
     }
@@ -142,8 +142,8 @@ class History {
     for (const later of this.#backups) {
       if (later.backup.takenAt.getTime() < time || later.position <= (searched?.position ?? -1)) continue
       for await (const { page, base } of backedUpLog(this.#options.folder, later.manifest, (searched?.manifest.slot ?? 0) + 1, Infinity)) {
-        // If a reclaimed slot contained the first event after `time`, the result is too high, but `pointAt` then
-        // rejects it.
+        // Skipping reclaimed slots is safe. If one of them held the first event after `time`, the result is too high.
+        // But `pointAt` then refuses that position, because the log before it was reclaimed.
         if (page.kind === 'reclaimed') continue
         for (const { index, entry } of page.slots) {
           const late = eventsIn(entry).find((record) => recordTimeOf(record) > time)

@@ -8,9 +8,9 @@
  * exponential histograms: Datar, Gionis, Indyk, Motwani, "Maintaining Stream Statistics over Sliding Windows", 2002).
  * Level n holds at most one tick for each bucket of 2^n seconds. When a tick is more than `bucketsMax` buckets old, it
  * moves to the next level. If its bucket on that level already has a tick, the two are merged, keeping the earlier time
- * and the later position. So the position found for a given time can only increase: an event may be hidden early, by
- * less than a thousandth of its age, but it never comes back. The list only depends on the ticks and their order, so it
- * is the same on every node.
+ * and the later position. A merge can only raise the position that is found for a given time. So an event may be hidden
+ * early, by less than a thousandth of its age, but a hidden event never comes back. The list only depends on the ticks
+ * and their order, so it is the same on every node.
  */
 import { firstWhere } from '@synod/codec'
 

@@ -6,10 +6,10 @@
  * If a majority of the processes kept running, as in a network partition, their monotonic clocks have measured the gap,
  * and the missed time is added immediately. Otherwise only wall clocks can tell how long the gap was. Since hiding an
  * event cannot be undone, wall clocks are only trusted under these rules:
- * - A restarted node makes a *claim* of missed time: the amount that its wall clock gained on retention time while the
- *   node was down. Setting the clock forward while the process runs adds nothing to the claim, and setting it back
- *   reduces the claim.
- * - If a node ran all the time and has measured no missed time, all claims are dropped.
+ * - A restarted node makes a *claim* of missed time. For example, if its wall clock advanced by five hours while the
+ *   node was down, and retention time by one hour, it claims four hours. Setting the clock forward while the process
+ *   runs adds nothing to the claim, and setting it back reduces the claim.
+ * - All claims are dropped if one node kept running throughout, and its monotonic clock shows no gap.
  * - If a majority of the voters makes a claim, the claim is accepted once their processes have run for a day. This
  *   trial period gives operators time to correct wrong clocks. If a node restarts, its one-day wait starts over,
  *   because its clock may have changed.
@@ -62,8 +62,8 @@ interface Witness {
   readonly firstClock: number
   readonly clock: number
   /**
-   * Retention time as measured by this process alone. It is capped at the cluster's retention time, unless it is ahead
-   * by `missedMsMin` or more.
+   * Retention time as measured by this process alone. If it is ahead of the cluster's retention time by less than
+   * `missedMsMin`, it is set back to the cluster's time.
    */
   readonly time: number
   /** The last position that the node had applied before `time` ran ahead of retention time. */
@@ -72,9 +72,9 @@ interface Witness {
   readonly aheadMin: number
   readonly aheadMax: number
   /**
-   * How far the wall clock was ahead of `time` before the node was restarted. Undefined if this process cannot claim
-   * any missed time: either no claims are pending, or the process was already running before the moment stored in
-   * `#absence`.
+   * How far the wall clock was ahead of `time` before the node was restarted. The node's claim is measured against this
+   * value. Undefined if this process has no claim, because no claims are pending, or because it has been running since
+   * before `#absence`.
    */
   readonly aheadBefore: number | undefined
 }
@@ -101,8 +101,9 @@ export class MissedTime {
     const witness = merge(tick, before, this.#absence !== undefined, now)
     this.#witnesses = new Map([...this.#witnesses, [node, witness] as const].filter(([voter]) => voters.includes(voter)))
     if (witness.aheadBefore !== undefined) this.#absence ??= last
-    // The node has restarted, and its previous process had measured missed time that was never added. The node's claim
-    // includes that earlier gap, so restrict the claims to the events that were appended before that gap.
+    // The node has restarted. Before that, it had already measured a gap that was never added to retention time, and
+    // its claim now includes that gap. Events that were appended after the gap must not age by it. So the claims apply
+    // only to the events before the gap.
     if (this.#absence !== undefined && before !== undefined && before.nonce !== tick.nonce && before.time > last.time)
       this.#absence = { ...this.#absence, position: Math.min(this.#absence.position, before.position) }
     const seen = this.#missing(voters, now, () => 0)
@@ -189,8 +190,9 @@ function merge({ nonce, clock, time, position, wall }: Tick, before: Witness | u
   if (before?.nonce !== nonce) {
     const ahead = Math.max(0, wall - time)
     const witness = { nonce, firstClock: clock, clock, time, position, aheadMin: ahead, aheadMax: ahead }
-    // There is no earlier tick from this voter on record, so the voter claims no missed time. But it does not refute
-    // the claims of the other voters either.
+    // This is the voter's first tick on record, so there is no earlier wall-clock reading to base a claim on. If other
+    // voters have claims pending, give this voter a claim of 0. With undefined, it would count as a node that kept
+    // running, and all claims would be dropped.
     if (before === undefined) return { ...witness, aheadBefore: isAbsence ? ahead : undefined }
     return { ...witness, aheadBefore: before.aheadMax - claimOf(before) }
   }
@@ -207,8 +209,9 @@ function claimOf({ aheadMin, aheadBefore }: Witness): number {
 }
 
 /**
- * Returns the largest value that at least n - f of the n voters have reached, where f = floor((n - 1) / 2). So even if
- * f values are far too high, the result is no higher than a correct value.
+ * Returns the largest value that at least n - f of the n voters have reached, where f = floor((n - 1) / 2). For
+ * example, with three or five voters, this is the median. Even if f values are far too high, the result is no higher
+ * than a correct value.
  */
 export function agreed(values: readonly number[]): number {
   return values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) / 2)] ?? 0

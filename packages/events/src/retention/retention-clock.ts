@@ -1,7 +1,7 @@
 /**
- * Holds the state that is derived from decided ticks: the retention time (voter-clocks.ts), a history of the last
- * position over retention time (age-horizon.ts), and how far each voter has flushed. The voters' progress limits what
- * may be reclaimed. Events age even when there are no appends.
+ * Holds the state that is derived from decided ticks: the retention time (voter-clocks.ts), a history of which events
+ * existed at which retention time (age-horizon.ts), and how far each voter has flushed. The voters' progress limits
+ * what may be reclaimed. Events age even when there are no appends.
  *
  *   cell retention/clock         = what the voters reported (voter-clocks.ts)
  *   cell retention/tick/<time>   = position u53       the time has 16 digits (age-horizon.ts)

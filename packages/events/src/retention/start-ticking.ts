@@ -16,8 +16,8 @@ import { encodeTick } from './tick-command.ts'
 
 const secondMs = 1000
 /**
- * If some stream has a `maxAge`, this is the longest interval between two ticks. Otherwise it is the shortest interval,
- * because ticks are then needed only for reclaiming.
+ * If some stream has a `maxAge`, ticks are at most this far apart. Otherwise, ticks are needed only for reclaiming, and
+ * are at least this far apart.
  */
 const minuteMs = 60_000
 /** How long to wait for the answer to a tick. */

@@ -2,15 +2,17 @@
  * Derives retention time from the clocks that voters report in their ticks.
  *
  * Retention time advances in steps, and only monotonic clocks advance it. A voter measures the time since the last step
- * as the difference between the clock readings in two of its ticks, which must come from the same process. The earlier
- * tick must either have been counted in the last step, or have been proposed after the voter applied that step. This
- * way, no time is counted twice. The length of a step is the longest time that at least n - f of the n voters have
- * measured, where f = floor((n - 1) / 2). So f wrong clocks cannot make a step too long, and f voters that were just
- * started, paused or cut off cannot make it too short. If a voter has measured more time than the length of the step,
- * the excess is dropped, because it would also age events that were only appended in the meantime.
+ * as the difference between the clock readings in two of its ticks, which must come from the same process. No time may
+ * be counted twice, so the measurement must not begin before the last step. It begins either at the voter's tick that
+ * was counted in that step, or at a tick that the voter proposed after applying the step. The length of a step is the
+ * longest time that at least n - f of the n voters have measured, where f = floor((n - 1) / 2). So f wrong clocks
+ * cannot make a step too long, and f voters that were just started, paused or cut off cannot make it too short. If a
+ * voter has measured more time than the length of the step, the excess is dropped. Carrying it over to the next step
+ * would add it to the age of events that did not exist yet when that time passed.
  *
  * Each point in retention time is stored with a position. This is the last position that all voters in the step had
- * applied when they read their clocks. Retention time therefore never makes an event older than a correct clock would.
+ * applied when they read their clocks. So the events up to that position really existed at that time, and retention
+ * time never makes an event older than a correct clock would.
  *
  * The steps do not count periods in which no majority of the voters was ticking, for example during an outage or a
  * network partition. missed-time.ts handles those periods.

@@ -27,8 +27,8 @@ export class KeyExchange {
   readonly #own: OwnTrees
   #peers: MachinePeers | undefined
   /**
-   * Undefined until a search has shown that the tree is lost. From then on, it lists the peers that did not answer that
-   * search or any later one. They were ignored because they had been removed from the cluster.
+   * The removed peers whose silence was ignored when a search concluded that the tree is lost. A peer leaves this list
+   * when it answers a later search. Undefined until a search has reached that conclusion.
    */
   #ignored: readonly NodeId[] | undefined
 
@@ -42,10 +42,10 @@ export class KeyExchange {
   }
 
   /**
-   * True once all peers have said that they lack the tree too. A silent peer is ignored if it has been removed from the
-   * cluster, unless it is added again. Without the keys, this node provides a snapshot only while the value is true.
-   * The value stays true even if a peer stops answering, because a peer answers no questions while it waits for a
-   * snapshot. Otherwise, the two nodes would wait for each other.
+   * True once all peers have said that they lack the tree too. A peer that has been removed from the cluster need not
+   * answer, unless it is added again. The value stays true if a peer stops answering later, which prevents a deadlock.
+   * A peer answers no questions while it waits for a snapshot. And a node without the keys provides a snapshot only
+   * while this value is true.
    */
   get isLost(): boolean {
     return this.#ignored !== undefined && this.#areRemoved(this.#ignored)

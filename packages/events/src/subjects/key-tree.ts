@@ -39,8 +39,8 @@ export class KeyTree {
   constructor(parts: Iterable<readonly [part: number, nodes: SavedKeys]>) {
     this.#parts = new Map(parts)
     this.#parts.set(trunk, this.#parts.get(trunk)!.subarray())
-    // Remove every part's subtree from the trunk. The trunk may still contain one if the node crashed after saving a
-    // new part, but before saving the trunk.
+    // Remove every part's subtree from the trunk. The trunk may still contain such a subtree if the process crashed
+    // after saving a new part, but before saving the trunk.
     for (const part of this.#parts.keys()) if (part !== trunk) this.#cut(part)
   }
 
@@ -115,8 +115,9 @@ export class KeyTree {
 }
 
 /**
- * A part whose forgotten keys are cut out only when it is read, usually to be saved. With a million forgotten subjects,
- * a part has 8 MB. If it were copied for every key, a slot that forgets many subjects would block the node for seconds.
+ * A part in which keys have been forgotten. Removing a key means copying the part, so the keys are collected, and
+ * removed together when the part is next read (usually to be saved). With a million forgotten subjects, a part has 8
+ * MB. If it were copied for every key, a slot that forgets many subjects would block the node for seconds.
  */
 class ChangedPart implements SavedKeys {
   nodes: SavedKeys

@@ -162,8 +162,9 @@ export class NodeKeys {
     this.#used = id
     this.#offered = undefined
     void this.fetch(id)
-    // Keep the other trees until this node has the chosen one. If no node has the chosen tree, the read side that names
-    // it may belong to another cluster. One of the other trees may then be the right one.
+    // Keep the other trees until this node has the chosen one. The choice was read from the read side, which might
+    // belong to another cluster by mistake. In that case, no node has the chosen tree, and one of the other trees may
+    // hold the real keys.
     if (this.isComplete) for (const other of this.#trees.keys()) if (other !== id) this.#drop(other)
     // A tree that was fetched from a peer may still contain keys that this node has forgotten. So remove every
     // forgotten key from the tree again.
@@ -252,8 +253,9 @@ export class NodeKeys {
   }
 
   /**
-   * Removes the saved parts that do not belong to this copy of the tree. Such a part comes from a history that has been
-   * discarded. It would override the trunk, and it may lack keys that were forgotten only in that history.
+   * Removes the saved parts that do not belong to this copy of the tree. Such a part was saved in a history of the log
+   * that has been discarded. If it stayed, it would override the trunk. Keys that were forgotten only in the discarded
+   * history would then be lost.
    */
   async #removeOtherParts(id: string, { parts }: KeyTree): Promise<void> {
     const { store } = this.#options
@@ -295,7 +297,8 @@ export class NodeKeys {
     try {
       while (this.#unsaved.size > 0) {
         // Save the trunk (part 0) last. A part that was split off from the trunk must be on disk before the trunk is
-        // saved without it. The other parts take turns, so that none of them collects forgotten keys for long.
+        // saved without it. The other parts are saved in the order in which they changed, so that none of them waits
+        // long with forgotten keys still on disk.
         const part = this.#unsaved.values().find((each) => each !== 0) ?? 0
         this.#unsaved.delete(part)
         const id = this.#used!

@@ -4,8 +4,8 @@ import type { StoreSubjects } from './store-subjects.ts'
 
 /**
  * Wraps the store so that it decrypts the data of its events. Decryption happens as late as possible, because events
- * may be read ahead for a slow subscriber. If a subject is forgotten while its events are waiting, they are delivered
- * without their data.
+ * that were read ahead may wait a long time for a slow subscriber. If their subject is forgotten in that time, they
+ * must be delivered without their data.
  */
 export function openedEvents(store: OpenedEventStore, subjects: Pick<StoreSubjects, 'open' | 'openPage'>): OpenedEventStore {
   const { groups } = store

@@ -5,7 +5,7 @@ import { isKeyPage } from './tree-pages.ts'
 
 /**
  * Adds the encryption keys for personal data to a machine's snapshots. The keys are read after the machine's own pages.
- * A snapshot therefore never contains a key that its own state records as forgotten.
+ * So if those pages record a subject as forgotten, its key is already gone, and cannot get into the snapshot.
  */
 export function snapshotsWithKeys(snapshots: MachineSnapshots, keys: Pick<NodeKeys, 'pages' | 'addPage'>): MachineSnapshots {
   return {

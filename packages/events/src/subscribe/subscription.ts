@@ -38,8 +38,8 @@ export interface SubscriptionRange {
   /** The first revision or position to deliver. It either exists already, or is the next one to be appended. */
   readonly from: number
   /**
-   * The subscription has nothing to deliver up to this position, so its first checkpoint is at least this high. This
-   * node has applied all events up to this position.
+   * The subscription has nothing to deliver at or before this position, so its first checkpoint is never lower. The
+   * node has already applied the position.
    */
   readonly considered: number
 }
