@@ -7,8 +7,8 @@ import { enableCompileCache } from 'node:module'
 import { constants } from 'node:os'
 import { stopSignals } from './stop-signals.ts'
 
-// PID 1 in a container ignores any signal that has no handler. So this handler exits, as any other process would by
-// default. It does nothing if the command has installed its own handler by then.
+// In a container, this process may be PID 1, which ignores any signal that has no handler. So install a handler that
+// exits, as any other process does by default. If the command installs its own handler, this one does nothing.
 if (process.pid === 1)
   for (const name of stopSignals)
     process.on(name, () => {

@@ -34,9 +34,11 @@ const answerMillisecondsMax = 5000
 
 /**
  * Whether requests carry the browser's cookies and passwords. Normally they do not, because a 401 answer would then
- * make the browser prompt for a name and a password before the page could ask for a token. But a proxy that
- * authenticates users needs those credentials. To detect such a proxy, the page requests itself without credentials. A
- * node serves the page to anybody, so a failure means that there is a proxy in front of the node.
+ * make the browser prompt for a name and a password before the page could ask for a token.
+ *
+ * But if a proxy in front of the node authenticates users, it needs those credentials. To detect such a proxy, the page
+ * fetches its own URL without credentials. A node serves the page to anybody, so a failure is taken to mean that there
+ * is a proxy.
  */
 const credentials: Promise<RequestCredentials> = fetch(nodeUrl, {
   method: 'HEAD',
@@ -122,7 +124,7 @@ function ratesBetween(before: ClusterAnswer | undefined, now: ClusterAnswer, sec
   const rates = new Map<string, number>()
   for (const { id, pid, appended } of now.nodes) {
     const earlier = before?.nodes.find((node) => node.id === id)
-    // Skip a node unless both samples have a count from the same process. After a restart, the count begins at 0 again.
+    // A rate needs two counts from the same process, because a restart resets the count to 0. Skip the node otherwise.
     if (appended === null || earlier?.appended === undefined || earlier.appended === null || earlier.pid !== pid) continue
     rates.set(id, Math.max(0, appended - earlier.appended) / seconds)
   }

@@ -3,8 +3,8 @@ import { client } from '../store.ts'
 import type { Caller } from './cluster-answer.ts'
 
 /**
- * The name of the stream that is read to measure latency. It is put after a prefix that the user may read. Reading the
- * metadata of a stream that does not exist takes a round trip to a quorum, but transfers no data.
+ * The stream whose metadata is read to measure latency. Its full name is a prefix that the user may read, followed by
+ * this text. The stream is not expected to exist, so the read takes a round trip to a quorum but transfers no data.
  */
 const probedName = '$console'
 

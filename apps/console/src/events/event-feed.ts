@@ -217,7 +217,8 @@ export class EventFeed {
       if (!(error instanceof StreamNotFoundError)) throw error
     } finally {
       this.#isReading = false
-      // Keep the events that were found, even after a failure, because the next read continues below `searchedDownTo`.
+      // Keep the events that were found, even after a failure. The next read continues below `searchedDownTo`, so it
+      // would not find them again.
       events.addOlder(found)
     }
     events.isComplete = read < limited.limit && !isPageFull()

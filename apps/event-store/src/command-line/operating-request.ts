@@ -76,7 +76,7 @@ export async function requestOperation(
         const answer = await send(asked.operating, wanted, over, ask)
         if ('done' in answer) return answer.done
         report(answer.progress)
-        // The node may have taken many seconds to answer. That time must not count as silence.
+        // The node may have taken many seconds to answer. Restart the timeout, so that it does not include that wait.
         heardAt = performance.now()
       }
     } catch (error) {

@@ -138,7 +138,7 @@ export const nodeConfigSchema = z.strictObject({
    */
   access: z.string().min(1).optional(),
   /**
-   * Whether the node may start even if other machines can reach it without proving who they are. If this is enabled,
+   * Whether the node may start even if it accepts unauthenticated connections from other machines. If this is enabled,
    * the node has to be protected in some other way.
    */
   insecure: z.boolean().default(false),

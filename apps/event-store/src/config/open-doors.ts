@@ -1,6 +1,7 @@
 /**
- * Finds a node's open doors: the addresses at which other machines can reach it without authenticating, or over plain
- * HTTP. A node with an open door refuses to start, unless its config says that something else protects it.
+ * Finds a node's open doors. An open door is an address that other machines can reach, and that either needs no
+ * authentication or uses plain HTTP. A node with an open door refuses to start, unless its config says that something
+ * else protects it.
  */
 import { isLoopback } from './is-loopback.ts'
 import type { NodeConfig } from './node-config.ts'

@@ -15,7 +15,8 @@ export function hiddenGroupsNote({ caller }: ObservedCluster): string | undefine
 
 /** Finds consumer groups that are behind and have no consumer, and groups that have parked events. */
 export function groupFindings({ groups, nodes }: ObservedCluster, site: Site): readonly Finding[] {
-  // If a node does not answer, or none is serving, other findings already explain why the groups are missing.
+  // Report a missing list of groups only if all nodes answer and at least one is serving. Otherwise, other findings
+  // already explain why the list is missing.
   const isUp = nodes.every(({ checkup }) => checkup !== undefined) && nodes.some(({ state }) => state === 'serving')
   if (groups === undefined) return isUp ? [unchecked(site)] : []
   return groups.flatMap(({ group, consumers, lag, parked, why }) => {

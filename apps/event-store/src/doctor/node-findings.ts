@@ -202,7 +202,8 @@ function certificate({ id, checkup }: ObservedNode, site: Site): readonly Findin
 
 function clocks({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
   const known = nodes.flatMap(({ clock }) => (clock === undefined ? [] : [clock.ahead]))
-  // The median clock counts as correct. With an even number of nodes, this machine's clock breaks the tie.
+  // Take the median of the nodes' clocks as the correct time. If the number of clocks is even, add this machine's clock
+  // (offset 0), so that there is a single middle value.
   const sorted = (known.length % 2 === 0 ? [...known, 0] : known).toSorted((a, b) => a - b)
   const right = sorted[(sorted.length - 1) / 2] ?? 0
   return nodes.flatMap(({ id, clock }) => {

@@ -55,8 +55,8 @@ function noQuorum(nodes: readonly ObservedNode[], down: readonly ObservedNode[],
   const needed = `At least ${quorum} of the ${nodes.length} members have to take part.`
   const missing = quorum - (nodes.length - lost.length - setBack.length)
   const foreign = nodes.filter(({ state }) => state === 'foreign')
-  // Advise fixing a foreign store first. Both that store and the node's own store are probably intact, whereas the
-  // steps further down would discard data.
+  // If a node is connected to a foreign store, advise fixing that first. The fix probably loses nothing, because the
+  // node's own store and the foreign store should both be intact. The steps further down would discard data.
   if (down.length === 0 && foreign.length > 0)
     return {
       ...common,
@@ -136,8 +136,8 @@ function withoutSurvivor(nodes: readonly ObservedNode[], site: Site): readonly S
   if (first === undefined)
     return [{ what: 'Restore a backup into a new cluster (docs/backups.md). This finds the newest:', commands: ['synod verify /backups'] }]
   if (others.length === 0) return giveVotes([first], site)
-  // The other nodes must be emptied. Otherwise, the node that keeps its history would diverge again when it compares
-  // histories with them.
+  // Only one node can keep its history, and the others must be emptied. If they kept their stores, the chosen node
+  // would compare its history with theirs, and would count as diverged again.
   return [
     { what: 'Find out which node has the right history:', commands: others.map((other) => site.compare(first, other)) },
     {

@@ -28,7 +28,10 @@ export class Site {
     this.#data = journal && dirname(dirname(journal))
   }
 
-  /** The command that restarts a running node. `synod start` restarts a node whose process ends. */
+  /**
+   * The command that restarts a running node. Under `synod start`, it only kills the node's process, because the
+   * supervisor then starts a new one.
+   */
   restart(id: string): string {
     if (this.#data === undefined) return 'systemctl restart synod'
     return `kill "$(cut -d' ' -f1 ${this.#fileOf(id, 'node.lock')})"`

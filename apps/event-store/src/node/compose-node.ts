@@ -82,8 +82,8 @@ async function composeOn(store: LogStore, config: NodeConfig, configFile: string
   const certificates = callbacks.certificates ?? openCertificates(config, configFile, (message) => warn(message, 'transport'))
   const transportFactory = await loadTransport(config, configFile)
   const addresses = new Map(Object.entries(config.peers).map(([id, { address }]) => [id, address]))
-  // Open the transport before the log takes over the store. If the same node is already running in another process,
-  // this process then fails because the address is in use, before it can take the store away from that process.
+  // Open the transport before the log takes over the store. Suppose that this node is started twice by mistake. The
+  // second process then fails here, because the address is in use, and the first process keeps the store.
   const genesis = await store.genesis()
   const founding = foundsTogether && genesis === undefined ? await foundingProtocol(config, configFile) : undefined
   const transport = await transportFactory.open({
@@ -183,8 +183,8 @@ async function createReadSide({ readSide }: NodeConfig, configFile: string): Pro
 }
 
 /**
- * Creates the store for the encryption keys of personal data. It uses the journal's folder, because that folder is on a
- * disk that survives the process. Returns undefined if the node has no journal.
+ * Creates the store for the encryption keys of personal data. The keys are kept in the journal's folder, which has to
+ * be on a persistent disk anyway. Returns undefined if the node has no journal.
  */
 function createKeyStore(config: NodeConfig, configFile: string): KeyStore | undefined {
   const folder = journalFolder(config, configFile)

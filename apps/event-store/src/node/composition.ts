@@ -44,8 +44,8 @@ export class Composition {
   /** Opens the node. Rejects with the errors of `composeNode`. */
   open(): Promise<void> {
     const opening = this.#open()
-    // The caller of `open` gets any error. `#opening` ignores it, because `close` only uses `#opening` to wait for the
-    // attempt to finish.
+    // `#opening` only lets `close` wait for the attempt to finish, so it ignores errors. They go to the caller of
+    // `open`.
     this.#opening = opening.catch(() => undefined)
     return opening
   }

@@ -1,6 +1,7 @@
 /**
  * Founds (initialises) the store of a node, and loads the packages needed to do so. `synod start` uses this file to
- * found the stores of all nodes before it runs them, so the file does not load the rest of a node.
+ * found the stores of all nodes before it runs them. That process runs no node itself, so this file avoids importing
+ * the rest of a node's code.
  */
 import { hostProtocol, type ProtocolFactory } from '@synod/consensus'
 import { votersMax, type Genesis, type LogletFactory, type LogStore, type LogStoreFactory, type LogStoreOptions } from '@synod/log'

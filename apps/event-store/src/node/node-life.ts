@@ -158,8 +158,9 @@ export class NodeLife implements NodeView {
       } catch (error) {
         if (!(error instanceof LogError) || error.code === 'refused' || signal.aborted) throw error
       }
-      // If this node is removing itself, check its own configuration to see whether the removal is done. A node must be
-      // able to remove itself, because the operator may be unable to reach the operating listener of any other node.
+      // If this node is removing itself, an error does not mean that the removal failed. The removal is done once the
+      // node's own configuration no longer lists it as a voter. A node must be able to remove itself, because its
+      // operating listener may be the only one that the operator can reach.
       const left = node.log.configuration()
       if (change.kind === 'remove' && change.node === this.id && left?.voters.every((voter) => voter.node !== this.id) === true)
         return this.#described(left)
@@ -191,8 +192,9 @@ export class NodeLife implements NodeView {
   }
 
   /**
-   * Throws if a new voter reports that it is neither serving nor catching up. The voter may have lost its store before
-   * it was asked to join, and noticed the loss only afterwards.
+   * After a voter has been added or replaced, checks that the new voter is serving or catching up. Throws if it reports
+   * any other state. That can happen if the voter lost its store before it was asked to join, but noticed the loss only
+   * afterwards.
    */
   async #requireNewVoterServes(change: Change, { members }: ClusterConfiguration): Promise<void> {
     if (change.kind !== 'add' && change.kind !== 'replace') return

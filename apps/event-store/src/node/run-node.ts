@@ -199,7 +199,8 @@ async function open(
 }
 
 /**
- * `nodes` is the number of voters, or undefined if the store has no log. The config file may list a different number.
+ * Warns if the number of voters is even. `nodes` is that number according to the log, which may differ from the config
+ * file. It is undefined if the store has no log.
  */
 function warnOfEvenSize(nodes: number | undefined, log: NodeLog): void {
   if (nodes === undefined || nodes % 2 !== 0) return

@@ -71,7 +71,7 @@ export class ScheduledBackups {
 
   /** Finds the newest backup, which may have been taken by `synod backup` rather than by this node. */
   async #look(): Promise<void> {
-    // Errors and renamed backups are reported when the next backup is taken.
+    // Ignore errors and renamed backups here. Both are reported when the next backup is taken.
     const backups = await new BackupFolder(this.#path).backups({ skipsRenamed: true }).catch(() => [])
     // Ignore backups that are dated in the future because the clock was wrong. They would otherwise delay all further
     // backups until that date.
@@ -97,8 +97,8 @@ export class ScheduledBackups {
       return true
     } catch (error) {
       if (signal.aborted) return false
-      // This attempt may have added a backup, and then failed to delete the old ones. Look for the new backup now.
-      // Otherwise, the next check of the folder would take it for a later success, and clear the failure.
+      // This attempt may have added a backup, and then failed to delete the old ones. `#look` clears `#failure` when it
+      // first sees a new backup. So call it now, before `#failure` is set, or its next call would hide this failure.
       await this.#look()
       this.#failure = (error as Error).message
       this.#log.event('backupFailed', { why: this.#failure }, `the backup failed: ${this.#failure}`)

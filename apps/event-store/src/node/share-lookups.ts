@@ -25,7 +25,7 @@ export function shareLookups(): void {
     return answer
   }
 
-  // A proxy keeps the properties that `util.promisify` needs.
+  // Use a proxy instead of a wrapper function, so that `dns.lookup` keeps the properties that `util.promisify` needs.
   dns.lookup = new Proxy(lookup, {
     apply(_lookup, _self, question: unknown[]) {
       const callback = question.pop() as (...answer: unknown[]) => void

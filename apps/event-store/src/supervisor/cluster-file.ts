@@ -1,7 +1,7 @@
 /**
- * `<data>/cluster.json` describes the cluster in a data folder. A cluster is `founding` until every store has its
- * genesis record, and no node runs before it is `founded`. After that, no store in this folder is ever founded again. A
- * wiped store therefore stays wiped, so that a node that has forgotten its promises cannot vote.
+ * `<data>/cluster.json` describes the cluster in a data folder. The cluster is `founding` until every store has its
+ * genesis record, and then becomes `founded`. Nodes run only in a `founded` cluster, and its stores are never founded
+ * again. If a wiped store were founded again, its node could vote even though it has forgotten its promises.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -215,11 +215,14 @@ export class SupervisedNode {
  */
 const sameForAll = new Set(['SYNOD_TRANSPORT_OPTIONS', 'SYNOD_TRACING_URL'])
 
-/** Gives Postgres a lower CPU priority than the nodes, because an append is answered before Postgres has it. */
+/**
+ * Gives Postgres a lower CPU priority than the nodes. Appends do not wait for Postgres: they are answered once they are
+ * durable in the journal.
+ */
 function lowerPriority({ pid }: PostgresServer): void {
   const { PRIORITY_BELOW_NORMAL, PRIORITY_LOW } = constants.priority
   try {
-    // The nodes inherit the priority of this process, which may run under `nice`.
+    // Set the priority relative to that of this process, which the nodes inherit. This process may run under `nice`.
     setPriority(pid, Math.min(getPriority() + PRIORITY_BELOW_NORMAL, PRIORITY_LOW))
   } catch {
     // Ignore the error, because the cluster also works at normal priority. The call fails if this process runs as root

@@ -8,7 +8,7 @@ import { TemporaryCluster } from '../supervisor/temporary-cluster.ts'
 import { stopSignals } from '../stop-signals.ts'
 import type { ClusterMessage } from './start-cluster.ts'
 
-// Send errors are ignored. If the test's process is gone, the message has no recipient, and this process exits as well.
+// Ignore send errors. If the test's process is gone, nobody needs the message, and this process is about to exit too.
 const tell = (message: ClusterMessage): void => void process.send?.(message, undefined, undefined, () => {})
 
 // Copying a new database takes much less time than creating one. See `templateOf` in packages/local-servers.

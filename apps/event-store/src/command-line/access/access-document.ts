@@ -32,8 +32,8 @@ export function findAccessFile(configFile: string): AccessFilePlace {
   const { access, id, peers } = readClusterConfig(configFile, { environment: process.env })
   const others = Object.keys(peers).filter((peer) => peer !== id)
   const path = resolve(dirname(configFile), access ?? usualName)
-  // Resolve symlinks, so that the commands replace the target and not the link. Otherwise, a revoked token would stay
-  // valid on other nodes that read the target.
+  // Resolve symlinks, so that the commands replace the link's target. If they replaced the link itself, the target
+  // would keep its old content, and nodes that read the target would still accept a revoked token.
   return { path: existsSync(path) ? realpathSync(path) : path, isUsed: access !== undefined, others }
 }
 

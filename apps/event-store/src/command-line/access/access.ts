@@ -32,7 +32,7 @@ export interface RevokeOptions extends AccessOptions {
 
 export function grant(name: string, options: GrantOptions): Promise<number> {
   return changing(options, (document) => {
-    // zod drops this key when a node validates the access file.
+    // The nodes validate the access file with zod, which drops any key named `__proto__`.
     if (name === '__proto__') throw new InputError('the nodes would ignore the name __proto__: choose another name')
     const former = document.names.get(name)
     const entry: Entry = { ...former, ...(options.all === true && everything) }

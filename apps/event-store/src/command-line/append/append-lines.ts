@@ -38,8 +38,9 @@ export function appendLines(options: AppendLinesOptions): Promise<number> {
 }
 
 /**
- * Returns the last position in the store, even if the event at that position is hidden. The function queries for a
- * reserved type that no event has. That query reaches the end of the log at once, and reports the position.
+ * Returns the last position in the store, even if the event at that position is hidden. To find the position, it
+ * queries for a reserved type that no event has. With no events to return, the query reaches the end of the log at
+ * once, and reports the position there.
  */
 async function lastPosition({ client, signal }: CommandRun): Promise<bigint> {
   try {
@@ -92,8 +93,8 @@ class LinesRun {
       this.#stop()
       setTimeout(() => this.#cut.abort(signal.reason), endMilliseconds).unref()
     }
-    // Stop appending when the signal aborts. The exception is when the process that reads the --json output has gone
-    // away: in that case, keep appending.
+    // Stop appending when the signal aborts, unless the reason has exit code 0. That code only means that the reader of
+    // the --json output has gone away, so the appends continue.
     signal.addEventListener('abort', () => (exitCodeOf(signal.reason) === 0 ? undefined : onEnd()))
     const pulse = setInterval(() => this.#showProgress(), 100)
     try {

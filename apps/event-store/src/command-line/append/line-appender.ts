@@ -4,9 +4,9 @@
  * an expected revision is appended alone.
  *
  * An append of several lines is all or nothing. If it is refused, its lines are appended again one by one, so that each
- * gets its own answer. This also handles input that an earlier run has partly appended. The store refuses an append if
- * it already has some of the event ids. But when a line that is already stored is sent alone, the store returns the
- * original answer.
+ * gets its own answer. This also handles input that an earlier run has partly appended. The store refuses an append
+ * that mixes stored lines with new ones. When the lines are then sent one by one, each stored line gets its original
+ * answer, and each new line is appended.
  */
 import { BusyError, UnavailableError, type Appended, type Client } from '@synod/client'
 import type { EventLine } from './event-line.ts'

@@ -61,8 +61,8 @@ export class BackupArchive implements BackupTarget {
 export async function withBackups<T>(path: string, use: (folder: BackupFolder) => Promise<T>): Promise<T> {
   // A path that does not exist is treated as a folder without backups.
   if (path !== standardStream && (await stat(path).catch(() => undefined))?.isDirectory() !== false) return use(new BackupFolder(path))
-  // Delete the temporary folder if the command is interrupted, because it contains a copy of all events. The handler
-  // then sends the same signal again. This time the signal ends the process, because the handler runs only once.
+  // If a signal interrupts the command, delete the temporary folder, because it contains a copy of all events. Then
+  // send the same signal again. The handler has been removed by then (`once`), so the second signal ends the process.
   const onSignal = (name: NodeJS.Signals): void => {
     try {
       rmSync(cwd, { recursive: true, force: true, maxRetries: 5 })

@@ -31,8 +31,9 @@ export function compare(one: string, other: string, options: CompareOptions): Pr
       output.line(options.json === true ? JSON.stringify(difference) : text)
     const readBoth = (range: string): Promise<Page[]> =>
       Promise.all([one, other].map((url) => keepTrying(options.timeout, run, () => readPage(url, range, run))))
-    // End the comparison at the last event that both nodes have now. The pages cannot show where to stop: a short page
-    // may just have reached its size limit, and an empty page may never come while clients keep appending.
+    // Find each node's last position now, and compare only up to the lower of the two. The pages themselves do not show
+    // where to stop: a short page may just have reached its size limit, and an empty page may never come while clients
+    // keep appending.
     const ends = (await readBoth('direction=backward&limit=1')).map(({ events }) => events[0]?.position ?? 0)
     let reportedAt = performance.now()
     for (let last = options.from - 1; ;) {
@@ -80,8 +81,8 @@ async function readPage(url: string, range: string, { ask, signal }: CommandRun)
 }
 
 /**
- * Returns the first pair of events that differ. Identical pages are skipped, because it is slow to parse JSON without
- * rounding its numbers.
+ * Returns the first pair of events that differ. An exact comparison has to parse the JSON without rounding its numbers,
+ * which is slow. So pages with identical text are not parsed here.
  */
 function firstDifference(left: Page, right: Page): readonly [EventJson, EventJson] | undefined {
   if (left.body === right.body) return undefined

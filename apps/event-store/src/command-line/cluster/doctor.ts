@@ -40,8 +40,8 @@ export function doctor(options: DoctorOptions): Promise<number> {
 }
 
 /**
- * Checks the cluster until a check finds no problems, or the same ones as the previous check, but at most `looksMax`
- * times. One check is not enough, because some problems, such as an election, go away on their own.
+ * Checks the cluster repeatedly, because some problems, such as an election, go away on their own. Stops when a check
+ * finds no problems, when two checks in a row find the same problems, or after `looksMax` checks.
  */
 async function lookUntilSettled({ nodes, timeout, config }: DoctorOptions, run: CommandRun): Promise<Looked> {
   const { ask, signal } = run

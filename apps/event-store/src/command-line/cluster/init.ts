@@ -64,8 +64,8 @@ async function foundNewCluster(configFile: string, cluster: string, write: Found
   const { mode, uid } = statSync(configFile)
   await writeWhole(realpathSync(configFile), withNewIds(readFileSync(configFile, 'utf8'), cluster), {
     mode,
-    // Keep the file's owner only if this process is root or is that owner. No other user may give the new file that
-    // owner.
+    // The config file is replaced by a new file. Give the new file the same owner if this process is allowed to, which
+    // is only when it runs as root or as that owner.
     keepsReaders: [0, uid].includes(process.getuid?.() ?? 0),
     beforeRename: async (temporary) => (config = await foundFrom(temporary, configFile, write)),
   }).catch((cause: Error) => {

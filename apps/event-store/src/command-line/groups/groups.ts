@@ -93,8 +93,8 @@ async function printStatus({ output }: CommandRun, status: GroupStatus, isJson: 
   for (const { consumer, node, partitions } of status.consumers) {
     await output.line(`  consumer ${printable(consumer)} at ${printable(node)}: ${counted(partitions, 'partition')}`)
   }
-  // Show only partitions with something to report, because listing all partitions would fill the screen. If the group
-  // has no consumer, every partition has the same `why` as the summary line, so that `why` does not count.
+  // Show only partitions with something to report, because listing all partitions would fill the screen. In a group
+  // without consumers, every partition repeats the `why` of the summary line. That alone is no reason to show it.
   const known = status.consumers.length === 0 ? status.why : undefined
   for (const partition of status.partitions.filter(
     ({ inFlight, parked, oldest, why }) => inFlight + parked > 0 || oldest !== undefined || (why !== undefined && why !== known),

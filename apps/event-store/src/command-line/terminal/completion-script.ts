@@ -124,7 +124,8 @@ function zsh(name: string, commands: readonly CommandWords[]): string {
   const described = (some: readonly CommandWords[]): string =>
     some.map(({ path, description }) => `    ${quoteForShell(`${path.at(-1)}:${description.replaceAll(':', '\\:')}`)}`).join('\n')
   const caseOf = ({ path, options, words, takesFile }: CommandWords): string => {
-    // zsh only completes options after an argument if the specification allows arguments.
+    // Always declare arguments (`*:argument:`). Otherwise, zsh stops completing options once an argument has been
+    // typed.
     const offered = takesFile ? '_files' : `(${words.join(' ')})`
     return `    ${path.at(-1)}) _arguments -S ${options.map(option).join(' ')} '*:argument:${offered}' ;;`
   }

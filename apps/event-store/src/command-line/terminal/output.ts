@@ -39,8 +39,8 @@ export class Output {
         void this.flush()
       })
     }
-    // Wait for a slow reader here too. Text that arrives in small pieces never fills a chunk, so it would otherwise
-    // pile up.
+    // If the reader is slow, make the caller wait. The size check above is not enough: text that arrives in small
+    // pieces is flushed before it reaches that size, and would pile up in the stream.
     if (this.#stream.writableNeedDrain) return this.#written
   }
 

@@ -23,8 +23,8 @@ import { hashOfToken } from './token.ts'
 
 const readMilliseconds = 1_000
 /**
- * This table gives advice for a file that cannot be read, by error code. There is no advice for errors that say nothing
- * about the file, such as too many open files.
+ * What to tell the user if the file cannot be read, by error code. Errors that are not caused by the file, such as too
+ * many open files, have no entry.
  */
 const advice: Readonly<Record<string, string>> = { ENOENT: 'create it with "synod access"', EACCES: 'correct its permissions' }
 
@@ -100,8 +100,8 @@ export class AccessFile implements Access {
   identify(request: Pick<IncomingMessage, 'headers' | 'socket'>): Caller | Promise<Caller> {
     const token = tokenOf(request)
     if (token === undefined) return this.#identifyClient(request)
-    // This lookup need not take constant time, because the hash of a guessed token reveals nothing about the valid
-    // ones.
+    // This lookup does not have to take constant time. It compares hashes, not tokens, so its timing does not help an
+    // attacker to guess a valid token.
     const hash = hashOfToken(token)
     return this.#callers.get(hash) ?? this.#expiring.get(hash) ?? this.#verify(token, hash)
   }

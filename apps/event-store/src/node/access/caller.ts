@@ -62,8 +62,8 @@ export class Caller {
   }
 
   end(): void {
-    // Abort with an EventStoreError, which tells a consumer group that the node ended the consumer. Otherwise, the
-    // consumer's running handlers would count as failed attempts.
+    // The caller may be a consumer in a group. An EventStoreError tells the group that the node ended the consumer.
+    // With any other abort reason, the consumer's running handlers would count as failed attempts.
     this.#controller.abort(new EventStoreError('unavailable', 'the rights or the token of this client have changed or expired'))
   }
 

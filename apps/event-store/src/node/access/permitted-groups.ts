@@ -12,8 +12,8 @@ export function permittedGroups(groups: ConsumerGroups, caller: Caller, rights: 
     caller.spend(0)
   }
   /**
-   * Returns the group's status if the caller may read everything that the group delivers. The check is needed because
-   * the group may have been created by someone with more rights, so its definition may name types and tags that the
+   * Returns the group's status if the caller may read everything that the group delivers. The status includes the
+   * group's definition. If someone with more rights created the group, the definition may name types and tags that the
    * caller must not see.
    */
   const readable = async (group: string): Promise<GroupStatus> => {

@@ -43,7 +43,10 @@ export class Appends {
   }
 }
 
-/** One append. Each append needs its own object, because a frame may cancel an append and then reuse its number. */
+/**
+ * One append. It is identified by this object, not by its request number, because a frame may cancel an append and then
+ * reuse the number for another one.
+ */
 class OpenAppend implements OpenRequest {
   readonly request: RequestNumber
 

@@ -143,8 +143,8 @@ export class Connection {
     if (stalledSince !== undefined && now - stalledSince > subscriberStallMillisecondsMax) return this.drop('stalled')
     if (this.#intake.since !== undefined && now - this.#intake.since > requestMillisecondsMax)
       return this.#end('slowFrame', 1008, 'a frame did not arrive in time: send smaller ones')
-    // While the socket is paused, the node cannot hear the client, so skip the check for silence. During that time, the
-    // only sign that the client is alive is that it keeps reading data.
+    // While the node has paused reading from the socket, every client seems silent, so skip the check for silence. A
+    // dead client is still detected by the stall check above, because it stops reading.
     if (this.#isPaused) return
     const silence = now - this.#heardAt
     if (silence > connectionSilenceMillisecondsMax) return this.drop('silent')
@@ -155,8 +155,8 @@ export class Connection {
   }
 
   /**
-   * Closes the connection without sending a message, because the client would not read it. This also frees the waiting
-   * bytes of a connection that has ended but is not closed yet.
+   * Closes the connection without sending a message, because the client would not read it. If the connection has
+   * already ended but its socket is still open, this frees the bytes that are waiting to be sent.
    */
   drop(kind: 'stalled' | 'silent'): void {
     if (!this.#isEnded) this.#options.onEnd(kind, kind === 'stalled' ? 'the client stopped reading' : 'the client stopped responding')
@@ -181,8 +181,8 @@ export class Connection {
   }
 
   /**
-   * Waits until the open requests are answered, but not forever, because a page may be waiting for a client that reads
-   * no data.
+   * Waits until the open requests are answered. The wait has a time limit, because a read cannot be answered while its
+   * client accepts no data.
    */
   async #answered(): Promise<void> {
     let cut: NodeJS.Timeout | undefined

@@ -1,8 +1,10 @@
 /**
- * Counts the bytes of large frames while they arrive. The WebSocket hands over a frame only when it is complete, and a
- * frame may be 16 MiB long. Until then, its bytes take up memory, so they count towards the same limit as the bodies of
- * HTTP requests. The first 64 KiB of a frame do not count, because a socket may buffer that much anyway. This margin
- * also covers the headers of fragments, which make the count slightly too high.
+ * Counts the bytes of large frames while they arrive. The WebSocket buffers a frame until it is complete, and a frame
+ * may be 16 MiB long. The buffered bytes take up memory, so they count towards the same limit as the bodies of HTTP
+ * requests.
+ *
+ * The first 64 KiB of a frame do not count, because a socket may buffer that much anyway. This margin also makes up for
+ * a small error: if a frame arrives in fragments, their headers are counted as part of the frame.
  */
 import type { BytesInFlight } from '../http/bytes-in-flight.ts'
 import type { AwakeClock } from './awake-clock.ts'

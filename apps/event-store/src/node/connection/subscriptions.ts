@@ -119,8 +119,8 @@ abstract class Feed implements OpenRequest {
     } catch (error) {
       why = error
     }
-    // End the feed before releasing its room. A consumer may still be waiting for room, and any room granted after this
-    // point would never be released.
+    // End the feed first, and then release its room in the outbox. A consumer may still be waiting for room. In the
+    // opposite order, it could be granted new room that nothing would ever release.
     this.end()
     this.room.release()
     if (requests.close(this.#request, this)) refuse(this.#request, why)

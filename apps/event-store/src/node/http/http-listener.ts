@@ -200,8 +200,8 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     // Do not count the answers of routes that need no credential. Their bodies are small or cached. If they counted, an
     // anonymous client could use up the limit, and the node would close other clients' connections.
     answers.add(reply.raw, request.routeOptions.schema?.isOpen === true ? 0 : (payload?.length ?? 0))
-    // Send a large answer as a stream of pieces, unless the client has gone. In that case, fastify would report the
-    // stream as a failed request.
+    // Send a large answer as a stream of pieces. Do not use a stream if the client has gone, because fastify would then
+    // report a failed request.
     if (payload === undefined || payload.length <= pieceBytes || reply.raw.destroyed) return done()
     const bytes = typeof payload === 'string' ? Buffer.from(payload) : payload
     reply.header('content-length', bytes.length)
@@ -275,9 +275,9 @@ function methodFinder(routes: ReadonlyMap<string, readonly string[]>): (url: str
 }
 
 /**
- * Returns a map that always holds the connections whose TLS handshake has not ended. The HTTP server cannot close these
- * connections, but waits for them. The key consists of a connection's addresses, because Node.js offers no other link
- * from a TLS socket to its TCP socket.
+ * Tracks the connections that are still in their TLS handshake, and returns them as a live map. When the HTTP server
+ * closes, it waits for these connections, but cannot close them itself. The map's keys are made of a connection's
+ * addresses, because Node.js offers no other way to match a TLS socket with its TCP socket.
  */
 function watchHandshakes(server: App['server']): ReadonlyMap<string, Socket> {
   const handshakes = new Map<string, Socket>()

@@ -35,8 +35,8 @@ export class OpenSubscriptions {
   /** Ends all subscriptions and accepts no more, because the node is stopping. */
   endAll(): void {
     this.#stopping = true
-    // Abort with an EventStoreError, which tells a consumer group that the node ended the consumer. Otherwise, the
-    // consumer's running handlers would count as failed attempts.
+    // A subscription may belong to a consumer in a group. An EventStoreError tells the group that the node ended the
+    // consumer. With any other abort reason, the consumer's running handlers would count as failed attempts.
     const reason = new EventStoreError(
       'unavailable',
       'this node is stopping: consume at another one; events that are not settled are delivered again',

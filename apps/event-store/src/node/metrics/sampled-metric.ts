@@ -11,8 +11,8 @@ export interface SampledMetric {
   /** Returns an empty list if the metric has no value yet. */
   readonly read: (sample: Sample) => readonly (readonly [Labels, number])[]
   /**
-   * The counters that this metric exposes, and that `synod_package_number` therefore leaves out. Each is given as the
-   * part of the node that keeps it, and the counter's name.
+   * The counters that this metric exposes, as pairs of a part of the node and a counter's name. The catch-all metric
+   * `synod_package_number` leaves these counters out.
    */
   readonly shows: readonly (readonly [Counting, string])[]
 }

@@ -2,10 +2,10 @@ import type { NodeView } from '../../node-view.ts'
 import type { BytesInFlight } from '../bytes-in-flight.ts'
 
 /**
- * Each time a node applies a slot while an append is waiting, the node gets this many periods of
- * `answerMillisecondsMax` to apply the next slot. After that, it counts as stuck, even if it is serving. With the
- * default period, this time is long enough to write the largest slot at 1 MB/s, and still leaves a client time to try
- * another node.
+ * How long a node may go without progress while an append waits, in periods of `answerMillisecondsMax`. The count
+ * starts each time the node applies a slot. If it runs out before the next slot is applied, the node counts as stuck,
+ * even if it is serving. With the default period, this is long enough to write the largest slot at 1 MB/s, and still
+ * leaves a client time to try another node.
  */
 const idleTimesMax = 4
 

@@ -19,8 +19,8 @@ export async function filteredPage(store: Pick<EventStore, 'query'>, options: Qu
     } catch (error) {
       if (considered === undefined) throw error
       if (isLate()) throw continueFrom(considered, isBackward)
-      // Tell the client how far the search got. Each step counts against the caller's rate limit, so a search that
-      // started over would stop at the same position.
+      // Tell the client how far the search got, so that it can continue from there. Each step counts against the
+      // caller's rate limit, so a search that started over would hit the limit at the same position again.
       if (error instanceof HttpError && error.code === 'busy') throw new HttpError(503, 'busy', error.message, { considered })
       throw error
     }

@@ -44,8 +44,8 @@ const limitsAnswers = { 200: { description: 'The limits that now apply to every 
 
 export function operatingRoutes(app: App, node: NodeView, limits: HttpLimits, bodies: BodyReader, metrics: NodeMetrics): void {
   const { answerMillisecondsMax, jsonDepthMax } = limits
-  // A listener that is closing may not wait long enough for a cluster change to finish. So when it starts to close,
-  // pending requests are answered with a progress report.
+  // When the listener closes, it may cut off a request before the cluster change has finished. So as soon as closing
+  // begins, answer the pending requests with a progress report.
   const closing = new AbortController()
   app.addHook('preClose', async () => closing.abort())
   const change = (reply: FastifyReply, wanted: Change): Promise<ClusterConfiguration> => changeCluster(reply, node, wanted, closing.signal)

@@ -49,8 +49,8 @@ const common = {
 /** `GET /streams/{stream}/subscription` and `GET /events/subscription`. */
 export function subscriptionRoutes(app: App, node: NodeView, limits: HttpLimits, subscriptions: OpenSubscriptions): void {
   const follow = async (request: FastifyRequest, reply: FastifyReply, given: SubscribeOptions): Promise<void> => {
-    // Stop if the client disconnected while its credential was being checked, because the 'close' listener below would
-    // never be called.
+    // The client may have disconnected while its credential was being checked. If so, stop now: 'close' has already
+    // been emitted, so the listener below would never be called.
     if (reply.raw.destroyed) return
     const { from: _from, ...followed } = given
     const after = resumption(request, node.log)
@@ -151,8 +151,8 @@ async function write(
 ): Promise<void> {
   response.writeHead(200, { 'content-type': 'text/event-stream; charset=utf-8', 'cache-control': 'no-store', 'x-accel-buffering': 'no' })
   response.write(': subscribed\n\n')
-  // Skip the keep-alive comment while the client is not reading, because the comments would pile up. Skipping also
-  // ensures that no comment is written between the pieces of a message.
+  // Skip the keep-alive comment while the socket is full, because the comments would pile up. This also keeps a comment
+  // out of the middle of a message: the loop below only pauses within a message when the socket is full.
   const comments = setInterval(() => response.writableNeedDrain || response.write(':\n\n'), commentMilliseconds)
   try {
     for (let result = await first; result.done !== true; result = await messages.next()) {
