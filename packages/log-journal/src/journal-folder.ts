@@ -2,7 +2,8 @@
  * The folder of a node's journal. It contains the segments, spare files for new segments, and a mark that identifies
  * the process that owns the folder. If two processes used the same folder, each would acknowledge writes that the other
  * never sees. So a process acknowledges a write only if its mark is still in the folder after the write. A new owner
- * writes its own mark before it reads the segments, so it finds every write that was ever acknowledged.
+ * replaces the mark before it reads the segments. The old owner cannot acknowledge any later write, so the new owner
+ * finds every write that was ever acknowledged.
  */
 import { randomBytes } from 'node:crypto'
 import { closeSync, constants, fsyncSync, openSync, readdirSync, readSync, renameSync, rmSync, statSync, writeSync } from 'node:fs'
@@ -90,8 +91,8 @@ export class JournalFolder {
   async begin(header: Omit<SegmentHeader, 'bytes'>, demand: () => Demand, recordBytes = 0): Promise<OpenSegment> {
     const ordinary = header.number === 1 ? Math.min(firstBytesMax, this.#segmentBytes) : this.#segmentBytes
     const bytes = Math.max(ordinary, headerBytes + recordBytes + endBytes)
-    // The temporary name is random, because the previous owner of the folder may still be running and renaming spare
-    // files too.
+    // The previous owner of the folder may still be running, and preparing segments too. A random temporary name keeps
+    // the two processes from using the same file.
     const ready = join(this.path, `${randomBytes(6).toString('hex')}.new`)
     const path = join(this.path, `${header.boot}-${header.number}.segment`)
     let file: SegmentFile | undefined

@@ -69,7 +69,7 @@ interface Opened {
   readonly journal: string
 }
 
-/** How long after a write the next copy into the inner store begins, in milliseconds. */
+/** The delay between a write and the next copy into the inner store, in milliseconds. */
 const copyPauseMs = 100
 /** Writes wait while more than this many bytes are in the journal but not yet in the inner store. */
 const unsavedBytesMax = 64 * 1024 * 1024
@@ -123,8 +123,8 @@ class JournaledLogStore implements LogStore {
     try {
       await makeFolder(folder)
       this.#requireNotClosed()
-      // The journal is locked before the inner store is opened. So if somebody starts a second copy of this node, the
-      // copy stops here, and does not take the store away from the first one.
+      // The journal is locked before the inner store is opened. So if somebody starts this node twice, the second
+      // process fails here, before it can take the store away from the first process.
       this.#lock = lock?.(join(folder, 'lock'))
       await this.#disk.measure()
       return await this.#openJournal(await this.#inner.open(self, cluster))
@@ -224,7 +224,8 @@ class JournaledLogStore implements LogStore {
     const { space } = this.#disk
     return {
       ...this.#inner.counters(),
-      // These replace the inner store's counters of the same names, because the journal makes a write durable.
+      // These replace the inner store's counters of the same names, because a write waits for the journal's commit, not
+      // for the inner store's.
       ...this.#commits.counters(),
       copies: this.#copies,
       journal_bytes: this.#opened?.releaser.bytes ?? 0,

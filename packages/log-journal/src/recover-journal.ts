@@ -30,9 +30,11 @@ export function hasRecords(segment: FoundSegment): boolean {
 
 /**
  * Yields the valid records of one journal in ascending order. Leaves out records that a previous owner wrote after
- * another process had taken over. Also leaves out damaged records, so the caller must look for gaps. The caller already
- * has the records up to `known`. Reading starts with the file that should contain the next record, so some known
- * records may be yielded too. After a long period under load, this skips nearly all files.
+ * another process had taken over. Also leaves out damaged records, so the caller must look for gaps.
+ *
+ * The caller already has the records up to `known`, so reading starts with the file that should contain record
+ * `known + 1`. After a long period under load, this skips nearly all files. The first file is read from its beginning,
+ * so some known records may be yielded too.
  */
 export function* journalRecords(
   segments: readonly FoundSegment[],
@@ -58,8 +60,8 @@ export function* journalRecords(
 /**
  * Whether any files after the last record are missing or too short. `last` is the segment that contains the last
  * record. The writer prepares the next segment in advance, so a lost segment usually leaves a gap in the segment
- * numbers. There is no gap if that next segment was not ready yet. In that case, the end mark in the segment before the
- * lost one reveals the loss.
+ * numbers: if segment 5 is lost, 4 and 6 remain. If segment 6 was not ready yet, there is no gap. In that case, the end
+ * mark in segment 4 reveals the loss.
  */
 export function isEndLost(segments: readonly FoundSegment[], last: SegmentHeader | undefined): boolean {
   const boot = ordered(segments).at(-1)?.header.boot

@@ -4,9 +4,9 @@
  *
  *   segment = magic u32 · checksum u32 · journal 16 · boot u53 · number u53 · startsAfter u53 · bytes u53 · records…
  *
- * `startsAfter` is the sequence number of the last valid record when this boot began. Any record from an earlier boot
- * is void if its sequence number is higher than that. `bytes` is the size of the file. If the file is shorter than
- * that, it has been truncated. The header is padded with zeros to 64 bytes.
+ * `startsAfter` is the sequence number of the last valid record when this boot began. A record from an earlier boot is
+ * void if its sequence number is above `startsAfter`. `bytes` is the size of the file when it was created, so a shorter
+ * file has been truncated. The header is padded with zeros to 64 bytes.
  */
 import { closeSync, constants, fdatasync, openSync, write } from 'node:fs'
 import { promisify } from 'node:util'

@@ -12,8 +12,8 @@ interface FilledSegment {
   /** The number of the last record of the segment, or 0 for a segment of an earlier boot. */
   readonly last: number
   /**
-   * The end position of the inner store's own journal (its WAL), recorded once the record after `last` has been copied
-   * to the store. Absent until then.
+   * The position in the inner store's write-ahead log (WAL) that a checkpoint must reach to cover this segment. It is
+   * set to the end of the WAL once the record after `last` has been copied to the store. Absent until then.
    */
   writtenTo?: number
 }

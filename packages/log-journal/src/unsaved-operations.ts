@@ -36,8 +36,8 @@ interface Copy {
 }
 
 /**
- * The maximum size of the records in one copy, unless a single record is larger. The inner store may limit the time of
- * a write, so a slow store could never take a large backlog in one write.
+ * The maximum size of the records in one copy, unless a single record is larger. The inner store may have a timeout for
+ * writes. If a large backlog were copied in one write, a slow store would time out on every attempt.
  */
 export const copyBytesMax = 8 * 1024 * 1024
 
@@ -106,7 +106,7 @@ export class UnsavedOperations {
     return new Map([...(this.#epochs.get(epoch)?.meta ?? [])].map(([key, { value }]) => [key, value]))
   }
 
-  /** Makes a copy of the records that are not part of one yet. */
+  /** Combines the records after `#packedThrough` into a new `Copy`. */
   #pack(): void {
     if (this.#sequence === this.#packedThrough) return
     const isNew = ({ sequence }: Effect<unknown>): boolean => sequence > this.#packedThrough
@@ -128,7 +128,8 @@ export class UnsavedOperations {
     switch (operation.op) {
       case 'slot': {
         const { index, header, entry } = operation
-        // A slot that is written again moves to the end, because the map is ordered by record number.
+        // Delete first, so that an overwritten slot moves to the end of the map. The map must stay ordered by record
+        // number.
         unsaved.slots.delete(index)
         unsaved.slots.set(index, { value: { index, header, entry }, sequence })
         break

@@ -252,7 +252,7 @@ export class LogFile {
   }
 }
 
-/** The checksum also covers the row's place, so that a row in the wrong place counts as damaged. */
+/** The checksum also covers the row's key (`place`), so that a row with a wrong epoch or index counts as damaged. */
 function checksumOf(place: readonly (number | string)[], ...contents: readonly Bytes[]): number {
   return contents.reduce((sum, bytes) => crc32(bytes, sum), crc32(`${place.join('/')}/`))
 }

@@ -132,8 +132,8 @@ export interface LogStore {
    *
    * Atomic: if the promise rejects, the piece is either unchanged or reclaimed. Rejects with a StoreError: `reclaimed`
    * if a part to be kept was already reclaimed, `unavailable` if the caller may try again. Rejects with a RangeError if
-   * there is no such piece. Also rejects with a RangeError if nothing after the piece is decided, because a node reads
-   * the last decided slot in full every time it starts.
+   * there is no such piece. Also rejects with a RangeError unless a slot after the piece is decided. The last decided
+   * slot must stay complete, because a node reads it every time it starts.
    */
   reclaim(epoch: Epoch, piece: Piece, keep: AsyncIterable<readonly KeptSlot[]>): Promise<void>
   /** Returns the values that `meta` operations have saved in an epoch, by key. */
@@ -154,9 +154,9 @@ export interface LogStore {
   writeKept(epoch: Epoch, range: Pick<Piece, 'from' | 'to'>, entries: readonly KeptEntry[]): Promise<void>
   /**
    * Replaces damaged or missing decided slots with copies from a peer. The same damage may have made other slots
-   * unreadable too. After this call, those other slots count as missing, and can be repaired in the same way. Atomic
-   * and durable. Throws a RangeError if a slot is undecided or was reclaimed. Throws a StoreError `unavailable` if the
-   * caller may try again.
+   * unreadable too, for example those on the same page of the disk. After this call, those other slots count as
+   * missing, and can be repaired in the same way. Atomic and durable. Throws a RangeError if a slot is undecided or was
+   * reclaimed. Throws a StoreError `unavailable` if the caller may try again.
    */
   repair(epoch: Epoch, slots: readonly StoredSlot[]): Promise<void>
   /**

@@ -108,9 +108,9 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
 }
 
 /**
- * Returns a reason to give up the vote if the last decided slot of the epoch cannot be repaired. A voter needs that
- * slot, so this function reads it, which triggers a repair if the slot is damaged. The slot is read now because the
- * timeouts that apply once the log is open may be too short for a repair.
+ * Reads the last decided slot of the epoch, which a voter needs. If the slot is damaged, reading it triggers a repair.
+ * If the slot can never be repaired, returns that as the reason to give up the vote. This is done before the log is
+ * open, because the timeouts of an open log may be too short for a repair.
  */
 async function whyIrreparable(store: LogStore, recovered: Recovered, chain: EpochChain, flushed: Slot): Promise<string | undefined> {
   const { base, configuration } = chain.current
@@ -124,10 +124,10 @@ async function whyIrreparable(store: LogStore, recovered: Recovered, chain: Epoc
 }
 
 /**
- * Rethrows the error. If it says that the state machine has restored only part of a snapshot, this function first
- * writes the marker that makes the next start resume the installation. That marker was already written when the
- * installation began, but it is lost if the store has since reverted to an older state. Without the marker, the node
- * could never start again.
+ * Rethrows an error from opening the state machine. If the machine has restored only part of a snapshot, this function
+ * first marks the store, so that the next start resumes the installation. The store was already marked when the
+ * installation began, but it may have been set back since then. Without the mark, every start would fail with the same
+ * error.
  */
 async function continueAtNextStart(store: LogStore, error: unknown): Promise<never> {
   if ((error as { readonly code?: unknown }).code === 'incomplete') await installAtNextStart(store)

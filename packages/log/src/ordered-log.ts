@@ -82,8 +82,8 @@ export interface LogSpace {
   /** Like `LogStore.pieces`, but in slots instead of indexes. */
   pieces(through: Slot): readonly Piece[]
   /**
-   * Like `LogStore.reclaim`. Also rejects with a RangeError if the piece ends after `reclaimableThrough`, and with a
-   * StoreError `unavailable` if the node holds a snapshot once all of `keep` has been read.
+   * Like `LogStore.reclaim`. Also rejects with a RangeError if the piece ends after `reclaimableThrough`. After reading
+   * all of `keep`, it checks whether the node holds a snapshot, and if so, rejects with a StoreError `unavailable`.
    */
   reclaim(piece: Piece, keep: AsyncIterable<readonly KeptSlot[]>): Promise<void>
 }

@@ -325,7 +325,8 @@ export class VirtualLog<O> implements OrderedLog<O> {
 
   counters(): Readonly<Record<string, number>> {
     return {
-      // The loglet comes first. It may be from another package, and must not replace a counter that a metric shows.
+      // The loglet's counters come first, so that the log's own counters win if two have the same name. The loglet may
+      // be from another package, and must not overwrite a counter that a metric shows.
       ...this.#epochs.running.counters(),
       ...this.#proposals.counters(),
       ...this.#reads.counters(),

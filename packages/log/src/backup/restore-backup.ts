@@ -1,8 +1,9 @@
 /**
- * Restores a backup as a new cluster. Every founding member installs the same snapshot, just as a node does after
- * losing its store, but reads it from a folder instead of a peer. After the last slot of the snapshot, a seal is added,
- * which starts an epoch with the new members. As a result, the new cluster begins with the events of the old one, but
- * has its own identity. The two clusters cannot be mixed up, even if the old one is still running.
+ * Restores a backup as a new cluster. Every founding member installs the same snapshot. This works as it does for a
+ * node that has lost its store, except that the snapshot comes from a folder instead of a peer. After the last slot of
+ * the snapshot, a seal is added, which starts an epoch with the new members. As a result, the new cluster begins with
+ * the events of the old one, but has its own identity. The two clusters cannot be mixed up, even if the old one is
+ * still running.
  */
 import { bytesEqual, bytesToHex, hexToBytes, type Bytes } from '@synod/codec'
 import { chainKey, installingKey, logValue } from '../store/log-values.ts'
@@ -104,7 +105,7 @@ class RestoredSnapshot {
     const sealPage = encodeLogPage(sealed)
     this.#folder = folder
     this.#ownPages = new Map([...ownPages, sealPage].map((page) => [bytesToHex(digestOf(page).sha256), page]))
-    // If the epoch began right after the backup's last slot, it has no slots yet and may be absent from
+    // If the backup's last slot is a seal, the current epoch has no slots yet, and may be absent from
     // `manifest.epochs`.
     const others = manifest.epochs.filter((each) => each.epoch !== epoch)
     const last = manifest.epochs.find((each) => each.epoch === epoch) ?? { epoch, through: 0, wholeFrom: 1 }

@@ -77,9 +77,9 @@ export async function takeBackup(options: TakeBackupOptions): Promise<TakenBacku
 
 /**
  * Wraps `ask` so that it retries failed requests. Without retries, the backup would start over, and the node would have
- * to take a new snapshot. Nothing is retried until the node has answered once, so a node that refuses the backup is
- * reported immediately. After `silenceMsMax` without a successful request, all further requests fail without being
- * sent. Otherwise, each of them would wait for its own timeout.
+ * to take a new snapshot. Retries begin only after the node's first answer. So if the node refuses the very first
+ * request, the backup fails immediately. After `silenceMsMax` without a successful request, all further requests fail
+ * without being sent. Otherwise, each of them would wait for its own timeout.
  */
 function patiently({ ask, scheduler = systemScheduler, signal }: TakeBackupOptions): AskForSnapshot {
   let hasAnswered = false
@@ -126,9 +126,9 @@ async function take(peer: PeerSnapshot, options: TakeBackupOptions): Promise<Tak
     if (await folder.hasPage(page.digest)) found.push(page)
     else await store(page, true)
   }
-  // Check the pages that were already in the folder, because a damaged page would make every later backup unusable.
-  // This is done last, because it may take so long that the node drops its snapshot. If that happens, the next attempt
-  // fetches the pages that were removed as damaged.
+  // Check the pages that were already in the folder, because a damaged page would make every later backup unusable. The
+  // check may take so long that the node drops its snapshot, so the missing pages were fetched first. If the snapshot
+  // is gone after the check, the next attempt fetches the pages that were removed as damaged.
   const damaged: WantedPage[] = []
   for (const page of found) {
     if ((await folder.removeIfDamaged?.(page.digest)) === true) damaged.push(page)

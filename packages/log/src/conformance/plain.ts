@@ -3,8 +3,8 @@ import type { Epoch, Index } from '../slot.ts'
 
 /**
  * Converts byte arrays to base64 and each map to a sorted list of entries, so that values are compared by content and
- * failure messages are short. A store must not return Buffers, so a Buffer gets a prefix that makes the comparison with
- * a plain Uint8Array fail.
+ * failure messages are short. A store must return plain Uint8Arrays, not Buffers. To catch that mistake, a Buffer's
+ * text gets a prefix, which makes the comparison fail.
  */
 export function plain(value: unknown): unknown {
   if (Buffer.isBuffer(value)) return `Buffer ${value.toString('base64')}`

@@ -38,7 +38,8 @@ interface ApplierOptions<O> {
 
 /**
  * The result of comparing the machine's state with the log. `foreign` means that the state was built from different
- * entries. `setBack` means that the store is an older copy, which has no record that its epoch has ended.
+ * entries. `setBack` means that the store is an older copy: the machine has applied a seal that is missing from the
+ * store's chain of epochs.
  */
 type Replayed = 'matching' | 'foreign' | 'setBack'
 

@@ -4,8 +4,8 @@
  * at most once.
  *
  * The table has one row for each node that has proposed an entry in the current epoch, and is emptied when the next
- * epoch begins. This does not cause any entry to be executed again: a proposer enters an epoch only after it has
- * applied all earlier ones, so in the new epoch it never offers an entry that has already been executed.
+ * epoch begins. Emptying the table is safe, because a proposer enters an epoch only after it has applied all earlier
+ * epochs. By then, the proposer knows which of its entries were executed, and does not offer those again.
  */
 import type { ByteReader, ByteWriter, NodeId } from '@synod/codec'
 import type { EntryId } from './entry.ts'
@@ -34,8 +34,8 @@ export class ExecutedEntries {
 
   /**
    * Returns whether the entry has to be executed, and adds it to the table. Once an entry from a later boot has been
-   * executed, entries from earlier boots of the same node are no longer executed: the processes that proposed them have
-   * ended, and their callers know that the outcome is unknown. Specified: LogRepair.tla, IsNew.
+   * executed, entries from earlier boots of the same node are skipped. This is safe: the processes that proposed them
+   * have ended, so their callers already treat the outcome as unknown. Specified: LogRepair.tla, IsNew.
    */
   add({ node, boot, number }: EntryId): boolean {
     let row = this.#rows.get(node)

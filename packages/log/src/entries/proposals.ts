@@ -30,8 +30,8 @@ interface Batch<O> {
   readonly number: number
   proposals: readonly Proposal<O>[]
   /**
-   * The encoded entry. Undefined as long as it is certain that no node has received the entry. While it is undefined, a
-   * command is removed from the batch if its caller gives up.
+   * The encoded entry. Undefined before the first offer, and again if every offer so far was refused. In that state the
+   * batch can still change, so a command is removed from it if the command's caller gives up.
    */
   entry: Bytes | undefined
 }

@@ -25,16 +25,16 @@ const chunkMsMax = answerMs / 4
  * `reclaimed` means that the peer has applied these entries, but has reclaimed the first one. What is left of that
  * entry can only be fetched with a snapshot.
  *
- * `ended` means that the epoch ended before the first requested entry. The asking node cannot have applied the epoch's
- * seal, or it would not ask for later entries. Instead, it must have applied entries that were discarded when the epoch
- * was ended by force.
+ * `ended` means that the epoch ended before the first requested entry. A node that had applied the epoch's seal would
+ * not ask for later entries of that epoch. So the asking node has a different entry in the seal's slot: it has applied
+ * entries that were discarded when the epoch was ended by force.
  */
 export type EntriesAnswer = readonly DecidedEntry[] | 'reclaimed' | 'ended'
 
 /**
  * Identifies the epoch whose entries a node asks for. `nextBranch` is the branch of the next epoch, if the asking node
- * knows it. An epoch that was ended by force may have continued on some nodes with different entries. Such nodes know a
- * different next branch, or none, and must not answer with their entries.
+ * knows it. An epoch that was ended by force may have continued on some nodes with different entries. Those nodes know
+ * a different next branch, or none. So a node sends its entries only if it knows the same `nextBranch`.
  */
 export interface AskedEpoch {
   readonly epoch: Epoch

@@ -165,9 +165,9 @@ export class EpochChain {
   }
 
   /**
-   * Returns the last slot of the epoch that has this `branch`. A node that is still in that epoch cannot have applied a
-   * later slot, unless its history differs. Returns Infinity for the current epoch. Returns undefined if this chain has
-   * no such epoch, or if the epoch was ended by force, which may have discarded slots.
+   * Returns the last slot of the epoch that has this `branch`. If a node is still in that epoch but has applied a later
+   * slot, its history differs. Returns Infinity for the current epoch. Returns undefined if this chain has no such
+   * epoch, or if the epoch was ended by force, which may have discarded slots.
    */
   endOfBranch(branch: Bytes): Slot | undefined {
     const at = this.#records.findLastIndex((each) => bytesEqual(each.branch, branch))

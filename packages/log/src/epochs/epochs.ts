@@ -92,8 +92,8 @@ export class Epochs {
    */
   #forced: { readonly next: Configuration; readonly log: SurvivingLog } | undefined
   /**
-   * Set when a peer in a later epoch has proved that the running epoch has ended. It contains that peer and the seal
-   * that it sent as proof. This node still has to fetch the slots up to that later epoch.
+   * Set when a peer in a later epoch has proved that the running epoch has ended. `seal` is the proof that `peer` has
+   * sent. This node still has to fetch the slots up to the start of the peer's epoch.
    */
   #shownEnd: { readonly seal: ShownSeal; readonly peer: NodeId } | undefined
   readonly #others: OtherEpochs
@@ -153,8 +153,8 @@ export class Epochs {
     const factory = await this.#load(record.configuration)
     const { store, recovered } = this.#options
     // A node that only learns from its peers does not need the protocol's saved state, so it skips `recoverEpoch`. The
-    // call could even fail: it reads the last decided slot as of the time the store was opened, and that slot may have
-    // been reclaimed since.
+    // call could even fail: it reads the slot that was the last decided one when the store was opened, and that slot
+    // may have been reclaimed since.
     const own = typeof factory === 'string' ? undefined : await recoverEpoch(store, recovered, epoch, Math.max(0, flushed - record.base))
     if (this.#closed) return
     this.#options.onOpening(record.configuration)
@@ -329,8 +329,8 @@ export class Epochs {
         `${this.#options.self} has voted since epoch ${record.configuration.epoch} was ended by force: it will restart, and stay in that epoch`,
       )
     this.#options.router.close(record.configuration.epoch)
-    // The flushed slot only matters if this node takes part in the epoch. In that case, the epoch is new, so the
-    // machine cannot have flushed any of its slots.
+    // Pass 0 as the flushed slot. `open` uses that slot only if this node takes part in the epoch. In that case, the
+    // epoch is new, so the machine has flushed none of the epoch's slots.
     await this.open(0)
   }
 

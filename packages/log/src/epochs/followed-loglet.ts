@@ -100,8 +100,9 @@ export class FollowedLoglet implements Loglet {
     if (peer === undefined) return []
     const question = encodeEntriesQuestion(this.#options, from)
     const answer = await exchange.ask(peer, 'entries', question, answerMs).catch((error: Error) => error)
-    // A peer that is still reading from its disk does not count as silent. The exchange gives such a peer more time for
-    // the next question. Treating the peer as silent would restart this node, and the extra time would be lost.
+    // A peer that is still reading from its disk does not count as silent. The exchange remembers that the peer is
+    // slow, and waits longer for its next answer. Treating the peer as silent would restart this node, and the exchange
+    // would begin with the short timeout again.
     this.#checkSource(peer, answer instanceof Uint8Array || answer instanceof SlowPeerError)
     const entries = answer instanceof Uint8Array ? unlessMalformed(() => decodeEntriesAnswer(answer, from)) : undefined
     if (entries !== undefined && typeof entries !== 'string' && entries.length > 0) return entries

@@ -7,8 +7,8 @@
  *
  * Anyone can forge a frame that claims to come from a member in a later epoch. So instead of trusting the frame, this
  * node contacts that member at its known address and asks for the seal of the current epoch. Until the seal arrives,
- * this node continues to take part in the epoch: if all nodes that know the seal are dead, this node's vote may be
- * needed to end the epoch.
+ * this node continues to take part in the epoch. The nodes that know the seal may all be dead, and then the others may
+ * need this node's vote to end the epoch.
  */
 import { bool, bytesEqual, optional, record, u53, unlessMalformed, type Bytes, type NodeId, decode, encode } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
@@ -28,11 +28,14 @@ interface OtherEpochsOptions {
   readonly chain: () => EpochChain
   /** Whether this node has a vote in the running epoch, and whether a quorum of the epoch answers. */
   readonly part: () => { readonly hasVote: boolean; readonly isAvailable: boolean }
-  /** False if this node has not compared histories with the peer yet, or if they differ (history-comparison.ts). */
+  /**
+   * True once the peer has answered a request to compare histories, unless a difference was found
+   * (history-comparison.ts).
+   */
   readonly accepts: (peer: NodeId) => boolean
   /**
-   * False if this node's votes were not collected when the epoch was ended by force, or if it has voted since then
-   * (taken-votes.ts).
+   * Whether the forced end of the epoch took all of this node's votes into account (taken-votes.ts). False if this node
+   * was left out, or if it has voted again since.
    */
   readonly isTakenOver: (taken: TakenVotes) => Promise<boolean>
   /** Called when a member in a later epoch has proved that this node's current epoch has ended. */
@@ -44,8 +47,9 @@ interface OtherEpochsOptions {
 export interface Split {
   readonly members: readonly NodeId[]
   /**
-   * True if this node's side of the split ended an epoch by force, but one of `members` can still accept commands and
-   * has not ended a later epoch by force. In that case, this node's side stops accepting commands.
+   * True if this node's side of the split must stop accepting commands. That is the case if this side ended an epoch by
+   * force, but one of `members` can still accept commands. A member does not count if its own side has ended a later
+   * epoch by force.
    */
   readonly isOurs: boolean
 }
@@ -175,8 +179,9 @@ export class OtherEpochs {
   }
 
   /**
-   * Answers a request for a seal. The request may be forged, so it never ends an epoch. It can trigger a question back
-   * to the sender. If it names this node's epoch and branch, the sender also stops counting as part of another branch.
+   * Answers a request for a seal. The request may be forged, so this node never ends an epoch because of it. The
+   * request has only two possible side effects. This node may ask the sender for a seal in return. And if the request
+   * names this node's epoch and branch, the sender is removed from `#apart`.
    */
   #answer(from: NodeId, epoch: Epoch, branch: Bytes): Answer {
     const { chain: chainNow, part, scheduler } = this.#options

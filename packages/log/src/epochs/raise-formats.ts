@@ -22,8 +22,8 @@ const pauseMs = 2000
 const raiseMs = 5000
 
 /**
- * Switches the cluster to newer formats as soon as every voter supports them. Only the first voter attempts this. No
- * fallback is needed if that voter is down: every voter has to answer, so no other node could succeed either. Returns a
+ * Switches the cluster to newer formats as soon as every voter supports them. Only the first voter attempts this. If
+ * that voter is down, any other node would fail too, because the switch needs an answer from every voter. Returns a
  * function that stops the attempts.
  */
 export function raiseFormats({ self, known, epochs, scheduler, warn, isServing, reconfigure }: RaiseFormatsOptions): () => void {

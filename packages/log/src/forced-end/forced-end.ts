@@ -1,9 +1,9 @@
 /**
- * Ends an epoch by force if it cannot continue, because a majority of its voters is lost, or an external sequencer has
- * lost applied entries. If an entry may have been acknowledged and a remaining voter has it, the entry is kept. One
- * node collects the entries to keep from all voters, and the next epoch begins after the last of them. Every voter must
- * answer, and the request fails if any of them could still continue the epoch. An operator can declare voters lost, so
- * that they need not answer. Entries that only those voters have are then lost too.
+ * Ends an epoch by force if it cannot continue. That happens if a majority of its voters is lost, or if an external
+ * sequencer has lost applied entries. If an entry may have been acknowledged and a remaining voter has it, the entry is
+ * kept. One node collects the entries to keep from all voters, and the next epoch begins after the last of them. Every
+ * voter must answer, and the request fails if any of them could still continue the epoch. An operator can declare
+ * voters lost, so that they need not answer. Entries that only those voters have are then lost too.
  */
 import { type Bytes, type NodeId, unlessMalformed, decode, encode } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'

@@ -44,9 +44,9 @@ export interface SurvivingLog {
  */
 const bytesMax = 256 * 1024 * 1024
 /**
- * The maximum number of surviving slots. Their hashes are kept in a Map, which cannot hold more. The limit is checked
- * before the list of slots is built, because a survivor that reports an absurd slot number would otherwise make this
- * node run out of memory.
+ * The maximum number of surviving slots. Their hashes are kept in a Map, and a Map holds at most 2^24 entries. The
+ * limit is checked before the list of slots is built, because a survivor that reports an absurd slot number would
+ * otherwise make this node run out of memory.
  */
 const slotsMax = 2 ** 24 - 1
 const pageBytesMax = 2 * 1024 * 1024
@@ -78,8 +78,8 @@ export async function readSurvivingLog(options: SurvivingLogOptions): Promise<Su
   for (const place of [...held, ...chosen]) {
     const slot = own.applied + slots.length + 1
     const found = place && (await pages.read(place))
-    // A seal that may have been chosen is replaced with a no-op, unless a survivor has applied it. The forced end of
-    // the epoch supersedes that seal.
+    // Replace a seal with a no-op if no survivor has applied it. Even if that seal was chosen, the forced end writes
+    // its own seal, which takes precedence.
     const entry = found === undefined || (isSeal(found.entry) && slot > applied) ? noopEntry : found.entry
     slots.push({ slot, header: found?.header ?? new Uint8Array(0), entry })
     hashes.set(slot, nextHash(hashes.get(slot - 1)!, slot, entry))

@@ -8,7 +8,7 @@ import { fixed, map, text } from '../shapes.ts'
 import type { Index } from '../slot.ts'
 
 export interface TakenVotes {
-  /** The index in the previous epoch from which the digests cover the votes. All entries below it were decided. */
+  /** The digests cover the votes from this index of the ended epoch onwards. All earlier entries were decided. */
   readonly from: Index
   readonly digests: ReadonlyMap<NodeId, Bytes>
 }

@@ -1,7 +1,7 @@
 /**
  * Checks whether a voter's store is behind the state that its machine has flushed. An entry is durable before it is
  * applied, so a store that lacks an applied entry must have been set back. The check has to run before the loglet is
- * opened, because the loglet treats all flushed slots as decided, and soon marks them as decided in the store.
+ * opened. The loglet soon marks all flushed slots as decided in the store, which would hide the evidence.
  */
 import { bytesEqual, type Bytes } from '@synod/codec'
 import type { LogState } from '../entries/log-state.ts'
@@ -24,7 +24,8 @@ export async function whyBehindMachine<O>(
   if (flushed - base <= storedEpoch(recovered, configuration.epoch).decidedThrough) return undefined
   if (!holdsThrough(recovered, configuration.epoch, flushed - base))
     return `its read side is at slot ${flushed}, but its log lacks some of the slots up to that one`
-  // In an older copy, a slot that is not marked as decided may hold a vote for an entry that was never chosen.
+  // The store has all the slots, but some are not marked as decided. In an older copy, those slots may hold entries
+  // that were accepted but never chosen. So compare the hashes too.
   const applied = machine.flushedHash?.()
   const stored = applied && (await storedHash(store, chain, state, flushed))
   if (applied === undefined || stored === undefined || bytesEqual(stored, applied)) return undefined
@@ -33,8 +34,8 @@ export async function whyBehindMachine<O>(
 
 /**
  * Returns the hash of the stored log at slot `to`. Returns undefined if a slot is damaged or missing. A damaged slot is
- * not repaired here, because the log is not open yet. This node could not help its peers with their repairs while it
- * was waiting for its own.
+ * not repaired here. Until its log is open, this node cannot send slots to its peers, so two damaged nodes could end up
+ * waiting for each other.
  */
 async function storedHash(store: LogStore, chain: EpochChain, saved: LogState, to: Slot): Promise<Bytes | undefined> {
   let { slot, hash } = saved

@@ -1,7 +1,7 @@
 /**
- * Records that this node's entries differ from another member's, and that no majority of the voters shares them. Such a
- * node takes no part in the cluster until its store is emptied, or an operator has confirmed that the node's history is
- * the right one. The node's entries can still be read, so that the histories can be compared.
+ * Records that this node has diverged: its history differs from another member's, and is not shared by a majority of
+ * the voters. A diverged node stays out of the cluster until an operator either empties its store or confirms that its
+ * history is the right one. The node's entries can still be read, so that the histories can be compared.
  */
 import type { LogStore, Recovered } from '../log-store.ts'
 import { logValue, writeLogValue } from '../store/log-values.ts'

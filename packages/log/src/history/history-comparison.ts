@@ -10,9 +10,9 @@
  * compare yet, they try again later. The right history is the one that a majority of the voters shares.
  *
  * The same exchange detects a disk that was set back. Each start of a node is identified by an `Opening`. In its
- * answer, a member also reports the latest start of this node that it has seen. If that start is later than this node's
- * current start, this node's whole disk, including the journal, is an older copy. In that case, the node begins a new
- * incarnation (incarnation.ts).
+ * answer, a member also reports the latest start of this node that it has seen. Suppose the member has seen boot 9, but
+ * this node is in boot 7. Then this node's whole disk, including the journal, is an older copy, and the node begins a
+ * new incarnation (incarnation.ts).
  */
 import { bool, bytesEqual, bytesToHex, optional, record, u53, unlessMalformed, type Bytes, type NodeId, decode, encode } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
@@ -182,8 +182,8 @@ export class HistoryComparison {
   }
 
   /**
-   * Whether `state` is still catching up with the slots that this node knew to be decided before it started. Until it
-   * has caught up, the node takes no part in comparisons, because they would miss any difference in those slots.
+   * Whether `state` is still catching up with the slots that this node knew to be decided before it started.
+   * Comparisons have to wait until it has caught up, because the hash in `state` does not cover those slots yet.
    */
   #isReplaying(): boolean {
     const { epochs, state, recovered, flushed } = this.#options
@@ -287,8 +287,8 @@ export class HistoryComparison {
     const { epochs, hashes } = this.#options
     const own = epochs.chain.endOfBranch(claim.branch) === undefined ? undefined : hashes.at(claim.slot)
     if (own !== undefined) this.#onCompared(member, bytesEqual(own, claim.hash), claim.slot)
-    // If the member is ahead, save its slot and hash for a later comparison. If the member is so far behind that this
-    // node no longer has the hash of its slot, the member makes the comparison itself. It does so when it reaches the
+    // If the member is ahead, save its slot and hash for a later comparison. If the member is far behind, this node may
+    // no longer have a hash for the member's slot. Then the member makes the comparison itself, once it reaches the
     // slot that this node reported.
     member.claim = claim.slot > this.#options.state.slot ? claim : undefined
   }

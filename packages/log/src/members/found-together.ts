@@ -5,8 +5,9 @@
  * writing their genesis records. It writes its own genesis record last.
  *
  * Only a node with an empty store answers the request for its incarnation, so no new cluster is founded while any
- * member still has the store of an earlier cluster. A member that has lost its store can never regain its vote through
- * founding, because the first configuration names the incarnation of the lost store.
+ * member still has the store of an earlier cluster. Founding also cannot give a vote back to a member that has lost its
+ * store. The first configuration names the incarnation of the lost store, and the member's new store has a different
+ * one.
  */
 import { decode, encode, hex, list, record, unlessMalformed, type Bytes, type NodeId } from '@synod/codec'
 import { pause, type Scheduler } from '@synod/scheduler'

@@ -61,8 +61,9 @@ export class Reconfiguration {
   constructor(options: ReconfigurationOptions) {
     this.#options = options
     this.#forcedEnd = new ForcedEnd({ ...options, provide: (next, to) => this.#provide(next, to) })
-    // Answer only while this node is serving, because the answer allows the cluster to raise its formats, which cannot
-    // be undone. Until the node is serving, an operator may still need to roll it back to the previous build.
+    // Answer only while this node is serving. The answer allows the cluster to raise its formats for good, and after
+    // that, the previous build can no longer run. If an upgraded node fails to start serving, an operator must still be
+    // able to roll it back.
     options.exchange.answer('formats', () => (options.isServing() ? encode(formatsShape, options.known) : undefined))
   }
 
@@ -125,7 +126,7 @@ export class Reconfiguration {
 
   /**
    * Resolves as soon as a majority of the remaining voters is known to be serving. Without that majority, the next
-   * epoch could decide nothing, not even a change that adds the removed node again.
+   * epoch would be stuck, and could not even undo the removal.
    */
   async #requireQuorum(next: Configuration, leaving: NodeId): Promise<void> {
     // With external durability, a minority of the nodes can continue, and must be able to remove the others.
@@ -260,8 +261,9 @@ export class Reconfiguration {
           continue
         }
         // A node with an empty store restarts after it has answered `join`. To confirm that it is back, ask it for
-        // entries: only a node that has opened its log answers that request. Without this check, a short log would let
-        // the node count as caught up before its restart, even though it may never come back.
+        // entries: only a node that has opened its log answers that request. Without this check, an empty node would
+        // count as caught up if the log has at most `nearSlots` slots. It would become a voter, even though it may
+        // never come back from its restart.
         const { branch } = epochs.chain.first
         if (learner.applied === 0) await exchange.ask(node, 'entries', encodeEntriesQuestion({ epoch: 1, branch }, 1), answerMs)
         if (!(await this.#hasPassedForcedEnd(node))) {
@@ -290,7 +292,8 @@ export class Reconfiguration {
     // Ask for the entry after the seal. Only a node that has stored the same seal answers that the epoch has ended.
     const from = next.base - ended.base + 1
     const question = encodeEntriesQuestion({ epoch, branch: ended.branch, nextBranch: next.branch }, from)
-    // Silence does not mean that the node is down: a node that has diverged answers `join`, but not this question.
+    // Return false if there is no answer, instead of reporting that the node is down. A node that has diverged answers
+    // `join`, but not this question.
     const answer = await exchange.ask(node, 'entries', question, answerMs).catch(() => undefined)
     return answer !== undefined && unlessMalformed(() => decodeEntriesAnswer(answer, from)) === 'ended' && agreesOnHistory(node)
   }

@@ -61,9 +61,9 @@ export class FrameRouter {
   }
 
   /**
-   * Returns a port for the frames of an epoch, which becomes the current one when the port's listener is set. The
-   * listener of the current epoch also gets the frames of other clusters and of earlier epochs that are closed, so that
-   * it can count them as dropped. For `branch`, see `EpochRecord`.
+   * Returns a port for the frames of an epoch. Setting the port's listener makes that epoch the current one. The
+   * current epoch's listener also gets frames from other clusters, and frames from earlier, closed epochs, so that it
+   * can count them as dropped. For `branch`, see `EpochRecord`.
    */
   open(epoch: Epoch, branch = rootBranch): FramePort {
     const transport = this.#transport

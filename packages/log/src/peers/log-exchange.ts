@@ -6,12 +6,13 @@
  * An answer may hold many megabytes, and a slow link may take longer to carry it than any sensible timeout. If the
  * asker gave up and asked again, the copies would fill the link and no answer would ever arrive in time. So large
  * answers are sent in parts. Each part restarts the timeouts of all questions to that peer, because their answers may
- * be queued behind it. Parts stop restarting a question's timeout once the peer has answered a much later question,
- * unless the peer reports that it is still working on the earlier one. Without such a report, the earlier question or
- * its answer must have been lost.
+ * be queued behind it. There is one exception. If the peer has answered a question that was asked much later, the
+ * earlier question or its answer is presumed lost, and parts no longer restart its timeout. The exception does not
+ * apply while the peer reports that it is still working on the earlier question.
  *
- * In the same way, a slow disk may always need longer to read an answer than the timeout allows. So a node that is
- * still working on an answer says so at short intervals, and each of these notices restarts the question's timeout.
+ * A slow disk causes a similar problem: reading the data for an answer may take longer than the timeout on every
+ * attempt. So a node that is still working on an answer sends a notice at short intervals, and each notice restarts the
+ * question's timeout.
  *
  *   question = id u53 · topic u8 · body
  *   answer   = id u53 · 1 u8 · body, or id u53 · 0 u8 · reason of the refusal string
@@ -82,8 +83,9 @@ const noticeMs = answerMs / 4
  */
 const firstWorkMs = 4000
 /**
- * A quick answer restores `firstWorkMs`, but only if no answer has been slow for this long. A slow disk gives quick
- * answers too, for example the manifest of a snapshot before its pages.
+ * The doubled time limit returns to `firstWorkMs` at the first quick answer that comes this long after the last slow
+ * one. A single quick answer proves nothing: even a peer with a slow disk sends a snapshot's manifest quickly, and is
+ * then slow with the pages.
  */
 const recoveryMs = 5 * 60_000
 
@@ -105,7 +107,7 @@ export class LogExchange {
   readonly #questions = new Map<number, Question>()
   /** When the latest part of a large message arrived from each peer. */
   readonly #partAt = new Map<NodeId, number>()
-  /** For each peer, the latest `askedAt` of the questions that the peer has answered. */
+  /** For each peer, the `askedAt` of the newest question that the peer has answered. */
   readonly #answeredUpTo = new Map<NodeId, number>()
   /** How long notices can keep a question open, by peer and topic, if `firstWorkMs` was too short. */
   readonly #slowWork = new Map<string, { readonly workMs: number; slowAt: number }>()
@@ -176,7 +178,10 @@ export class LogExchange {
     })
   }
 
-  /** The time of the latest sign of life that counts. Notices count for `workMs`, and parts for `answerMsMax`. */
+  /**
+   * Returns when the peer last sent a notice or a part. Notices count only during the first `workMs` after the question
+   * was asked, and parts only during the first `answerMsMax`.
+   */
   #heardAt({ peer, askedAt, workMs, noticeAt }: Question): number {
     const workingAt = Math.min(noticeAt, askedAt + workMs)
     const partAt = this.#partAt.get(peer) ?? askedAt

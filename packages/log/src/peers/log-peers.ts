@@ -64,9 +64,9 @@ export function connectNodes(
     try {
       if (node !== self && candidates.size > 0) transport.connect(node, [...candidates])
     } catch (error) {
-      // An invalid address causes only a warning. An address stays in the log forever, even if another node has taken
-      // it over, or if it belongs to a transport that is no longer used. So a fatal error would stop this node again
-      // after each restart.
+      // An invalid address causes only a warning. An address can become invalid if another node takes it over, or if
+      // the cluster changes its transport. The address still stays in the log forever, so a fatal error would stop this
+      // node again after each restart.
       if (!(error instanceof TransportError && error.code === 'invalid_options')) throw error
       warn?.(`${self} cannot connect to ${node}: ${error.message}. Correct the peers in the config of ${self}`)
     }

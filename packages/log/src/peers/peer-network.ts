@@ -110,7 +110,7 @@ export class PeerNetwork {
   constructor(options: PeerNetworkOptions) {
     this.#options = options
     // Derive the first message number from the nonce, so that numbers are not reused. A peer may still have message
-    // parts from another process that ran on a copy of this store.
+    // parts from another process that ran on a copy of this store, and must not join them with this process's parts.
     this.#messages = (options.nonce % 2 ** 30) * 2 ** 22
     for (const { node, incarnation } of options.configuration.voters) this.#add(node, hexToBytes(incarnation))
     options.transport.onFrame((sender, frame) => this.#onFrame(sender, frame))
@@ -335,8 +335,8 @@ export class PeerNetwork {
 
   /**
    * Warns the operator that two processes both claim to be the same peer. Except in epoch 0, only frames from the first
-   * process are accepted. This node does not tell either process to stop: frames can be forged, so a forged frame could
-   * then shut down a member.
+   * process are accepted. This node does not tell either process to stop. If it did, an attacker could shut down a
+   * member by forging a single frame.
    */
   #reportCopy(from: NodeId, peer: Peer): void {
     if (peer.isCopyReported) return

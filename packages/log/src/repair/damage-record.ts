@@ -37,7 +37,10 @@ export class DamageRecord {
     this.counters.repairedSlots++
   }
 
-  /** The new piece also replaces the parts that were lost earlier, and those have already been counted as damaged. */
+  /**
+   * Counts the repair of a whole piece. Any lost parts of the piece were already counted as damaged by `onLost`, so
+   * they are now counted only as repaired.
+   */
   onPieceReplaced(epoch: Epoch, piece: Piece): void {
     const lost = this.forgetLost(epoch, piece)
     if (lost === 0) this.counters.damagedSlots++

@@ -60,8 +60,8 @@ export class Repairer {
   }
 
   /**
-   * Queues a repair, unless the part already has one. A peer that searches for the same slot asks several times a
-   * second, so the queue would otherwise grow faster than searches can fail.
+   * Queues a repair, unless one is already queued for this part. A peer may ask for the damaged slot several times a
+   * second, and each request triggers a repair. A repair that fails takes much longer, so duplicates would pile up.
    */
   #inTurn({ name }: DamagedPart, run: () => Promise<void>): Promise<void> {
     const queued = this.#queued.get(name)

@@ -28,7 +28,10 @@ const scrubbedKey = 'scrubbed'
 /** The scrub begins this long after the node starts, so that it does not compete with the work of starting up. */
 const firstPauseMs = 10_000
 const pauseMsMin = 100
-/** The pause after a failed repair. Repairs run one at a time, so this gives the repairs for readers their turn. */
+/**
+ * The pause after a failed repair. Repairs run one at a time, so the pause lets through the repairs that readers are
+ * waiting for.
+ */
 const failurePauseMs = 60_000
 /** The minimum time between the starts of two passes, unless the node restarts in between. */
 const passMsMin = 24 * 3600 * 1000
@@ -91,7 +94,8 @@ export class Scrub {
       // store has failed, its next write reports the error.
       if (!(error instanceof StoreError)) throw error
       this.#counters.scrubFailures++
-      // The peers refuse an irreparable slot at once, so trying each slot of such a stretch costs little.
+      // The repair of an irreparable slot fails quickly, because the peers refuse at once. So the scrub can afford to
+      // try the next slot soon, instead of skipping ahead.
       const isQuick = error instanceof IrreparableError
       if (isQuick || this.#last > before) this.#skip = 1
       this.#last = Math.min(this.#last + this.#skip, this.#through)

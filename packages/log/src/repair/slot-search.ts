@@ -33,7 +33,10 @@ export interface PeerAnswer<T> {
 /** The longest time to wait for an answer to start arriving. */
 const answerMs = 5_000
 const firstAnswerMs = 1_500
-/** If no answer has come after this time, the next peer is asked too, and so is each peer whose question has failed. */
+/**
+ * The length of a turn. After each turn without a result, the search asks one more peer. It also repeats its question
+ * to each peer that has failed to send the slots.
+ */
 const turnMs = 300
 
 export class SlotSearch<T> {
@@ -41,7 +44,10 @@ export class SlotSearch<T> {
   readonly #outcome = Promise.withResolvers<PeerAnswer<T> | undefined>()
   /** The peers that have an open question. */
   readonly #open = new Set<NodeId>()
-  /** The peers from which the slots cannot be expected. They are still asked. */
+  /**
+   * The peers that the search does not wait for: those that have refused, and non-voters that have failed to send the
+   * slots. They are still asked.
+   */
   readonly #refusing = new Set<NodeId>()
   /** The latest answer of a peer that will never have the slots. */
   #refusal: PeerAnswer<T> | undefined
@@ -81,10 +87,11 @@ export class SlotSearch<T> {
     const answer = bytes && unlessMalformed(() => decode(bytes))
     if (typeof answer === 'string') this.#refusal = { peer, answer }
     else if (answer !== undefined) return this.#outcome.resolve({ peer, answer })
-    // Only voters have to answer. Any other peer was removed or has not joined yet, so it may be down for good.
+    // Wait only for voters. Any other peer was removed or has not joined yet, and may be down for good, so its silence
+    // counts as a refusal.
     const isVoter = chain.current.configuration.voters.some(({ node }) => node === peer)
     if (answer !== undefined || !isVoter) this.#refusing.add(peer)
-    // A refusal ends the search only if no other peer may still have the slots.
+    // End the search with a refusal only once every peer counts as refusing.
     if (this.#refusal !== undefined && peers().every((each) => this.#refusing.has(each))) this.#outcome.resolve(this.#refusal)
     else this.#open.delete(peer)
   }

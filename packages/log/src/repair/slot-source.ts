@@ -19,10 +19,13 @@ export interface FetchedSlots {
   readonly slots: readonly DecidedEntry[]
 }
 
-/** How long to keep asking. This is enough for peers that were started together with this node on slow machines. */
+/**
+ * How long to keep asking. If all nodes are started together, this gives the peers time to come up, even on slow
+ * machines.
+ */
 const patienceMs = 30_000
 /**
- * A search that begins within this time after a failed one ends as soon as it has asked every peer. Otherwise, each
+ * For this long after a search has failed, new searches give up as soon as they have asked every peer. Otherwise, each
  * queued repair would wait `patienceMs` for the same absent peers.
  */
 const restMs = 1_000

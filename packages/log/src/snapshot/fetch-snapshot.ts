@@ -11,9 +11,9 @@ import type { CompleteOptions } from '../virtual-log-options.ts'
 const pageMs = 5_000
 
 /**
- * Installs a snapshot in three cases: the store is empty and the node has no vote, the node found before its restart
- * that it needs a snapshot (`installAtNextStart`), or an earlier installation was interrupted. Runs before the machine
- * and the log are opened. Resolves with the new content of the store.
+ * Installs a snapshot in three cases. (1) The store is empty, and the node has no vote. (2) The node's previous run
+ * requested a snapshot (`installAtNextStart`). (3) An earlier installation was interrupted. Runs before the machine and
+ * the log are opened. Resolves with the new content of the store.
  */
 export async function fetchSnapshot<O>(
   { store, machine, scheduler, signal, onInstall }: CompleteOptions<O>,
@@ -37,7 +37,8 @@ export async function fetchSnapshot<O>(
       const peer = network.peers[turn % network.peers.length]
       if (peer === undefined) return Promise.reject(new SnapshotError('unavailable', 'this node knows of no peers'))
       if (kind === 'latest') return exchange.ask(peer, 'snapshot', request, answerMs)
-      // A page is requested a second time, so that one lost frame does not make the node start over with another peer.
+      // If the request for a page fails, it is repeated once, so that one lost frame does not make the node start over
+      // with another peer.
       const askForPage = (): Promise<Bytes> => exchange.ask(peer, 'snapshot', request, pageMs)
       return askForPage().catch((error: Error) => (signal?.aborted === true ? Promise.reject(error) : askForPage()))
     },

@@ -50,7 +50,7 @@ export interface InstallSnapshotOptions {
   readonly mark?: Bytes
   readonly scheduler?: Scheduler
   /**
-   * The number of failures without progress that the installation tolerates before it gives up. It pauses for up to two
+   * The installation gives up after more than this many failures in a row without progress. It pauses for up to two
    * seconds after each failure. Default 60.
    */
   readonly failuresMax?: number
@@ -92,8 +92,8 @@ export async function installSnapshot(options: InstallSnapshotOptions): Promise<
     } catch (error) {
       if (!(error instanceof SnapshotError)) throw error
       options.onRefused?.()
-      // Reset the count of failures after any progress. If the machine's pages have to start over with another
-      // snapshot, they count as progress only when they outnumber those of every earlier attempt.
+      // Reset the count of failures after any progress. With another snapshot, the machine's pages start over. So if an
+      // earlier attempt installed 10 machine pages, only the 11th page of a new attempt counts as progress.
       if (installation.furthest > best) failures = 0
       best = installation.furthest
       const canSkip = isOptional && !installation.hasBegun
@@ -179,8 +179,8 @@ class Installation {
   /**
    * Throws a LogError if this node's decided entries differ from those in the snapshot. Without this check, the
    * installation would keep the wrong entries but overwrite the log's hash, and the difference could no longer be
-   * detected. The comparison begins at the slot of the log's saved state. If two histories diverged earlier, they
-   * differ in that slot too.
+   * detected. The comparison begins at the slot of the log's saved state. Earlier slots can be skipped, because two
+   * histories that diverged earlier differ in that slot too.
    */
   async #compareLog(peer: PeerSnapshot, { slot, meta, logPages }: Manifest): Promise<void> {
     const saved = logValue(this.#options.recovered, stateKey)

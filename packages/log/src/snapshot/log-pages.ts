@@ -1,7 +1,8 @@
 /**
  * Reads pages of the log from the store. A snapshot needs no copy of the pages, because decided entries never change. A
- * page can still change if its slots are reclaimed, or if a repair gives a slot the header of a peer's copy. To detect
- * this, the sender checks each page against its hash in the manifest before sending it.
+ * page can still change if its slots are reclaimed, or if a slot is repaired: the peer's copy has the same entry, but
+ * may have a different header. To detect this, the sender checks each page against its hash in the manifest before
+ * sending it.
  */
 import { isReclaimed, missingSlot, type LogStore, type Piece } from '../log-store.ts'
 import type { Epoch, Index } from '../slot.ts'

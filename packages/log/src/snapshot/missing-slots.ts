@@ -22,13 +22,17 @@ const checkMs = 3_000
  * Such a check can be costly: the peer sends the whole entry, which delays catching up on a slow link.
  */
 const pauseFactor = 4
-/** The longest pause. There is a cap because a check also seems slow if the process was suspended during it. */
+/**
+ * The longest pause. Without a cap, a process that was suspended for an hour during a check would then pause for
+ * several hours.
+ */
 const pauseMsMax = 120_000
 
 /**
- * Checks whether the peers have reclaimed slots that this node still needs. Calls `onMissing` if this node is stuck, at
- * least one peer has reclaimed the next slot, and no peer sends that slot. The consensus protocol does not notice this
- * situation, and would keep asking for the slot forever. Returns a function that stops the checks.
+ * Checks whether the peers have reclaimed slots that this node still needs. If this node is stuck, it asks all peers
+ * for the next slot. It calls `onMissing` if at least one peer has reclaimed that slot, and no other peer sends it. The
+ * consensus protocol does not notice this situation, and would keep asking for the slot forever. Returns a function
+ * that stops the checks.
  */
 export function watchMissingSlots({ scheduler, exchange, peers, chain, progress, onMissing }: MissingSlotsOptions): () => void {
   let last: Slot = -1

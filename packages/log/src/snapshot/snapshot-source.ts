@@ -151,8 +151,8 @@ export class SnapshotSource {
     const taken = this.#taken
     if (taken === undefined || taken.name !== request.name) return { kind: 'gone' }
     if (request.kind === 'done') {
-      // Release the snapshot unless a node has recently requested a page of it. Otherwise, a node that is backed up
-      // every few minutes would always have a snapshot, and would never reclaim anything.
+      // Release the snapshot now, unless a peer has recently requested a page of it. If snapshots were left to expire,
+      // a node that is backed up every few minutes would always hold one, and could never reclaim anything.
       if (scheduler.now() - this.#installedAt > this.#options.idleMsMax) await this.#release()
       return { kind: 'gone' }
     }
@@ -182,9 +182,9 @@ export class SnapshotSource {
   }
 
   /**
-   * Returns a refusal if the snapshot has stalled, for example because the disk hangs. The disk may also be merely
-   * slow, and no other peer may be able to help. So the work continues, and nodes get at most one refusal per
-   * `stalledMs`.
+   * Returns a refusal if the snapshot has stalled, for example because the disk hangs. The refusal sends the asking
+   * node to another peer. But the disk may be merely slow, and this node may be the only one that can help. So the work
+   * continues, and at most one refusal per `stalledMs` is sent to nodes.
    */
   #refusalIfStalled(isBackup: boolean): SnapshotReply | undefined {
     const { scheduler, warn } = this.#options

@@ -5,15 +5,16 @@ import type { Slot } from '../slot.ts'
 
 /**
  * Presents the pieces of all epochs as ranges of slots. The slot at which the log last saved its state is never
- * reclaimed, because it may be the last applied slot, whose header the protocol needs at the next start. Nothing is
- * reclaimed while `isHeld` returns true, which means that this node has a snapshot or is taking one.
+ * reclaimed. At the next start, it may be the last applied slot, and the protocol needs the header of that slot.
+ * Nothing is reclaimed while `isHeld` returns true, which means that this node has a snapshot or is taking one.
  */
 export function logSpace(store: LogStore, chain: () => EpochChain, saved: () => Slot, isHeld: () => boolean): LogSpace {
   const reclaimableThrough = (): Slot => Math.max(0, saved() - 1)
   async function* toIndexes(keep: AsyncIterable<readonly KeptSlot[]>, base: Slot): AsyncIterable<readonly KeptSlot[]> {
     for await (const batch of keep) yield base === 0 ? batch : batch.map(({ index, parts }) => ({ index: index - base, parts }))
-    // A snapshot may have been begun since the piece was listed. The machine may have chosen the parts to keep after
-    // its state was copied, so the copy may need parts that would not be kept. A snapshot that begins later is safe.
+    // Check again, because a snapshot may have begun since the piece was listed. The snapshot's copy of the machine's
+    // state may be older than the list in `keep`, and so may need parts that the list leaves out. A snapshot that
+    // begins after this check is safe, because its copy is newer than the list.
     if (isHeld()) throw new StoreError('unavailable', 'nothing is reclaimed while this node holds a snapshot')
   }
   return {
