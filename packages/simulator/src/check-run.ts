@@ -47,8 +47,8 @@ async function check(run: Run): Promise<void> {
   const [serving] = servings
   if (serving === undefined) throw new Error('no node of the quorum is up')
   const { applied, pages } = await readAlike(run, servings)
-  // Read the group's state before the log. A tick that is still in flight may hide an event, which the group then
-  // omits. The log must include that tick to explain the omission.
+  // Read the group's state before the log. A tick that is still in flight may hide an event, and the group then omits
+  // that event. To explain the omission, the log that is read here must include the tick.
   const groupEnd = await readGroupEnd(run, serving)
   let log = await readLog(serving, archive)
   // Read the log again if a node has applied more slots in the meantime. An append can be decided after its client has

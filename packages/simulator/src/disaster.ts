@@ -1,8 +1,9 @@
 /**
  * Simulates the permanent loss of at least half of the voters while clients are appending. Then an operator asks a
  * survivor to end the epoch by force, as `synod members force` does. A forced end loses every entry that only the lost
- * machines had accepted. If such an entry had been acknowledged, the final checks would report its loss. So the
- * simulation destroys the machines at a moment when the survivors have accepted everything that any node has applied.
+ * machines had accepted. If such an entry had been acknowledged, the final checks would report its loss. To avoid that,
+ * the simulation destroys the machines only at a moment when the survivors have accepted every entry that any node has
+ * applied.
  */
 import { bytesEqual, type Bytes } from '@synod/codec'
 import { decodeEntry } from '@synod/log'
@@ -72,8 +73,8 @@ function append({ clients, dice }: Run, nodes: readonly SimNode[]): { readonly i
 }
 
 /**
- * True if every entry that any node has applied has been accepted by at least one survivor. If `isUndecided` is true,
- * there must also be at least one such entry that no survivor has applied yet.
+ * True if the survivors, taken together, have accepted every entry that any node has applied. With `isUndecided`, the
+ * survivors must also be behind: a node in `lost` has applied an entry that no survivor has applied yet.
  */
 function isAllHeld(run: Run, survivors: readonly SimNode[], lost: readonly SimNode[], isUndecided: boolean): boolean {
   const { agreement, latest } = run
@@ -86,8 +87,8 @@ function isAllHeld(run: Run, survivors: readonly SimNode[], lost: readonly SimNo
     const decided = lost.filter(({ serving }) => (serving?.log.status().applied ?? 0) >= slot).map((node) => entryAt(node, slot))[0]
     const held = survivors.flatMap((node) => entryAt(node, slot) ?? [])
     if (decided === undefined || held.length === 0 || held.some((entry) => !bytesEqual(entry, decided))) return false
-    // This seal would be lost: a forced end replaces it with a no-op, because no survivor has applied it
-    // (surviving-log.ts).
+    // No survivor has applied this entry. If it is a seal, a forced end would replace it with a no-op
+    // (surviving-log.ts), and so it would be lost.
     if (decodeEntry(decided).kind === 'seal') return false
   }
   return true

@@ -88,8 +88,8 @@ function isMember({ latest }: Run, { id }: SimNode): boolean {
 
 /**
  * True if no quorum of intact disks is left. This happens if a membership change removed a node with an intact disk
- * while another node lost its disk. The previous configuration needs a quorum too, until one of the `serving` nodes has
- * reached the latest epoch.
+ * while another node lost its disk. The latest configuration always needs a quorum. The previous configuration needs
+ * one too, until one of the `serving` nodes has reached the latest epoch.
  */
 function isBeyondRepair({ latest, nodes }: Run, serving: readonly SimNode[]): boolean {
   const hasFormerEnded = serving.some(({ disk }) => disk.chain?.current.configuration.epoch === latest.configuration.epoch)

@@ -138,10 +138,12 @@ export async function runSeed(options: SeedOptions): Promise<SeedResult> {
 }
 
 /**
- * Replays the steps of the cores through the specification. A step that is not allowed is a violation. Runs with a
- * single node are not replayed, because a single node never sends its proposals as messages. Runs that may have several
- * epochs are not replayed either, because the specification has only one epoch. Nor are runs of a core without
- * `isReplayed`, such as Raft.
+ * Replays the steps of the cores through the specification. A step that is not allowed is a violation. Three kinds of
+ * runs are not replayed:
+ *
+ * - runs with a single node, because a single node never sends its proposals as messages
+ * - runs that may have several epochs, because the specification has only one epoch
+ * - runs of a core without `isReplayed`, such as Raft
  */
 function compare({ recorder, nodes, plan, quorums, onViolation, tally }: Run): Replayed | undefined {
   if (nodes.length === 1 || plan.changeRate > 0 || !coreOf(plan.mode).isReplayed) return undefined
@@ -261,8 +263,10 @@ function population(
 /**
  * Returns a function that reads from a node that has just restarted after losing data, and so cannot vote. This tests
  * reads from a node that is behind. Ordinary clients rarely find a node in that state, because it usually catches up
- * within milliseconds. The function does nothing in seeds with slow disk reads, because the extra reads would draw from
- * the disk's random generator, and so change the runs that regression tests and planted faults rely on.
+ * within milliseconds.
+ *
+ * The function does nothing in seeds with slow disk reads. In those seeds, each extra read would draw its delay from
+ * the disk's random generator. That would change the runs that regression tests and planted faults rely on.
  */
 function earlyReader(
   { world, plan, trace, tally, onViolation }: Surroundings,

@@ -1,7 +1,7 @@
 /**
  * A coordinate is the place of an operation in the order of the log. The appends are numbered from 0, and append p has
- * the coordinate 2p+1. The gap after append p has the coordinate 2p+2, and 0 comes before the first append. A read gets
- * an interval of coordinates, because its result does not show exactly when it took place.
+ * the coordinate 2p+1. The even coordinates are the gaps: 0 is before the first append, and 2p+2 is just after append
+ * p. A read gets an interval of coordinates, because its result does not show exactly when it took place.
  */
 import type { AllRead, StreamRead } from './history.ts'
 import type { Witness } from './witness.ts'
@@ -25,7 +25,10 @@ export function intervalOf(read: AllRead | StreamRead, witness: Witness): Interv
   return { low, high: Math.min(high, beforeHidden(read, witness)) }
 }
 
-/** Returns the coordinate (exclusive) until which all the events that the read returned were still visible. */
+/**
+ * Returns an exclusive upper bound for the read's coordinate: the read must have happened while all the events that it
+ * returned were still visible.
+ */
 function beforeHidden({ events }: AllRead | StreamRead, witness: Witness): number {
   if (events === undefined || !witness.hidesSome) return Infinity
   let after = Infinity

@@ -1,7 +1,7 @@
 /**
  * Checks that every acknowledged append is in the log exactly once, complete, and where the answer said it would be.
- * Also checks that the log contains no refused append (except for `mayFollowRefusal`), and none that no client
- * requested.
+ * Also checks the reverse: every append in the log must have been requested by a client. A refused append may be in the
+ * log only if it has `mayFollowRefusal` set.
  */
 import type { HistoryOperation, SeenEvent } from './history.ts'
 import type { Violation } from './violation.ts'

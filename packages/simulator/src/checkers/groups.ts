@@ -1,9 +1,11 @@
 /**
- * Compares the deliveries of a consumer group with the log. The group may only move past an event that is parked or
- * hidden, or that a consumer has acknowledged or skipped. Events with the same key must be delivered in order within a
- * generation. A settled event may only be delivered again in an older generation than the one that settled it. An event
- * may only be parked in two cases: a handler started on it but did not acknowledge it, or it follows a parked event
- * with the same key.
+ * Compares the deliveries of a consumer group with the log.
+ *
+ * - The group may only move past an event that is parked or hidden, or that a consumer has acknowledged or skipped.
+ * - Events with the same key must be delivered in order within a generation.
+ * - Once an event is settled, it must not be delivered again in the same generation or a later one.
+ * - An event may only be parked in two cases: a handler started on it but did not acknowledge it, or it follows a
+ *   parked event with the same key.
  */
 import type { SeenEvent } from './history.ts'
 import type { Violation } from './violation.ts'
@@ -72,8 +74,9 @@ export function checkGroup(group: string, history: GroupHistory, end: GroupEnd):
     if (before !== undefined && generation < before.generation) continue
     if (before !== undefined && before.at < at) accuse(`position ${event.position} was settled, but was delivered again to ${consumer}`)
   }
-  // Find the first parked event of each key. A hidden event counts too if a handler started on it. It may have been
-  // parked before it was hidden, in which case it is no longer listed, but the later events with its key stay parked.
+  // Find the first parked event of each key. A hidden event counts too if a handler started on it. That event may have
+  // been parked before it was hidden. Hiding removes it from the list of parked events, but the later events with its
+  // key stay parked.
   const firstParked = new Map<string | undefined, number>()
   for (const { position, key, isHidden = false } of end.wanted.toReversed())
     if (parked.has(position) || (isHidden && history.begun.has(position))) firstParked.set(key, position)

@@ -68,8 +68,8 @@ export interface AppendOperation extends Operation {
     | { readonly kind: 'rejected'; readonly actual: number }
     | { readonly kind: 'unknown' }
   /**
-   * True if one attempt of the append may be refused while another takes effect. This can happen because the cluster
-   * remembers a refusal only if the append has an idempotency key, and only as long as it remembers that key.
+   * True if one attempt of the append may be refused while another takes effect. This can happen if the cluster does
+   * not remember the refusal: either the append has no idempotency key, or the cluster has forgotten the key.
    */
   readonly mayFollowRefusal?: boolean
 }
@@ -130,8 +130,8 @@ export interface WitnessEvent extends Omit<SeenEvent, 'position'> {
 export type WitnessEvents = readonly WitnessEvent[]
 
 /**
- * Whether a stream whose last revision is `revision` satisfies `expected`. A deleted stream satisfies `noStream`, and
- * it still satisfies an expected revision that equals its last one.
+ * Whether a stream whose last revision is `revision` satisfies `expected`. A deleted stream satisfies both `noStream`
+ * and the revision that it had when it was deleted.
  */
 export function isAsExpected(expected: Expected, revision: number, isDeleted = false): boolean {
   if (expected === 'any') return true

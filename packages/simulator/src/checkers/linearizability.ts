@@ -6,9 +6,11 @@
  *
  * Some operations could have any coordinate in an interval. The sweep gives each of them the lowest coordinate that is
  * possible at the time of its call, because that choice restricts later operations the least. So the sweep never
- * reports a violation in a history that has a valid order. An unanswered append must not be below the operations that
- * returned before it was called. However, it does not restrict later operations. A local read may be stale, but it must
- * match some state of the log. It also must not show an append that was called after the read returned.
+ * reports a violation in a history that has a valid order.
+ *
+ * An unanswered append must not be below the operations that returned before its call, but it does not restrict later
+ * operations. A local read may be stale, but it must match some state of the log. It also must not show an append that
+ * was called after the read returned.
  */
 import { coordinateOfAppend, intervalOf, whileRevisionIs, type Interval } from './coordinates.ts'
 import type { AppendOperation, HistoryOperation } from './history.ts'

@@ -65,8 +65,8 @@ function wrong(
     : all
         .filter((event) => event.position >= considered && event.position <= (from ?? Infinity) && passes(event, filter))
         .toReversed()
-        // Leave out events that may have been appended after the read. At the time of the read, the log is only known
-        // to have included `reached` and the page's first event.
+        // Leave out events that may have been appended after the read. The only positions known to have existed at the
+        // time of the read are those up to `reached`, and those up to the page's first event.
         .filter(({ position }) => position <= Math.max(first?.position ?? 0, reached))
   const seen = events.map(({ position }) => position).join(' ')
   const should = wanted

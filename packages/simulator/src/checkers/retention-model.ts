@@ -20,7 +20,7 @@ export interface Keepable {
   hiddenAfter?: number
   /** The slot of the command that hid the event. */
   hiddenIn?: number
-  /** The maximum age that caused the event to be hidden. Undefined if another rule would have hidden it anyway. */
+  /** The stream's maximum age, if the event was hidden only because it had reached that age. Otherwise undefined. */
   hiddenAtAgeMs?: number
   /** The slot of the command that appended the event. */
   appendedIn?: number
@@ -62,9 +62,9 @@ interface Moment {
 interface Told extends Moment {
   readonly nonce: number
   /**
-   * The clock reading from which this process measures elapsed time. If the process was one of the majority that last
-   * advanced retention time, this is the reading that it had reported by then. Otherwise, it is the reading in the
-   * process's first tick after that advance, or undefined until that tick arrives.
+   * The clock reading from which this process measures elapsed time. It is reset whenever retention time advances. A
+   * process in the majority that caused the advance continues from its last reported reading. For any other process,
+   * the value is undefined until its next tick, and is then the reading in that tick.
    */
   from: number | undefined
 }

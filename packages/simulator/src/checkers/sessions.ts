@@ -40,8 +40,8 @@ function intervalIn(operation: HistoryOperation, witness: Witness): Interval | u
   const { outcome, identity, stream } = operation
   if (outcome.kind === 'unknown') return undefined
   // If the append had an idempotency key, the refusal may be the remembered answer to an earlier attempt at another
-  // node. In that case, it describes the stream as it was during that attempt, which may be older than what the session
-  // has seen. So the interval has no upper bound.
+  // node. Such a refusal describes the stream as it was during that attempt, so it may be older than what the session
+  // has seen. The interval has no upper bound, so that an old refusal does not count as going back in time.
   if (outcome.kind === 'rejected')
     return operation.mayFollowRefusal === true ? undefined : { low: whileRevisionIs(stream, outcome.actual, witness).low, high: Infinity }
   const place = witness.placeOf(identity)

@@ -10,8 +10,8 @@ const explored: ExploredCore<FastPaxosMessage> = {
     heartbeatMs: 100_000,
     fastTimeoutMs: 100_000,
     electionTimeoutMs: neverMs,
-    // The explorer lets timeouts expire by advancing a node's clock by `waitMs`. This timeout can grow to eight times
-    // its initial value, and even then it does not exceed `waitMs`.
+    // The explorer lets timeouts expire by advancing a node's clock by `waitMs`. `retransmitMs` can grow to eight times
+    // this value, and must still fit within `waitMs`.
     retransmitMs: 50_000,
     offerTimeoutMs: neverMs,
     readTimeoutMs: neverMs,
@@ -20,8 +20,8 @@ const explored: ExploredCore<FastPaxosMessage> = {
   learnsHeaders: false,
   greetings: (boot) => [{ kind: 'statusAck', boot, sequence: 1, decidedThrough: 0, high: 0 }],
   carry(message, slots) {
-    // Deliver only the messages of a round. Refusals (`nack`) can be dropped, because they only make a node do sooner
-    // what it would do anyway after a timeout.
+    // Deliver only the messages of a round. Refusals (`nack`) can be dropped, because a node that gets no refusal does
+    // the same thing after a timeout.
     const isOfRound = message.kind === 'prepare' || message.kind === 'promise' || message.kind === 'accept' || message.kind === 'accepted'
     return isOfRound && message.index <= slots ? 'sent' : 'lost'
   },

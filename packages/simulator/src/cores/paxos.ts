@@ -63,8 +63,8 @@ function carry(message: PaxosMessage, slots: number): 'sent' | 'refusal' | 'lost
     case 'prepare':
       return message.index <= slots ? 'sent' : 'lost'
     case 'promise': {
-      // Drop a promise that reports a vote under the promised ballot itself. The vote shows that phase 1 has finished,
-      // so the proposer would ignore the promise.
+      // Drop a promise for ballot b if it reports a vote in ballot b. That vote shows that phase 1 of b has already
+      // finished, so the proposer would ignore the promise.
       const isLate = message.slots.some(({ ballot }) => roundText(ballot) === roundText(message.ballot))
       return message.index <= slots && !isLate ? 'sent' : 'lost'
     }

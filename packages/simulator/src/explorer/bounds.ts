@@ -11,8 +11,8 @@ export interface Bounds {
   readonly proposers: number
   /**
    * The number of distinct values (v1, v2, …) that are offered as entries. The first proposer starts with v1, the
-   * second with v2, and so on. A proposer moves on to the next value with each offer. After a restart, it starts one
-   * value further on than at its previous start. After the last value comes v1 again.
+   * second with v2, and so on. A proposer moves on to the next value with each offer. Each restart shifts its first
+   * value by one: a proposer that started with v1 starts with v2 after a restart. After the last value comes v1 again.
    */
   readonly values: number
   /** The maximum number of rounds that may be started, summed over all nodes and slots. */

@@ -6,8 +6,9 @@ import type { Bounds } from './bounds.ts'
 
 /**
  * Describes a core to the explorer. M is the type of its messages. A node's clock stands still until the explorer lets
- * the node wait, which advances the clock by `waitMs`. So each timeout in the options must either stay within
- * `waitMs`, even after it has grown, or never expire (`neverMs`).
+ * the node wait, which advances the clock by `waitMs`. So each timeout in the options must either expire during a
+ * single wait, or never expire (`neverMs`). If a timeout grows with each retry, even its largest value must fit within
+ * `waitMs`.
  */
 export interface ExploredCore<M> {
   /** The default bounds of `pnpm explore`. A run within them takes a few minutes at most. */
@@ -29,8 +30,8 @@ export interface ExploredCore<M> {
    * Says what happens to a message:
    * - `sent`: it can be delivered from now on at any time, any number of times, or never.
    * - `lost`: it is left out, for example a heartbeat, or a message about an index above `slots`.
-   * - `refusal`: like `sent`, unless each node is limited to one round. With that limit, the receiver cannot begin
-   *   another round, so the message would change nothing and is left out.
+   * - `refusal`: like `sent`, but left out if each node may begin only one round. The receiver could not react by
+   *   beginning another round, so the message would change nothing.
    * - `beyond`: the node has exceeded the bounds, so the search does not continue from this step.
    * - An array: every peer immediately answers with these messages. The answers must not promise or reveal anything.
    *   For example, a pre-vote is always granted.

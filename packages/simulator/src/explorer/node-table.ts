@@ -25,8 +25,8 @@ export interface Transition {
 export type Exchange = readonly number[]
 
 /**
- * Equivalent node states share one number in the table. This is the maximum number of them that `checkMerged` compares
- * with each other. The limit is needed because a great many states may differ only in their clocks.
+ * Equivalent node states share one number in the table. `checkMerged` compares at most this many of the states that
+ * share a number. The limit is needed because a great many states may differ only in their clocks.
  */
 const mergedMax = 4
 

@@ -214,8 +214,8 @@ export class ExploredNode {
         ]
       : []
     const own = `${rename(id)} ${boot} ${offers} ${[...known].toSorted((left, right) => left - right).join()}`
-    // The core identifies its writes by tokens. Remove these from the digest, because their values do not matter, only
-    // the order of the pending writes.
+    // The core identifies its writes by tokens. Remove the tokens from the digest. Only the order of the pending writes
+    // matters, not the values of their tokens.
     const digest = explored.timeless(core.digest(rename))
     return [own, onDisk.join(), writes.length, writesText.join(), digest.replaceAll(/\w+Token:\d+/g, '')].join('\n')
   }

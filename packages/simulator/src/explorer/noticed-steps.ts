@@ -1,9 +1,8 @@
 /**
  * Finds the steps that other nodes can notice, meaning those that send or decide something new. All other steps are
  * "unnoticed", for example receiving the first of several promises. An unnoticed step can just as well be taken later,
- * because messages can be delivered at any time. So the search postpones it until just before the node's next
- * noticeable step, and takes it only if it affects that step. The search still reaches every possible message and
- * decision.
+ * because messages can be delivered at any time. So the search postpones an unnoticed step until just before the first
+ * noticeable step of that node that depends on it. The search still reaches every possible message and decision.
  */
 import type { SpecificationEvent } from '../specification/specification-event.ts'
 import type { NodeTable } from './node-table.ts'
@@ -71,7 +70,7 @@ export function noticedSteps(nodes: NodeTable, first: number, view: string, inpu
 
   /**
    * True if the unnoticed input `last` can be postponed until after `input`. This requires that `input` has the same
-   * effect in either order. It also requires that, after `input`, `last` is still possible and still goes unnoticed.
+   * effect in either order. Also, `last` must still be possible after `input`, and must still go unnoticed.
    */
   function isSameLater(from: number, last: number, input: number, to: number, fresh: string): boolean {
     if (!inputsOf(from, view).includes(input)) return false

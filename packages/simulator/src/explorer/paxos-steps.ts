@@ -73,9 +73,9 @@ function isPromised({ id, members, disk }: SpecifiedNode, ballot: Ballot, index:
 }
 
 /**
- * Returns a specification event for each vote in the message that is not on disk. Such a vote is allowed only if the
- * node knows the decision, because any higher ballot must then have the same value. Otherwise, returns an error
- * message.
+ * Returns a specification event for each vote in the message that is not on disk. A node may send such a vote only if
+ * it knows the slot's decision. The vote is then harmless, because any higher ballot must have the decided value. If
+ * the node does not know the decision, returns an error message.
  */
 function eventsOfVotes(
   node: SpecifiedNode,

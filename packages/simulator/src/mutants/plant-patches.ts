@@ -9,8 +9,8 @@ import type { Patch } from './planted-fault.ts'
 import { pathInRepository } from './repository.ts'
 
 /**
- * Installs the patches. Returns the set of their target files that have not been loaded yet. The set shrinks as the
- * files are loaded.
+ * Installs the patches. Returns the set of files that the patches apply to and that are still waiting to be loaded. The
+ * set shrinks as the files are loaded.
  */
 export function plantPatches(patches: readonly Patch[]): ReadonlySet<string> {
   const left = new Set(patches.map(({ file }) => file))

@@ -92,7 +92,7 @@ function attempt(killer: Killer, faultsPlanted: readonly string[]): Promise<Tria
 }
 
 /**
- * Returns jobs that take each seed that detected a fault, and run it again on the unchanged product. There, the seed
+ * Returns jobs for the seeds that detected a fault. The jobs run these seeds again on the unchanged product, where they
  * must pass.
  */
 function unpatchedSeeds(tried: readonly Tried[]): Job[] {

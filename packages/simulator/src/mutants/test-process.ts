@@ -24,7 +24,10 @@ export interface TestReport {
   readonly failed: readonly { readonly title: string; readonly message: string }[]
   /** Errors that occurred outside the tests while they ran. */
   readonly outside: readonly string[]
-  /** The reasons why the result is not valid: the test file cannot be loaded, or does not load the patched files. */
+  /**
+   * The reasons why the result is not valid: the test file cannot be loaded, or it never imports a file that should be
+   * patched.
+   */
   readonly faults: readonly string[]
 }
 

@@ -61,9 +61,9 @@ export class LogReplay {
   }
 
   /**
-   * Records a restart. The state machine may then continue from any of its earlier states, so every slot that it ever
-   * applied must still be on disk. The node knows the decisions up to `decidedThrough`, and must learn the others
-   * again.
+   * Records a restart. The state machine may restart from any of its earlier states, and then has to apply the later
+   * slots again. So every slot that it ever applied must still be on disk. The node knows the decisions up to
+   * `decidedThrough`, and must learn the others again.
    */
   restart(name: NodeId, decidedThrough: Index, slots: readonly HeldSlot[]): string | undefined {
     const node = this.#node(name)

@@ -234,8 +234,9 @@ class Replay {
 
   /**
    * Checks that the node may store a vote, or send a vote or a promise, with this ballot. Returns undefined if it may,
-   * and otherwise the reason. The check applies only if a single promise covers every slot. In that case, writing a
-   * vote also raises that promise, so the ballot must equal that of the node's latest promise.
+   * and otherwise the reason. The check applies only if a single promise covers every slot. In that case, a node that
+   * votes in a ballot also promises that ballot in the same write. So the ballot must be exactly the one that the node
+   * last promised.
    */
   #belowFloor(node: NodeId, ballot: Ballot): string | undefined {
     if (!this.#isSuffix) return undefined

@@ -40,8 +40,8 @@ export type SpecificationEvent =
   /** A prepare request. It covers one slot or, if `scope` is `suffix`, every slot starting at `index`. */
   | { readonly kind: '1a'; readonly ballot: Ballot; readonly scope: 'suffix' | 'slot'; readonly index: Index }
   /**
-   * A promise for the slots that the 1a covers. If the promise is stored in a slot that holds an earlier vote, `report`
-   * contains that vote.
+   * A promise for the slots that the 1a covers. If the promise is written to a slot in which the node has voted before,
+   * `report` contains that vote.
    */
   | { readonly kind: '1b'; readonly node: NodeId; readonly ballot: Ballot; readonly index?: Index; readonly report?: Report }
   | { readonly kind: '2a'; readonly ballot: Ballot; readonly index: Index; readonly value: string }

@@ -1,7 +1,8 @@
 /**
  * Records the steps of cores in the terms of the specification. It wraps a protocol, so any runtime can use it, with
  * real or simulated disks. Promises and votes are recorded when the core learns that they are durable, in the order in
- * which the core emitted them. After a crash, the pending ones are recorded only if they reached the disk.
+ * which the core emitted them. If a node crashes while writes are pending, only the writes that reached the disk are
+ * recorded.
  */
 import { type Bytes, bytesEqual, type NodeId } from '@synod/codec'
 import type { Effect, Input, Protocol, ProtocolDefinition, ProtocolOptions, Token } from '@synod/consensus'
@@ -89,8 +90,8 @@ export class TraceRecorder {
 
 /**
  * Returns how many of these writes reached the disk before a crash. A crash loses only the most recent writes. So the
- * result is the largest n for which the disk matches the combined effect of the first n writes. Comparing only the
- * decided prefix would miss a lost write that did not advance the prefix, so slots and promises are compared too.
+ * result is the largest n for which the disk matches the combined effect of the first n writes. The comparison covers
+ * slots and promises as well as the decided prefix, because many writes leave the prefix unchanged.
  */
 function survivors(writes: readonly OutstandingWrite[], recovered: RecoveredEpoch): number {
   for (let count = writes.length; count > 0; count--) {

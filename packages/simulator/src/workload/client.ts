@@ -245,8 +245,8 @@ export class Client {
     if (reply.kind === 'none') return { kind: 'unknown' }
     const { error } = reply
     if (error instanceof WrongExpectedRevisionError) return { kind: 'rejected', actual: error.actual === 'noStream' ? -1 : error.actual }
-    // In some runs, the nodes forget event ids or idempotency keys, and only the model knows when they do. In those
-    // runs, this client cannot tell whether an append was rightly refused for reusing an id or a key.
+    // In some runs, the nodes forget event ids or idempotency keys, and only the model knows when they do. So in those
+    // runs, this client accepts any refusal for a reused id or key, because it cannot check it.
     const isTaken = this.#options.plan.forgets !== 'nothing' && misused.includes(codeOf(error))
     if (!isTaken && !isTemporary(error)) this.#accuse(`append ${identity} failed: ${String(error)}`)
     return { kind: 'unknown' }

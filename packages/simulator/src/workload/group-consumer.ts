@@ -33,8 +33,8 @@ export interface GroupConsumerOptions extends GroupWatched {
 
 const handleMsMean = 5
 /**
- * The mean time to handle an event once `hurry` has been called. It is short because some simulations append thousands
- * of events with the same key in their last seconds.
+ * The mean time to handle an event once `hurry` has been called. Some simulations append thousands of events with the
+ * same key in their last seconds. The consumers must be fast to get through these events in time.
  */
 const hurriedMsMean = 0.5
 
@@ -51,7 +51,7 @@ export function drawGroup(dice: Dice): GroupWatched {
       partitions: dice.whole(1, 8),
       ackDeadlineMs: Math.round(dice.scaled(300, 5_000)),
       attemptsMax: dice.whole(2, 6),
-      // Once the group has parked this many events, a partition that has to park another one stops. It continues when
+      // The group parks at most this many events. A partition stops if it needs to park one more. It continues when
       // `liveness.ts` raises the limit.
       parkedMax: parkedMax <= 8 ? parkedMax : parkedMaxWide,
     },

@@ -13,8 +13,8 @@ export interface ReadDrawn {
    */
   readonly operation: (events: readonly RecordedEvent[] | undefined) => Revealed | string
   /**
-   * The operation to record in the history if the node refuses the read's start position. A refusal reveals that the
-   * log or the stream has not yet reached the position just before the start.
+   * The operation to record in the history if the node refuses the read's start position. For example, if a read from
+   * position 10 is refused, the log has not yet reached position 9. The same holds for the revisions of a stream.
    */
   readonly refused: Revealed
 }

@@ -117,7 +117,8 @@ export class RetentionClient {
     const reply = await this.#call((store, signal) => store.append(asked, { signal }))
     const told = this.#told(reply, { what: `append ${identity}`, call, streams: [{ stream, expected }] })
     trace.add(world.now, name, told === undefined ? 'unknown' : 'appended', `${identity} ${told?.position ?? ''}`)
-    // Do not record a refused append. If it turns up in the log anyway, the checks then report it as invented.
+    // Do not record a refused append. If the append turns up in the log anyway, the checks report that no client
+    // requested it.
     if (reply.kind === 'error' && !isTemporary(reply.error)) return
     const of = { kind: 'append', client: name, call, identity, stream, expected, count: 1, contents: events.map(contentOf) } as const
     if (told === undefined || reply.kind === 'none') {

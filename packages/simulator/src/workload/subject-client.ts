@@ -11,8 +11,8 @@ import { contentOf, personalDataOf, personalEvent, seen, toWrite } from './sim-e
 const people = ['ada', 'bob', 'eve']
 const stream = 'people'
 /**
- * The upper limit for the mean pause between operations. It is short, because a seed has at most one client that
- * appends personal data.
+ * The upper limit for the mean pause between operations. A seed has at most one client that appends personal data, so
+ * this client needs short pauses to produce enough operations.
  */
 const thinkMsMax = 200
 

@@ -41,7 +41,9 @@ export interface DiskCopy {
   readonly keys: ReadonlyMap<string, Bytes>
 }
 
-/** Stands in for the incarnation of a disk that was set back, until the node starts a new incarnation. */
+/**
+ * A placeholder for the incarnation of a disk that was set back. It is used until the node starts a new incarnation.
+ */
 const noLife = 'none'
 
 export class Disk {

@@ -131,8 +131,8 @@ export class FaultInjector {
   }
 
   /**
-   * Damages the node's disk, but only if every quorum would still contain a node with an intact disk. The intact node
-   * does not have to be running.
+   * Damages the node's disk, but only if the nodes with intact disks would still be a quorum. These nodes do not have
+   * to be running.
    */
   #damage(node: SimNode): void {
     if (!node.disk.isDamaged && this.#mayLoseVote()) node.disk.damage(this.#options.dice)

@@ -79,8 +79,9 @@ export class Life implements Scheduler {
   }
 
   /**
-   * Counts the process's sends and writes from now on, and calls `die` just before number `calls` takes effect. This
-   * lets a process die in the middle of a turn: between two sends, or between a write and a send.
+   * Counts the process's sends and writes from now on, and calls `die` when the count reaches `calls`. For example, if
+   * `calls` is 3, the first two take effect and the third does not. This lets a process die in the middle of a turn:
+   * between two sends, or between a write and a send.
    */
   dieAfterCalls(calls: number, die: () => void): void {
     this.#callsLeft = calls

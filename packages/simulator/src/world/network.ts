@@ -4,8 +4,9 @@
  * in order. A link can be cut, in one direction or both. It can also be clogged, which holds its frames back until the
  * link is mended.
  *
- * A frame is delivered to the receiver's current process if that process has the sender as a peer. Two nodes are
- * connected if one of them knows the address of the other, because a real connection carries frames in both directions.
+ * A frame is delivered to the receiver's current process, but only if the sender is one of that process's peers. Two
+ * nodes are connected if one of them knows the address of the other, because a real connection carries frames in both
+ * directions.
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import { type Transport, TransportError } from '@synod/transport'

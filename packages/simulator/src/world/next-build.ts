@@ -1,7 +1,7 @@
 /**
  * Simulates the next version of Synod: a build that knows version 2 of every command, and uses it as soon as the log
- * allows it. The current build stops when it has to apply such a command. So a simulation fails if the log allows the
- * new commands before all voters have been upgraded.
+ * allows it. The current build stops when it has to apply a command of version 2. So a simulation fails if the log
+ * allows the new commands before all voters have been upgraded.
  */
 import type { Verdict } from '@synod/events'
 import type { Envelope, OrderedLog, StateMachine } from '@synod/log'

@@ -2,7 +2,7 @@
  * Changes the cluster while it runs, like an operator who sends a request to any node, loses patience and tries another
  * node. The reconfigurer changes the protocol, gives a vote to a node that lost its disk, or removes such a node and
  * adds it again. It asks to remove only members that lost their disks, so the nodes with intact disks normally remain a
- * quorum. `isBeyondRepair` in `liveness.ts` handles the exception.
+ * quorum. If they do not, `isBeyondRepair` in `liveness.ts` detects that.
  */
 import type { Change } from '@synod/log'
 import { cores } from '../cores/index.ts'

@@ -205,7 +205,7 @@ function drawSetBackRate(dice: Dice): number {
 function drawRareRate(dice: Dice, probability: number): number {
   const unit = dice.unit()
   if (unit >= probability) return 0
-  // The seeds in regression tests depend on the formula for the low rates.
+  // Do not change the formula `0.05 * 10 ** unit`, because the seeds in regression tests depend on it.
   return dice.chance(0.15) ? dice.scaled(0.05, 0.5) : 0.05 * 10 ** unit
 }
 

@@ -28,8 +28,8 @@ export function drawWall({ world, plan }: Pick<Surroundings, 'world' | 'plan'>, 
   return () => {
     const right = beginning + world.now * rate + offset
     const jump = Math.ceil(world.now / jumpEveryMs)
-    // Each jump is larger than the one before, because a node that accepted the wrong time during one jump would not
-    // react to a second jump of the same size.
+    // Each jump is larger than the one before. A node may have accepted the wrong time during an earlier jump, and a
+    // second jump of the same size would then have no effect on that node.
     if (jumps && jump * jumpEveryMs - world.now < jumpEveryMs * jumpShare) return right + jump * jumpMs
     return isWild ? right + wildMs * (isWildAnew ? dice.between(-1, 1) : 1) : right
   }
