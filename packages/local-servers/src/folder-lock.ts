@@ -4,8 +4,8 @@ import { ServerError } from './server-error.ts'
 
 /**
  * Makes sure that only one running process uses a data folder. The lock file contains its owner's process id and start
- * time, and the machine's boot id. So the file of a killed process does not block others, even if the process id has
- * been reused.
+ * time, and the machine's boot id. Together, these identify the owner even if its process id has been reused. So a lock
+ * file that a killed process left behind is recognised as stale.
  * @throws ServerError `data_folder_in_use`
  */
 export function lockFolder(file: string): { release(): void } {
@@ -56,13 +56,16 @@ function release(file: string, mine: string): void {
   try {
     if (readOwner(file) !== mine) return
   } catch {
-    // Remove the file even if it cannot be read. This process is still running, so the lock would never count as stale,
-    // and no process could lock the folder again, not even this one.
+    // Remove the file even if it cannot be read. If it stayed, the lock would count as held for as long as this process
+    // runs, and even this process could not lock the folder again.
   }
   rmSync(file, { force: true })
 }
 
-/** Returns '' if the file does not exist. Throws if the file cannot be read, because its owner may still be running. */
+/**
+ * Returns '' if the file does not exist. Any other error is thrown, because an unreadable file may belong to a running
+ * process.
+ */
 function readOwner(file: string): string {
   try {
     return readFileSync(file, 'utf8')

@@ -1,8 +1,8 @@
 /**
  * Chooses TCP ports on 127.0.0.1. A server often does not start listening until seconds after its port was chosen, and
- * it stops listening while it restarts. So a chosen port is also reserved, by binding the UDP port with the same
- * number. Other processes that use this module skip reserved ports. A reservation lasts until it is released or its
- * process exits.
+ * it stops listening while it restarts. Another process could take the port during these gaps. So this module reserves
+ * each chosen port, by binding the UDP port with the same number. Other processes that use this module skip reserved
+ * ports. A reservation lasts until it is released or its process exits.
  */
 import { randomInt } from 'node:crypto'
 import { createSocket } from 'node:dgram'
