@@ -133,9 +133,9 @@ function giveToServer(path: string, folder: string): void {
 }
 
 /**
- * Runs `initdb` with password authentication. Trust authentication would be unsafe: any local user can reach a loopback
- * port, and a Postgres superuser can run programs. The password file is passed on standard input, because the user who
- * runs `initdb` may be unable to reach it by its path.
+ * Runs `initdb` with password authentication. Without a password, any local user could connect to the loopback port as
+ * the superuser, and a Postgres superuser can run programs. The password file is passed on standard input, because the
+ * user who runs `initdb` may be unable to reach it by its path.
  */
 async function initdb(folder: string, programs: PostgresPrograms, password: string, durable: boolean): Promise<void> {
   const passwordFile = `${folder}.password`

@@ -42,7 +42,7 @@ export async function stopLeftover(folder: string): Promise<void> {
       'server_did_not_stop',
       `processes ${remaining.join(', ')} are still running in ${folder} after SIGKILL: check whether the disk has stopped responding`,
     )
-  // No Postgres process is running in this folder any more. The id in the file may now belong to an unrelated process,
-  // and Postgres would then refuse to start.
+  // Remove the file, now that no Postgres process is running in this folder. If the id in the file had been reused by
+  // an unrelated process, Postgres would refuse to start.
   rmSync(join(folder, 'postmaster.pid'), { force: true })
 }

@@ -23,8 +23,8 @@ export function startedAt(pid: number): string {
 }
 
 /**
- * Returns the id of the machine's current boot, or '' if the system provides none. Linux counts start times from the
- * boot, so a process may have the same id and start time as one that ran before the last reboot.
+ * Returns the id of the machine's current boot, or '' if the system provides none. The id and start time of a process
+ * are unique only within one boot, because Linux measures start times from the moment of booting.
  */
 export function bootId(): string {
   try {

@@ -116,8 +116,8 @@ function natsArguments({ jetstream, cluster }: NatsOptions, at: NatsPlaces): str
 }
 
 /**
- * Returns the text of a config file. The file contains the settings that have no command-line option, and the
- * credentials, which other users could see on a command line.
+ * Returns the text of a config file. The file contains the settings that have no command-line option. It also contains
+ * the credentials, because other users can read a command line.
  */
 function natsConfig({ payloadBytesMax, credentials }: NatsOptions): string {
   const lines: string[] = []

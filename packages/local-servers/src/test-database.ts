@@ -17,7 +17,7 @@ export interface TestDatabase extends AsyncDisposable {
   drop(): Promise<void>
 }
 
-// The server is kept outside of this module, because a test runner may load the module again for each test file in the
+// The server is stored in a global variable, because a test runner may load the module again for each test file in the
 // same process.
 const shared = globalThis as { synodTestPostgres?: Promise<TemporaryPostgres> }
 
@@ -42,8 +42,8 @@ export async function testDatabase(copyOf = 'template1'): Promise<TestDatabase> 
 
 /**
  * Returns SQL that waits up to a second for all sessions on the database to end. A pool reports that it has ended
- * before Postgres has closed the pool's connections. Terminating one of those connections would raise an error that no
- * listener handles.
+ * before Postgres has closed the pool's connections. Dropping the database at that moment would terminate those
+ * connections, and raise an error that no listener handles.
  */
 function waitForSessions(database: string): string {
   return `do $$ begin

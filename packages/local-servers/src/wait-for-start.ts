@@ -9,8 +9,8 @@ interface WaitForStartOptions {
 /** A start that takes longer than this is reported. */
 const slowStartMs = 15_000
 /**
- * How often the abort signal is checked. A normal start finishes before the first check, so an abort does not interrupt
- * it. The server can then be shut down cleanly, and needs no recovery at its next start.
+ * How often the abort signal is checked. The interval is long enough for a normal start to finish first, even if the
+ * signal has aborted. The caller can then shut the server down cleanly, so that it needs no recovery at its next start.
  */
 const abortCheckMs = 1_000
 

@@ -2,12 +2,12 @@ import { spawn } from 'node:child_process'
 
 /**
  * Stops a temporary server and deletes its folder after this process exits, even if this process was killed. A helper
- * shell waits until its standard input is closed. The kernel closes that input no matter how this process exits. A line
- * of input tells the shell that everything has already been cleaned up.
+ * shell waits until its standard input is closed. The kernel closes that input no matter how this process exits.
+ * `dismiss` sends the shell a line of input, which makes it exit without cleaning up.
  *
- * For Postgres, pass the signal `QUIT`, which stops the server together with its children. Either signal is sent only
- * if the first line of `pidFile` still holds the server's process id, so that an unrelated process that has reused the
- * id is not killed.
+ * For Postgres, pass the signal `QUIT`, which stops the server together with its children. The signal is sent only if
+ * the first line of `pidFile` still holds the server's process id, so that an unrelated process that has reused the id
+ * is not killed.
  */
 export function watchdog(options: {
   readonly pid: number

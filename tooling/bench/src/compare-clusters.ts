@@ -102,8 +102,8 @@ const measures = [
 ] as const
 
 /**
- * Formats a ratio. Processor time is counted in ticks of 10 ms, so it may be 0 in a short round. In that case, there is
- * no ratio.
+ * Formats a ratio. Returns a dash if the divisor was 0. That can happen for the processor time of a short round,
+ * because processor time is counted in ticks of 10 ms.
  */
 function ratioText(ratio: number): string {
   return Number.isFinite(ratio) ? ratio.toFixed(2) : '–'

@@ -140,8 +140,8 @@ try {
 clearTimeout(deadline)
 
 /**
- * Creates a command-line option that runs another benchmark instead of the usual comparison. Two such options cannot be
- * combined.
+ * Creates a command-line option that runs another benchmark instead of the usual comparison. The option cannot be
+ * combined with one that selects yet another benchmark.
  */
 function alone(flags: string, description: string): Option {
   const option = new Option(flags, description)

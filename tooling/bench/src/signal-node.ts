@@ -3,8 +3,8 @@ import { processTree } from './processor-time.ts'
 import type { NodeProcess } from './target.ts'
 
 /**
- * Sends a signal to a node. `roots` are the processes that this run has started. On Linux, throws a BenchError if the
- * node is neither one of these processes nor a descendant of one.
+ * Sends a signal to a node. `roots` are the processes that this run has started. The node must be among these processes
+ * or their descendants. On Linux, this is checked, and a BenchError is thrown otherwise.
  */
 export function signalNode({ id, pid }: Pick<NodeProcess, 'id' | 'pid'>, roots: readonly number[], signal: NodeJS.Signals): void {
   if (process.platform === 'linux' && !processTree(roots).includes(pid))

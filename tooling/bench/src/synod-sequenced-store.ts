@@ -54,8 +54,8 @@ async function natsMessages({ servers }: NatsCluster): Promise<number> {
       const page = async (name: string): Promise<unknown> => (await request(`http://${host}:${monitorPort}/${name}`)).body.json()
       const { connections } = (await page('connz')) as { readonly connections: readonly Traffic[] }
       const { routes } = (await page('routez')) as { readonly routes: readonly Traffic[] }
-      // Between servers, count only one direction, because each message that one server sends is received by another
-      // one.
+      // For messages between servers, count only the received ones. Adding the sent ones would count each message
+      // twice.
       return [...connections.map((one) => one.in_msgs + one.out_msgs), ...routes.map((one) => one.in_msgs)]
     }),
   )

@@ -56,8 +56,8 @@ export async function judge(cluster: Cluster, load: Load): Promise<readonly Viol
 
 /**
  * Waits until a node has applied everything that was acknowledged. The node may be restarting even though the cluster
- * seemed healthy. A node exits when it notices lost flushes, and it does not notice them until a moment after its
- * Postgres is back.
+ * seemed healthy. This happens if its Postgres lost flushes in a crash: the node notices the loss a moment after
+ * Postgres is back, and only then exits.
  */
 function caughtUp(id: string, url: string): Promise<void> {
   return recovered(async () => {

@@ -10,8 +10,8 @@ const expectedExits = new Set([0, 70, 'SIGKILL', 'SIGTERM'])
 /** The failures that a node may log, because faults can fill its disk and make its database unavailable. */
 const expectedFailure = /"code":"(disk_full|unavailable)"/
 /**
- * A failure that a node may log after Postgres has crashed. If Postgres is back before the node gives up, the node may
- * find that its last flushes are lost.
+ * A failure that a node may log after Postgres has crashed. If Postgres comes back while the node is still running, the
+ * node may find that the crash has lost its last flushes.
  */
 const expectedAfterCrash = /"code":"set_back"/
 /** These log lines mean that a request has hit a bug. `unforeseen` is for requests on client connections. */

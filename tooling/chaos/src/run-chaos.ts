@@ -70,8 +70,8 @@ async function runOn(cluster: Cluster, options: ChaosOptions): Promise<ChaosResu
     if (waiting.length === 0) waiting = dice.shuffled(options.faults)
     const fault = waiting.shift()!
     try {
-      // Each fault has its own dice, because the number of draws in a fault may depend on the speed of the machine.
-      // With shared dice, the same seed would then not repeat the later faults.
+      // Each fault has its own random generator, because how many numbers a fault draws may depend on the speed of the
+      // machine. With a shared generator, the later faults would then differ between two runs of the same seed.
       const done = await strike(fault, cluster, load, dice.named(`fault${struck.length}`))
       struck.push(done)
       const left = Math.max(0, milliseconds - (performance.now() - begun))

@@ -16,8 +16,7 @@ export const isInside = process.env[variable] === '1'
 export async function runInside(environment: Readonly<Record<string, string>>): Promise<number> {
   const own = [process.execPath, ...process.execArgv, ...process.argv.slice(1)]
   const namespaces = ['--net', '--mount', '--pid', '--fork', '--kill-child', '--mount-proc']
-  // The shell is the first process (PID 1) in the namespace, so it also adopts the orphaned children of killed
-  // processes.
+  // The shell is the first process (PID 1) in the namespace, so it adopts the children of any process that is killed.
   const child = spawn('unshare', [...namespaces, 'sh', '-c', '"$@"; exit $?', 'sh', ...own], {
     env: { ...process.env, ...environment, [variable]: '1' },
     stdio: ['inherit', 'inherit', 'inherit', 'ipc'],

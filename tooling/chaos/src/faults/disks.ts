@@ -1,4 +1,4 @@
-/** Disk faults. Only one machine at a time loses data that it had synced. */
+/** Disk faults. If a fault destroys data that was already synced, it does so on only one machine at a time. */
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -102,9 +102,9 @@ export const diskFaults: readonly Fault[] = [
 async function cutPower(machine: Machine): Promise<void> {
   await machine.holdDown()
   await machine.disk.cutPower()
-  // Remove the lock file of Postgres' data folder, which the power cut may have brought back. The owner of that lock is
-  // this process, which is still running, so the lock would prevent Postgres from starting. After a real power cut, the
-  // owner would be dead.
+  // Remove the lock file of Postgres' data folder, which the power cut may have brought back. After a real power cut,
+  // the owner of the lock would be dead, and the lock would be ignored. Here, the owner is this process, which is still
+  // running, so the lock would prevent Postgres from starting.
   rmSync(join(machine.data, 'postgres.lock'), { force: true })
   machine.keep()
 }

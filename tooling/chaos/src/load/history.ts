@@ -38,7 +38,10 @@ export class History {
     rejections: [],
     settled: [],
   }
-  /** When each acknowledgement arrived and when its call was made (`performance.now()`), in order of arrival. */
+  /**
+   * The acknowledged appends, in the order of their answers. `called` is when the append was sent, and `at` is when the
+   * answer arrived. Both come from `performance.now()`.
+   */
   readonly acknowledged: { readonly at: number; readonly called: number }[] = []
   /** Errors that no fault explains, for example when a client gave up or did not behave as documented. */
   readonly surprises: string[] = []

@@ -51,8 +51,8 @@ async function append(
     const actual = error.actual === 'noStream' ? -1 : Number(error.actual)
     known.set(stream, Math.max(0, actual))
     // Set `mayFollowRefusal`, because an earlier attempt may still be in progress and take effect after this refusal.
-    // The refusal only shows that no attempt has taken effect so far. (All attempts have the same event ids, so if one
-    // had taken effect, this retry would have got its answer.)
+    // The refusal only shows that no attempt has taken effect so far. (If an earlier attempt had taken effect, the node
+    // would have recognised the event ids, and answered this retry with that attempt's result.)
     history.appends.push({ ...operation, returned: performance.now(), outcome: { kind: 'rejected', actual }, mayFollowRefusal: true })
   }
 }

@@ -212,8 +212,8 @@ export class Machine {
     const [command = '', ...given] = [...this.#options.on, process.execPath, ...own]
     const env = {
       ...process.env,
-      // This is safe, because no other host can reach the node. The node either has its own network namespace, or
-      // listens only on loopback.
+      // `SYNOD_INSECURE` is safe here, because no other host can reach the node. The node either has its own network
+      // namespace, or listens only on loopback.
       SYNOD_INSECURE: 'true',
       // `--import` is passed in `NODE_OPTIONS`, because in tests a node starts slowly if it has `--import` on its
       // command line (see vitest.processes.ts).

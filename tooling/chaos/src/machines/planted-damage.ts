@@ -12,7 +12,7 @@ const theFourth = "stream === 'order-0' && revision === 3"
 
 /**
  * For each kind of damage, the code that replaces the source line in `found`. `lost` leaves out one acknowledged event,
- * and `reordered` swaps the revisions of two.
+ * and `reordered` swaps the revisions of two events.
  */
 const damages = {
   lost: `const shown = (backward ? visible.toReversed() : visible).filter(({ stream, revision }) => !(${theThird}))`,
