@@ -21,7 +21,7 @@ const patienceMs = 2_000
  * node.
  */
 const waitingMax = 1_024
-/** In each heartbeat, the chair stops resending to a member once it has resent at least this many bytes. */
+/** Limits the bytes resent to one member per heartbeat. The entry that crosses the limit is still sent. */
 const resentBytesMax = 4 * 2 ** 20
 /** The header of every slot in the store. It only contains the version of the format. */
 const header: Bytes = new Uint8Array([1])

@@ -11,8 +11,8 @@ export interface Cluster {
 }
 
 /**
- * Creates a new replicated database. A node can vote from the start only if its store was created here. A node that
- * has lost its files has to be made a voter again.
+ * Creates a new replicated database. Only the stores that are created here can vote from the start. If a node loses its
+ * files later, it has to be made a voter again.
  */
 export async function foundNodes(folder: string, nodes: Cluster['nodes']): Promise<void> {
   const records = foundCluster(Object.keys(nodes), '@synod/consensus-paxos')

@@ -9,7 +9,7 @@ import type { Command } from './command.ts'
 /** The maximum size of a string or blob, in bytes. */
 export const valueBytesMax = 2 ** 24
 
-/** Functions whose results depend on the clock, the connection or the build of SQLite, and that have no replacement. */
+/** Functions that are refused, because their results depend on the clock, the connection or the build of SQLite. */
 const refusedFunctions = [
   'changes',
   'total_changes',
@@ -53,8 +53,8 @@ export function replaceFunctions(database: DatabaseSync, command: () => Command)
   }
   // Return 53 bits instead of the usual 64, so that the result fits in a JavaScript number.
   database.function('random', () => draw(8).readBigInt64BE() >> 11n)
-  // SQLite refuses values longer than `valueBytesMax`. If more bytes are requested, return a zero-filled value that is
-  // just too long, instead of wasting time on generating random bytes.
+  // SQLite refuses values longer than `valueBytesMax`. If more bytes are requested, do not waste time on random ones.
+  // Return zeros, one byte over the limit, so that SQLite reports the error.
   database.function('randomblob', (bytes) =>
     Number(bytes) > valueBytesMax ? new Uint8Array(valueBytesMax + 1) : draw(Math.max(1, Number(bytes))),
   )
