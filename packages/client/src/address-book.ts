@@ -59,8 +59,9 @@ export class AddressBook {
 
   /**
    * Updates the addresses from the member list that a node reported. If an address in the list is unusable, returns a
-   * description of the problem. A node that is not serving may have an old list, for example because it is starting or
-   * was removed. So its report removes no addresses, unless the client has more than `membersMax` of them.
+   * description of the problem. A node that is not serving may have an outdated list, for example because it is
+   * starting or was removed. So a report from that node normally only adds addresses. It also removes addresses if the
+   * client has more than `membersMax` of them.
    */
   learn(members: readonly Member[], isServing: boolean): string | undefined {
     const urls = new Map<string, string>()

@@ -190,8 +190,8 @@ export function requireFewEntries(
 
 /**
  * Throws if a value may be too large for a message. Without this check, a node would close the connection every time
- * the message was sent. `bytes` is an upper bound on the value's size, because a string takes at most 3 bytes per
- * UTF-16 code unit.
+ * the message was sent. `bytes` is an upper bound on the value's size. Callers count 3 bytes for each UTF-16 code unit
+ * of a string, which is the most that a unit can take in UTF-8.
  * @throws TooLargeError
  */
 export function requireFewBytes(what: string, bytes: number): void {

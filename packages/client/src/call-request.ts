@@ -15,7 +15,10 @@ export interface Call {
   readonly method: string
   /** Keys whose value is undefined are not sent. */
   readonly argument: Readonly<Record<string, unknown>> & RequestSubject
-  /** A read has no effect. A `repeatable` change may be sent again if its outcome is unknown. Others are sent `once`. */
+  /**
+   * `none` marks a read. A `repeatable` change may be sent again even if its outcome is unknown. A `once` change is
+   * sent again only if it has certainly not been carried out.
+   */
   readonly effect: 'none' | 'repeatable' | 'once'
   /** Whether any node may answer, even one that does not serve linearizable reads. */
   readonly isLocal?: boolean
@@ -49,7 +52,8 @@ export class CallRequest extends PendingRequest<string> {
   }
 
   override deny(error: ClientError): void {
-    // If the group exists with another definition, an earlier attempt was refused too.
+    // The refusal `group_exists` leaves no doubt. The group exists with another definition, so an earlier attempt of
+    // this call cannot have succeeded either.
     const mayHappen = this.isInDoubt && this.#call.effect !== 'none' && error.code !== 'group_exists'
     this.fail(mayHappen ? this.#unknown(`a node did not confirm ${this.#call.method} (${error.message})`) : error)
   }

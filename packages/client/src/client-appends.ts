@@ -173,8 +173,8 @@ function withRecords(writes: readonly GivenWrite[], records: readonly Bytes[]): 
 }
 
 /**
- * Returns the records as the store would return them, except that their time is from this client's clock and they have
- * no principal.
+ * Returns the appended records as the store would return them, with two differences: their time is from this client's
+ * clock, and they have no principal.
  */
 function storedRecords({ writes }: AppendMessage, { position, revisions }: Appended): readonly StoredRecord[] {
   const now = Date.now()

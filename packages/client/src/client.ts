@@ -121,8 +121,8 @@ export interface SubscribeOptions<F extends EventFilter = EventFilter> {
   /**
    * Resumes after a message. Use this instead of `from`, and pass the message's `checkpoint`. You can also pass a bare
    * *position* (never a revision, even if a stream is named). A checkpoint is safer, because it also identifies the log
-   * and the event. With a bare position, you would miss events if the cluster had been re-created or had lost its last
-   * events, and its log were past that position again.
+   * and the event. If the cluster is re-created or loses its last events, new events reuse the old positions. With a
+   * bare position, you could then skip those new events without noticing.
    */
   readonly after?: string | bigint | undefined
   readonly signal?: AbortSignal | undefined
@@ -220,8 +220,8 @@ export interface Client<In extends EventType = EventType, Out extends EventType 
   deleteStream(stream: string, options?: DeleteStreamOptions): Promise<StreamMetadataState>
   /**
    * Destroys the key that encrypts the data of a subject's events. From now on, reads at every node return these events
-   * with `forgotten: true` and without data. This cannot be undone. The subject's later events get a new key. A subject
-   * without events is not an error, but it is recorded as forgotten too.
+   * with `forgotten: true` and without data. This cannot be undone. The subject's later events get a new key. If the
+   * subject has no events, the call still succeeds and records the subject as forgotten.
    * @throws UnavailableError, BusyError: try again, because the key may not have been destroyed
    */
   forgetSubject(subject: string, options?: SignalOption): Promise<ForgottenSubject>

@@ -5,8 +5,8 @@
  * The client dials one address first, and the next one at the next tick (ticker.ts) or as soon as the first one fails.
  * An address that keeps failing is tried less and less often. Appends and linearizable reads go to the leader if it is
  * connected, and otherwise to any node that serves them. So if the leader is lost, these requests wait only until
- * another node reports that it can serve them. A connection that has not been needed for a while is closed, unless it
- * is the last one or the next append would use it.
+ * another node reports that it can serve them. A connection that has been idle for a while is closed. But the client
+ * keeps its last connection, and the connection that the next append would use.
  *
  * A node closes the connections of a client when the client's rights or token change. The client then connects again,
  * with a new token if there is one. Requests fail only when no node accepts the client's token any more.
@@ -123,7 +123,7 @@ export class ClusterConnections implements ConnectionOwner {
 
   /**
    * Connects to one more node if the client still lacks a connection that it needs and a suitable address is available.
-   * Unless `isParallel` is true, only the leader is dialled while another attempt is in progress.
+   * While another connection is still opening, this method dials only the leader. `isParallel` lifts that restriction.
    */
   dial(isParallel = false): void {
     if (this.#isClosed || this.#isSatisfied()) return
@@ -239,8 +239,8 @@ export class ClusterConnections implements ConnectionOwner {
   }
 
   /**
-   * Closes a connection. `problem` says why the connection must not be used, and is undefined if the connection is just
-   * no longer needed.
+   * Closes a connection. `problem` says what is wrong with the connection. Pass undefined to close a healthy connection
+   * that is no longer needed.
    */
   #drop(address: Address, problem: string | undefined): void {
     const { connection } = address
@@ -254,7 +254,7 @@ export class ClusterConnections implements ConnectionOwner {
     connection?.close()
   }
 
-  /** The node for appends, unless that node has had a problem recently. */
+  /** The node for appends. Undefined if there is none, or if that node has had a problem recently. */
   get #trustedTarget(): NodeConnection | undefined {
     const target = this.#servingTarget
     return target !== undefined && target.suspectUntil > this.#ticker.now ? undefined : target

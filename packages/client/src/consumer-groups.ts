@@ -33,16 +33,19 @@ export interface GroupDelivery<E extends EventType = EventType> {
   readonly generation: number
   /**
    * Becomes false when you call `nack`, when the connection is lost, or when a new generation begins (because
-   * partitions are reassigned or parked events are replayed). Unless the event has been acknowledged, parked or skipped
-   * by then, it is delivered again, to this consumer or another one.
+   * partitions are reassigned or parked events are replayed). If the event is not settled by then (acknowledged, parked
+   * or skipped), it is delivered again, to this consumer or another one.
    */
   readonly isCurrent: boolean
   /**
-   * Acknowledges the event. The promise never rejects. It resolves to true once the acknowledgement is replicated,
-   * after which the event is not delivered again (except by a node that is cut off from the cluster). It resolves to
-   * false if the acknowledgement had no effect or its outcome is unknown, in which case the event may be delivered
-   * again. You need not await the promise. If a stored event was upcast to several events, the stored event is
-   * acknowledged once you have called `ack` for all of them. All calls except the last resolve to false immediately.
+   * Acknowledges the event. The promise never rejects. You need not await it.
+   *
+   * The promise resolves to true once the acknowledgement is replicated. After that, only a node that is cut off from
+   * the cluster can deliver the event again. The promise resolves to false if the acknowledgement had no effect or its
+   * outcome is unknown. The event may then be delivered again.
+   *
+   * If a stored event was upcast to several events, the stored event is acknowledged once you have called `ack` for all
+   * of them. All calls except the last resolve to false immediately.
    */
   ack(): Promise<boolean>
   /** Rejects the event. `reason` is stored with it if it is parked. */
@@ -53,10 +56,10 @@ export interface ConsumeOptions {
   /** The consumer's name in the group's status. By default the node chooses one. */
   readonly consumer?: string
   /**
-   * Decides what happens to an event that cannot be handled. It is called if the event's data does not match the
-   * schema, its type is not declared, or it cannot be upcast. In these cases, `delivery.event` has the data as stored.
-   * With `handle`, it is also called if the handler throws. This is the place to log the failure. By default the event
-   * is retried, with the error's message as the reason.
+   * Decides what happens to an event that cannot be handled. This function is called if the event's data does not match
+   * the schema, if the event's type is not declared, or if upcasting fails. In these cases, `delivery.event` has the
+   * data as stored. With `handle`, the function is also called if the handler throws. This is the place to log the
+   * failure. By default the event is retried, with the error's message as the reason.
    */
   readonly onFailure?: (error: unknown, delivery: GroupDelivery) => Rejection
   readonly signal?: AbortSignal | undefined
@@ -90,8 +93,8 @@ export interface HandleOptions extends ConsumeOptions {
 export interface ConsumerGroups<E extends EventType = EventType> {
   /**
    * Creates a group, or replaces the settings that may change: `ackDeadlineMs`, `attemptsMax` and `parkedMax`. Call
-   * `put` in every process that consumes, so that the process knows the group's filter. The process needs the filter
-   * when a stored event is upcast to several events, because it must skip the ones that do not match.
+   * `put` in every process that consumes, so that the process knows the group's filter. A stored event may be upcast to
+   * several events, of which only some match the filter. The process needs the filter to skip the others.
    * @throws GroupExistsError if any other setting differs
    */
   put(group: string, definition?: GroupDefinition, options?: SignalOption): Promise<GroupStatus>

@@ -10,8 +10,8 @@ const randomBytes = 6
 /**
  * Generates the event ids for a decision that has a caller-supplied id. The first bytes of each event id are derived
  * from the decision's id, so that a later call with the same id recognises the events. The remaining bytes are random,
- * because two calls with the same id may run at the same time and decide differently. A node must not mistake one
- * call's append for a retry of the other call's append.
+ * because two calls with the same id may run at the same time and decide differently. If their events had identical
+ * ids, a node would mistake the second append for a retry of the first.
  */
 export class DecisionIds {
   readonly #prefix: Bytes

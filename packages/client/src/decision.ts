@@ -51,9 +51,11 @@ export interface QueryDecider<S, In extends EventType = EventType, Out extends E
 export interface DecideOptions {
   /**
    * A UUID that identifies the decision, such as the id of the request that led to the decision. If the decision was
-   * already made, its events are returned and the decider's `decide` function is not called. If the decision is based
-   * on a query, at least one of its events has to match the query, and a repeated call returns only the matching
-   * events. If all its events have been hidden, the decision is made again.
+   * already made, its events are returned and the decider's `decide` function is not called. If all of the decision's
+   * events have been hidden, the decision is made again.
+   *
+   * For a decision on a query, a repeated call finds the earlier events through that query. So at least one of the
+   * decision's events has to match the query, and a repeated call returns only the matching events.
    */
   readonly id?: string
   /**
@@ -130,8 +132,8 @@ export async function runDecision<S>(
     const request = isStream
       ? { writes: [{ stream: source, events: ids?.give(decided) ?? decided, expected: last ?? ('noStream' as const) }] }
       : { writes: withIds(decided, ids, source), condition: { failIfEventsMatch: source, after: last! } }
-    // Retry only if this append has a conflict. If the caller's own functions throw a conflict error, that error must
-    // not cause a retry.
+    // Catch conflicts around this append only. The caller's own functions may throw a conflict error too, and that must
+    // end the decision instead of causing a retry.
     const result = await store.append({ ...request, visible: folding.visible }, signal).catch((error: unknown) => {
       if (!isConflict(error)) throw error
       if (attempts === attemptsMax || performance.now() > end) throw new TooManyConflictsError(attempts, error)
@@ -220,8 +222,8 @@ async function readStream<S>(
   try {
     const revision = await read()
     if (revision !== undefined) return revision
-    // The stream exists, but all of its events are hidden. Look up its last revision, then read again, so that no event
-    // up to that revision is missed.
+    // The stream exists, but all of its events are hidden. Look up its last revision. Then read again, because that
+    // revision may belong to an event that was appended after the first read.
     const { lastRevision } = await store.streamInfo(stream, { signal })
     return (await read()) ?? lastRevision
   } catch (error) {

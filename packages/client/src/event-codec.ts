@@ -160,7 +160,7 @@ export class EventCodec {
 function checkAll<E>(events: readonly E[], check: (event: E, index: number) => unknown): unknown[] | Promise<unknown[]> {
   const results = events.map((event, index) => {
     const result = check(event, index)
-    // Prevent an unhandled rejection, which would end the process. If a later check throws, nobody awaits this promise.
+    // If a later check throws, nobody awaits this promise. Without a handler, its rejection would then end the process.
     if (result instanceof Promise) result.catch(() => undefined)
     return result
   })
@@ -174,7 +174,8 @@ function toRecord(event: GivenEvent, index: number, added: AddedMetadata | undef
   const metadata = mergeMetadata(event.metadata, added)
   if (typeof type !== 'string' || type === '') throw new InvalidArgumentError(`event ${index}: type must be a non-empty string`)
   const idBytes = id === undefined ? drawUuid() : typeof id === 'string' ? parseUuid(id) : undefined
-  // Reject an all-zero id. A node would replace it with a random id, and so would not recognise a retry.
+  // Reject an all-zero id. A node would replace it with a new random id on each attempt, so a retry would look like a
+  // different append.
   if (!idBytes?.some((byte) => byte !== 0))
     throw new InvalidArgumentError(`event ${index}: id must be a UUID that is not all zeros, not ${show(id)}`)
   if (tags !== undefined && !(Array.isArray(tags) && tags.every((tag) => typeof tag === 'string'))) {

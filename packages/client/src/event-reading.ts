@@ -199,7 +199,8 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
     if (this.#isOver) return
     this.#isOver = true
     this.#page = []
-    // Cancel the request. It needs no error, because `#turnPage` ignores a page that is no longer wanted.
+    // Cancel the request. No error object is needed, because `#turnPage` ignores the failure of a request that is no
+    // longer wanted.
     this.#requested?.fail(undefined)
     this.#requested = undefined
   }

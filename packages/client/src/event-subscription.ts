@@ -122,7 +122,8 @@ export class EventSubscription extends LongRequest<StoredRecord | Note, Subscrip
           `it sent position ${position}, revision ${revision} of stream ${JSON.stringify(stored.stream)}, after position ${this.#position}`,
         )
       }
-      // The subscription can only resume after a whole message, so only the last event needs its fingerprint here.
+      // Only the last event of the message needs a fingerprint here. A message always arrives whole, so the
+      // subscription never has to resume in the middle of one.
       this.#received = { position, log: this.log, fingerprint: stored === events.at(-1) ? fingerprintOf(stored.record) : undefined }
       if (stream !== undefined) this.#lastRevision = revision
       this.#buffer.addEvent(stored)

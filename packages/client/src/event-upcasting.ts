@@ -67,15 +67,16 @@ export class EventUpcasting {
   }
 
   /**
-   * Upcasts a stored event, and returns the resulting events that pass the filter. If its type has no upcaster, the
-   * event is returned without a check, because the node has already applied the filter.
+   * Upcasts a stored event, and returns the resulting events that pass the filter. An event whose type has no upcaster
+   * is returned as it is, because the node has already checked it against the filter.
    * @throws SchemaError
    */
   apply(stored: RecordedEvent, filter: EventFilter = {}): readonly RecordedEvent[] {
     const parts = this.#upcasters.get(stored.type)
     if (parts === undefined) return [stored]
     const { contentType, ...rest } = stored
-    // Events that the filter leaves out are counted too, so that the ids do not depend on the filter.
+    // Each part's id is derived from its number. Parts that the filter leaves out are numbered too, so that a part has
+    // the same id with any filter.
     let part = 0
     return parts.flatMap(([type, toData]) => {
       const data = stored.forgotten ? undefined : upcast(stored, type, toData)

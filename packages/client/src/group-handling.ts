@@ -23,9 +23,12 @@ import type { WaitingDelivery } from './group-membership.ts'
 type Handler = (event: RecordedEvent, delivery: GroupDelivery) => Promise<Rejection | void> | Rejection | void
 
 /**
- * The maximum number of events that have been taken from the group but not handled yet. Events that wait for a delayed
- * retry do not count. If they did, they would hold up events with other keys. The node limits the number of those
- * retries. The limit is twice the node's window, because a whole window may wait behind a handler that hangs.
+ * The maximum number of events that have been taken from the group but not handled yet. The value is twice the largest
+ * window (the number of unanswered events that a node allows a consumer), because a whole window of events may wait
+ * behind a handler that hangs.
+ *
+ * Events that wait for a delayed retry do not count, because they would then hold up events with other keys. The node
+ * limits how many such retries there are.
  */
 const inHandMax = 512
 /**
@@ -103,9 +106,9 @@ export class GroupHandling {
   }
 
   /**
-   * Returns whether there is room for another event. At `inHandMax`, the waiting events of earlier generations are
-   * dropped, because they would stay forever behind a hung handler. The first event of a queue may be running, so it is
-   * kept.
+   * Returns whether there is room for another event. If `inHandMax` is reached, first drops the waiting events of
+   * earlier generations. Behind a hung handler, these events would otherwise take up room forever. The first event of
+   * each queue is kept, because its handler may be running.
    */
   #makeRoom(): boolean {
     if (this.#inHand < inHandMax) return true

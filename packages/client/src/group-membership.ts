@@ -4,9 +4,10 @@
  * at another node. Buffered events are also dropped when partitions are reassigned: the generation ends, and all its
  * deliveries become invalid. So after the first event of a new generation, no event of an older one is returned.
  *
- * Handler starts and acknowledgements are collected until the next microtask, and then sent in batches. Each
- * acknowledgement has a promise, which resolves when the node reports the outcome for that position. If the connection
- * is lost first, the promise resolves to false, because the event may be delivered again.
+ * The consumer tells the node which events it has begun and which it has acknowledged. It collects these reports until
+ * the next microtask, and then sends them in batches. Each acknowledgement has a promise, which resolves when the node
+ * reports the outcome for that position. If the connection is lost first, the promise resolves to false, because the
+ * event may be delivered again.
  */
 import { frameBytesMax, type ClientMessage, type GroupRecord } from '@synod/client-protocol'
 import type { GroupDelivery, Rejection } from './consumer-groups.ts'

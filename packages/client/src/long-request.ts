@@ -178,13 +178,15 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
     }
     const age = this.context.ticker.now - this.#placedAt
     if (age >= refusalTicks) this.#wasTaken = true
-    // A consumer may get no events for a long time. Its patience must expire, or it would delay the next failover.
+    // Let `patience` expire even if no event arrives. A consumer may get no events for a long time, and as long as it
+    // has `patience`, the client takes longer to give up on a node that has failed.
     if (age > 2 * this.patience) this.patience = 0
     if (connection.notServingTicks > notServingTicksMax && this.context.connections.serving() !== undefined) this.#leave()
   }
 
   onAnswer(answer: AnswerMessage): void {
-    // A consumer gets its assignment first on every connection, and may still need its patience for the events.
+    // An answer shows that the link is fast enough, so `patience` is no longer needed. The exception is `assigned`, a
+    // consumer's first answer on every connection. The events that follow it may take much longer to arrive.
     if (answer.kind !== 'assigned') this.patience = 0
     if (answer.kind === 'refused') return this.#onRefused(answer)
     this.#wasTaken = true
@@ -233,8 +235,8 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
   }
 
   /**
-   * Ends the request because its node broke the protocol. The reader first gets the buffered items, unless `onUnplaced`
-   * drops them, and then the error.
+   * Ends the request because its node broke the protocol. The reader first gets the buffered items, and then the error.
+   * A subclass may drop those items in `onUnplaced`.
    */
   protected violate(what: string): void {
     this.#finish({ error: new ProtocolViolationError(`${this.#connection?.url}: ${what}; start again after the last event received`) })

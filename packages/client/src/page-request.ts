@@ -61,8 +61,8 @@ export class PageRequest extends PendingRequest<Page> {
   }
 
   override onLost(): void {
-    // On a slow link, a large page may take so long that the node seems to be silent, so the next request asks for a
-    // smaller page.
+    // Ask for a smaller page next time. On a slow link, a large page may take so long to arrive that the client gives
+    // up on the connection.
     this.#limit = Math.max(1, this.#limit >> 1)
     super.onLost()
   }

@@ -48,8 +48,8 @@ const errors = {
 const final = [...Object.keys(errors), 'condition_failed', 'group_not_found', 'stream_not_found', 'wrong_expected_revision']
 
 /**
- * Whether another attempt, elsewhere or later, may succeed. True for a code that this client does not know, because
- * such a code is treated as a fault of the node.
+ * Whether another attempt, elsewhere or later, may succeed. Also true for an unknown code. The client treats an unknown
+ * code as a fault of that node, so another node may do better.
  */
 export function isRetryable(code: string): boolean {
   return !final.includes(code)

@@ -45,8 +45,8 @@ export function traceAppend(
 }
 
 /**
- * Returns the destination name and attributes for tracing a stream. All streams of a category get the same `name`,
- * because a category may have any number of streams.
+ * Returns the destination name and attributes for tracing a stream. All streams of a category get the same `name`, such
+ * as `order-{id}`. The name becomes part of the span's name, and tracing tools expect only a few distinct span names.
  */
 export function destinationOf(stream: string): { readonly name: string; readonly attributes: Attributes } {
   const category = categoryOf(stream)

@@ -51,8 +51,8 @@ export function withCorrelation<T>(run: () => T): T {
 export function mergeMetadata(given: unknown, added: AddedMetadata | undefined): unknown {
   if (added === undefined) return given
   if (given === undefined || given === null) return Object.keys(added).length === 0 ? undefined : added
-  // A plain object has at most one prototype in its chain. Comparing that prototype with `Object.prototype` would fail
-  // in Jest, where the object may come from another realm.
+  // An object counts as plain if its prototype chain has at most one link. The usual comparison with `Object.prototype`
+  // would fail in Jest, where the object may come from another realm with its own `Object`.
   const isPlain = typeof given === 'object' && Object.getPrototypeOf(Object.getPrototypeOf(given) ?? given) === null
   return isPlain ? { ...added, ...given } : given
 }

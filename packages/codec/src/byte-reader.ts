@@ -102,7 +102,8 @@ export class ByteReader {
 
   #take(length: number): number {
     const at = this.#at
-    // The condition is negated so that it also refuses NaN and negative lengths, which a caller may have computed.
+    // A caller may have computed a length that is negative or NaN. Every comparison with NaN is false, so the condition
+    // tests for a valid length and negates the result.
     if (!(length >= 0 && length <= this.#bytes.length - at))
       throw new MalformedError(`${length} bytes are expected at byte ${at}, but only ${this.remaining} are left`)
     this.#at = at + length

@@ -35,7 +35,7 @@ export function fnv1a(bytes: Bytes, from: number, end: number, basis = 0x811c_9d
   return hash
 }
 
-// The annotation keeps this table out of the client's bundle, which does not use it.
+// The client does not use this table. The `PURE` annotation lets a bundler leave it out of the client's bundle.
 const hexOfByte = /* @__PURE__ */ Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'))
 
 export function bytesToHex(bytes: Bytes): string {

@@ -129,8 +129,8 @@ export interface Codec<M> {
 }
 
 /**
- * Encodes a message as one byte for its kind, which is the kind's index in `kinds`, followed by its fields. New kinds
- * must therefore be added at the end. `what` is the name that error messages use for this family of messages.
+ * Encodes a message as one byte for its kind, followed by the message's fields. That byte is the kind's index in
+ * `kinds`, so add new kinds only at the end. `what` is the name that error messages use for this family of messages.
  */
 export function messages<M extends { readonly kind: string }>(
   what: string,

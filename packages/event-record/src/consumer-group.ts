@@ -30,8 +30,8 @@ export interface GroupDefinition<N extends number | bigint = number> {
    */
   readonly attemptsMax?: number
   /**
-   * The maximum number of parked events. If a partition would have to park one more, it stops instead, and the status
-   * says why. Defaults to 1,000.
+   * The maximum number of parked events. Once this limit is reached, a partition stops instead of parking another
+   * event, and the status says why. Defaults to 1,000.
    */
   readonly parkedMax?: number
 }
@@ -105,8 +105,8 @@ export type GroupNotice =
    */
   | { readonly kind: 'assigned'; readonly generation: number; readonly partitions: readonly number[] }
   /**
-   * The acknowledgements for these positions have been replicated, so the events will not be delivered again, except by
-   * a node that is cut off and does not know about the acknowledgements yet.
+   * The acknowledgements for these positions have been replicated, so the events are settled. Only a node that is cut
+   * off and has missed the acknowledgements can deliver the events again.
    */
   | { readonly kind: 'settled'; readonly generation: number; readonly positions: readonly number[] }
   /**

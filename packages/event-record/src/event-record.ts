@@ -14,9 +14,11 @@
  * forgotten (3). Sealed data is only found in the log, and forgotten data is empty (sealed-data.ts).
  *
  * Data and metadata are JSON in UTF-8 unless they have a content type. The id, the time and the type are at fixed
- * offsets: the state machine reads the id and the type, and the proposing node writes the time, without decoding the
- * rest. A new version of the record or another flag needs a new version of the command, because all nodes must agree on
- * what is malformed.
+ * offsets. So the state machine can read the id and the type, and the proposing node can write the time, without
+ * decoding the rest.
+ *
+ * If you add a flag or a version of the record, also add a new version of the command. Otherwise, older nodes would
+ * reject as malformed a record that newer nodes accept.
  */
 import { ByteReader, ByteWriter, fnv1a, MalformedError, putU32, u32At, type Bytes } from '@synod/codec'
 import { formatUuid } from './uuid.ts'
@@ -259,7 +261,7 @@ function readBody(reader: ByteReader): RecordBody {
 
 /**
  * Reads a u32. Returns NaN if the number would extend past the end of `bytes`. Any offset computed from NaN is also
- * NaN, so it never equals the length of the record.
+ * NaN. So `recordTagsAt` rejects a truncated record at the end, when it compares its offset with the record's length.
  */
 function u32(bytes: Bytes, at: number): number {
   return at + 4 <= bytes.length ? u32At(bytes, at) : Number.NaN

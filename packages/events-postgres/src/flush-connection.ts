@@ -22,8 +22,9 @@ export class FlushConnection {
   #client: pg.Client | undefined
   #closed = false
   /**
-   * This process has deleted the idempotency keys up to this sequence number. Later flushes skip them, because Postgres
-   * would otherwise visit each of these rows again for as long as an older transaction, such as a snapshot, can see it.
+   * This process has deleted the idempotency keys up to this sequence number. Later flushes delete only higher numbers.
+   * Postgres keeps deleted rows for as long as an older transaction, such as a snapshot, can see them. Without this
+   * lower bound, every flush would scan those rows again.
    */
   #keysDeleted = 0
   retries = 0

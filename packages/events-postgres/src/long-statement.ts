@@ -1,14 +1,17 @@
 /**
  * Runs statements that take long on large tables, such as ANALYZE and DELETE. These statements have no timeout, because
- * if they timed out once, they would time out again on every startup. They also send nothing until they end, so their
- * connection looks the same as one that has gone silent. To tell the two apart, a new connection asks Postgres whether
- * the statement is still running.
+ * a statement that timed out once would time out again on every startup. But a lost connection must still be detected,
+ * and Postgres sends nothing until the statement ends. So a second connection regularly asks Postgres whether the
+ * statement is still running.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { connectionOptions, PostgresClient } from '@synod/postgres-schema'
 import type { CheckedOptions } from './postgres-read-side-options.ts'
 
-/** The longest delay that a timer allows. pg cannot turn off the timeout for a single statement. */
+/**
+ * The longest delay that a timer allows. It stands in for "no timeout", because pg cannot turn off the timeout for a
+ * single statement.
+ */
 const timerMsMax = 2 ** 31 - 1
 
 /** Runs a statement for as long as Postgres works on it. Errors from pg are passed on. */
@@ -39,7 +42,7 @@ async function untilLost(pid: number, options: CheckedOptions, signal: AbortSign
   signal.throwIfAborted()
 }
 
-/** Whether Postgres reports that the session is idle or has ended. Returns false if Postgres does not say. */
+/** Whether Postgres reports that the session is idle or has ended. Returns false if the check itself fails. */
 async function hasStopped(pid: number, options: CheckedOptions): Promise<boolean> {
   const client = new PostgresClient(connectionOptions(options, 'synod-events-watch'))
   try {

@@ -70,8 +70,8 @@ class PostgresReadSide implements ReadSide {
       await this.#migrate()
       await this.#refuseIncomplete()
       // The update runs in an explicit transaction, so it is only committed once this process has seen its result.
-      // Otherwise, a delayed update could reach Postgres after the next process has opened the read side, and would
-      // lock that process out (`fenced`).
+      // Otherwise, a delayed update could reach Postgres after the next process has opened the read side. The update
+      // would increase `boot` again, and that process would fail as `fenced`.
       const { rows } = await inTransaction(this.#reads.pool, (client) =>
         client.query(
           `update "${schema}".mark set boot = boot + 1, settings = coalesce(settings, $1) where settings is null or settings = $1 returning ${markColumns}`,

@@ -43,9 +43,9 @@ export function* postingRows(postings: readonly Postings[]): Iterable<CopyBuffer
 }
 
 /**
- * If there are many postings, splits them into buckets by the first byte of their term. Terms are hashes, so each
- * bucket is small and quick to sort, unless a client has deliberately chosen texts whose hashes have the same first
- * byte.
+ * If there are many postings, splits them into buckets by the first byte of their term. Terms are hashes, so they
+ * spread evenly, and each bucket is small and quick to sort. A bucket gets large only if a client deliberately chooses
+ * texts whose hashes have the same first byte.
  */
 function shares(postings: readonly Postings[]): Postings[][] {
   if (postings.length <= copyTermsMax) return [postings.slice()]

@@ -14,8 +14,8 @@
  *   the previous `write_sequence`         the write did not happen                      write it now, under this lock
  *   any other `write_sequence`            the database has lost acknowledged writes     fail as `damaged`
  *
- * If the first attempt of a write reaches Postgres after the second one, it has no effect, because each write requires
- * the row to contain the `write_sequence` of the previous write.
+ * The first attempt of a write may reach Postgres after the second attempt. The late attempt then has no effect: it
+ * requires the row to contain the previous `write_sequence`, and the second attempt has already changed that number.
  *
  * A write that can be read is also durable: Postgres makes a commit visible only after it has flushed the WAL. After a
  * crash, it flushes what it has recovered before it accepts connections.
@@ -117,9 +117,10 @@ export class FencedWriter {
 
   /**
    * Makes the store fail if the database has lost a commit that it had acknowledged, which can happen after a failover
-   * to a standby. Without this check, a reader could mistake an old vote for the decided entry, or miss data that was kept
-   * from a reclaimed slot. It is not enough to check `write_sequence`, which does not change when slots are recorded as
-   * reclaimed. So the number of reclaimed slots is checked too.
+   * to a standby. Without this check, a reader could get an entry that this node accepted earlier, instead of the
+   * decided entry that replaced it. A reader could also miss data that was kept from a reclaimed slot. The check
+   * compares both `write_sequence` and the number of reclaimed slots, because reclaiming does not change
+   * `write_sequence`.
    */
   async refuseSetBack(client: ClientBase): Promise<void> {
     const { settings, directory } = this.#options
@@ -174,8 +175,8 @@ export class FencedWriter {
       if (!isDamage(error)) throw error
       const { directory, salvage } = this.#options
       await this.#retried(async (client) => {
-        // Retrying is safe: if the commit of an earlier attempt was not answered, the old table still exists, and is
-        // copied again.
+        // Retrying is safe, because the old table is dropped only after the commit has been answered. If an earlier
+        // attempt got no answer, the old table is simply copied again.
         for (const piece of new Set(merged.slots.map(({ epoch, index }) => directory.holding(epoch, index)!))) await salvage(client, piece)
       })
       await this.#execute(merged)

@@ -1,8 +1,9 @@
 /**
- * Stores slots that were received from a peer in reclaimed form. These slots come after the last slot that is decided
- * on this node. They become a reclaimed piece, or extend the previous piece if that piece is reclaimed and small. The
- * last piece of the epoch then begins after the added slots, and contains any later accepted slots. Each call is one
- * transaction, and all calls use one connection until the store is closed. Nothing else is written at the same time.
+ * Stores slots that a peer has already reclaimed, so that only the kept parts of their entries are left. These slots
+ * come after the last slot that is decided on this node. They become a new reclaimed piece. If the previous piece is
+ * reclaimed and small, they extend that piece instead. The last piece of the epoch then begins after the added slots,
+ * and contains any later accepted slots. Each call is one transaction, and all calls use one connection until the store
+ * is closed. Nothing else is written at the same time.
  */
 import type { Epoch, KeptEntry, Piece } from '@synod/log'
 import type { PostgresClient } from '@synod/postgres-schema'
@@ -106,8 +107,8 @@ export class KeptWriter {
   }
 
   /**
-   * Moves the slots that come after the range into one table, and returns the table's number. The last piece's table is
-   * used, unless that piece also contains decided slots. In that case, a new table is created.
+   * Moves the slots that come after the range into one table, and returns the table's number. If the last piece
+   * contains only undecided slots (`lastFree`), its table is reused. Otherwise, a new table is created.
    */
   async #moveAbove(
     client: ClientBase,

@@ -1,8 +1,8 @@
 /**
  * Handles the loss of this node's votes, that is, the slots that it has accepted but that are not decided yet. If these
- * slots cannot be read when the store is opened, the store continues without them. The node learns of the loss from
- * `open`, which keeps reporting that the store was set back until the next write. The node's first write then records a
- * new incarnation.
+ * slots cannot be read when the store is opened, the store continues without them. `open` then tells the node that the
+ * store was set back, and the node records a new incarnation with its first write. Until that write has happened, every
+ * `open` reports the loss again.
  */
 import { type Epoch, type Index, type StoredSlot, StoreError } from '@synod/log'
 import type { ClientBase } from 'pg'

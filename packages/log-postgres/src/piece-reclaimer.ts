@@ -4,11 +4,11 @@
  * that the next boot finds either the old piece or the new one. This transaction delays only writes that are retried
  * or that add a piece. Finally, the old table is dropped.
  *
- * When a piece is reclaimed for the first time, it is merged with the previous piece if that piece is reclaimed and
- * still small. The parts are then copied into the previous piece's table. So a log with few visible events has few
- * tables. If such a copy is interrupted, it leaves extra rows in that table, with indexes past the end of the previous
- * piece. These rows are never read, and are deleted before the next copy. Tables that do not belong to any piece are
- * dropped by the next reclaim, or the next time the store is opened.
+ * Small reclaimed pieces are merged, so that a log with few visible events has few tables. This happens when a piece is
+ * reclaimed for the first time: if the previous piece is reclaimed and still small, the parts are copied into the
+ * previous piece's table. If this copy is interrupted, it leaves extra rows in that table, with indexes past the end of
+ * the previous piece. These rows are never read, and are deleted before the next copy. Tables that do not belong to any
+ * piece are dropped by the next reclaim, or the next time the store is opened.
  */
 import { checkKept, fencedError, reclaimedError, StoreError, type Epoch, type KeptSlot, type Piece } from '@synod/log'
 import type { Bytes } from '@synod/codec'
@@ -187,10 +187,10 @@ export class PieceReclaimer {
   }
 
   /**
-   * Begins a transaction that changes the table of the previous piece. The transaction protects against an interrupted
-   * attempt whose statements reach Postgres late, when a retry is already running or has succeeded. If a late statement
-   * is a change, it is never committed. If it is the commit, the retry waits for that commit, because both attempts
-   * lock the piece's row.
+   * Begins a transaction that changes the table of the previous piece. A transaction is needed because a statement of
+   * an interrupted attempt may reach Postgres late, after a retry has begun. A late insert or delete is harmless,
+   * because no commit follows it. A late commit is harmless too: both attempts lock the piece's row, so the retry waits
+   * until the earlier transaction has ended.
    */
   async #beginCopy(client: ClientBase, { epoch, from }: KnownPiece): Promise<void> {
     const { schema } = this.#settings
@@ -246,8 +246,8 @@ export class PieceReclaimer {
 
 /**
  * Drops the tables that do not belong to any piece. An interrupted reclaim may have left them. Returns the names of the
- * tables that remain, because another session has locked them. Drops nothing if another process has taken the store
- * over, because the directory does not know the tables of that process.
+ * tables that remain, because another session has locked them. If another process has taken over the store, no table is
+ * dropped. That process may have added tables that are missing from our directory, and they would look unused.
  */
 export async function dropUnnamedTables(
   client: ClientBase,

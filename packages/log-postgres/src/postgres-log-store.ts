@@ -1,9 +1,9 @@
 /**
  * A LogStore on a Postgres database, in a schema of its own.
  *
- * This store does not notice if, while no process has it open, the database is restored from an older copy or loses the
- * end of its WAL. In both cases, Postgres starts without an error. Only something outside the database, such as the
- * journal, can notice the loss.
+ * The database can lose data while the store is closed: it may be restored from an older copy, or lose the end of its
+ * WAL. In both cases, Postgres starts without an error, so this store notices nothing. Only something outside the
+ * database, such as the journal, can notice the loss.
  */
 import type { Bytes } from '@synod/codec'
 import {

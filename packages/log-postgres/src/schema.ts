@@ -2,10 +2,10 @@ import type { Migrations } from '@synod/postgres-schema'
 
 /**
  * The migrations create all tables except `slots_<number>` and `kept_<number>` (piece-tables.ts). Tables whose rows are
- * updated all the time keep free space in their pages (`fillfactor`), so that an update does not touch an index.
- * `fence` has one row, which records the boot that owns the store. Every write to the store also updates this row. If
- * another boot owns the store, the write has no effect. `genesis` has at most one row. Later builds add their
- * migrations at the end.
+ * updated all the time keep free space in their pages (`fillfactor`), so that an updated row can stay in its page and
+ * no index has to change. `fence` has one row, which records the boot that owns the store. Every write to the store
+ * also updates this row. If another boot owns the store, the write has no effect. `genesis` has at most one row. Later
+ * builds add their migrations at the end.
  */
 export const migrations: Migrations = {
   '0001_log': `

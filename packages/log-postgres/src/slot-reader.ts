@@ -16,8 +16,9 @@ import type { StoreSettings } from './postgres-log-store-options.ts'
 
 const rowsMax = 1024
 /**
- * A query for kept parts stops after this many rows, but always finishes the current slot. The limit counts rows and
- * not slots, because Postgres works through all these rows even if only the first few fit into the batch.
+ * A query for kept parts stops after this many rows, but always finishes the current slot. Postgres processes all these
+ * rows, even if only the first few fit into the batch. A limit on slots would not bound that work, because one slot can
+ * have many rows.
  */
 const keptRowsMax = 4096
 const slicesMax = 4096
@@ -128,7 +129,8 @@ export class SlotReader {
 
   #rows({ epoch, slots }: KnownPiece, from: Index, to: Index): Promise<readonly CopiedRow[]> {
     const { schema } = this.#settings
-    // Postgres knows the octet_length of an entry without reading it, even if the entry is stored outside its row.
+    // Adding up the sizes is cheap: Postgres knows the `octet_length` of an entry without reading the entry, even if it
+    // is stored outside its row.
     const query = `select index, checksum, header, entry from (
         select index, checksum, header, entry,
           sum(octet_length(header) + octet_length(entry)) over (order by index rows between unbounded preceding and 1 preceding) as before

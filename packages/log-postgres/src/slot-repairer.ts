@@ -27,8 +27,8 @@ export class SlotRepairer {
   }
 
   /**
-   * Replaces these slots. Rejects with a StoreError if they cannot be repaired. If the failed repair may still have
-   * moved a piece to another table, `reloadPieces` is called first.
+   * Replaces these slots. Rejects with a StoreError if they cannot be repaired. If the commit that moves a piece to
+   * another table got no answer, this method calls `reloadPieces` before it rejects.
    */
   async repair(epoch: Epoch, slots: readonly StoredSlot[], reloadPieces: () => Promise<void>): Promise<void> {
     try {

@@ -46,9 +46,9 @@ export async function foundStore(pool: Pool, schema: string, genesis: Genesis): 
 }
 
 /**
- * Takes over the store and reads its contents, in one transaction. The transaction locks the fence row, so nothing else
- * can write until it ends, and previous owners cannot write afterwards either. It is therefore safe for `readSlots` to
- * use another connection.
+ * Takes over the store and reads its contents, in one transaction. The transaction locks the fence row, so nobody else
+ * can write until it ends. It also increases the boot number in that row, so previous owners cannot write afterwards
+ * either. `readSlots` may therefore use another connection: no other process can change the slots.
  */
 export async function takeOver(
   pool: Pool,

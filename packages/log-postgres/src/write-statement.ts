@@ -6,9 +6,10 @@
  * (headers and entries, or meta values) are sent as one binary parameter, which the statement splits up. An array of
  * bytea is not used, because pg would send it as hexadecimal text.
  *
- * All parts of a `with` statement see the tables as they were before the statement. So a truncation must leave out the
- * rows that another part writes. The statement writes directly to each piece's table, because writing through one
- * partitioned table was measured to be 2 % slower.
+ * All parts of a `with` statement see the tables as they were before the statement. So the part that truncates and the
+ * part that writes could both change the same row. To prevent that, a truncation skips the rows that are written again.
+ * The statement writes directly to each piece's table, because writing through one partitioned table was measured to be
+ * 2 % slower.
  */
 import type { Bytes } from '@synod/codec'
 import { metaChecksum, slotChecksum } from './checksum.ts'

@@ -10,7 +10,7 @@ const table = 'migration'
  */
 export type Migrations = Readonly<Record<string, string>>
 
-/** Returns the error for a schema that cannot be used, however often the node is restarted. */
+/** Creates the error for a permanent problem with the schema, which restarting the node will not fix. */
 type Refusal = (code: 'unknown_version' | 'invalid_options', message: string) => Error
 
 /**
@@ -27,7 +27,8 @@ export function migrate(pool: pg.Pool, schema: string, migrations: Migrations, r
  * because the schema belongs to something else, or because the role lacks a privilege.
  */
 export async function firstUseOfSchema<T>(pool: pg.Pool, schema: string, refusal: Refusal, run: () => Promise<T>): Promise<T> {
-  // Connect outside of the `try`, because a role that may not connect also gets 42501. That can be temporary.
+  // Connect outside of the `try`, whose `catch` treats error 42501 (a missing privilege) as permanent. A role that is
+  // not allowed to connect gets the same error, but that problem can be temporary.
   const client = await pool.connect()
   client.release()
   try {

@@ -44,9 +44,9 @@ const waitMsMax = 60_000
 const retryMsMin = 100
 const retryMsMax = 30_000
 /**
- * How long the events that track a follow-up stay visible, at least. They prevent the follow-up from being scheduled
- * twice if the handler runs again for the same event. When a reactor starts, it hides the older ones whose follow-ups
- * have been appended.
+ * The minimum time for which `FollowUpScheduled` and `FollowUpAppended` events stay visible. While they are visible, a
+ * handler that runs again for the same event cannot schedule its follow-up twice. When a reactor starts, it hides the
+ * events that are older than this, provided that their follow-ups have been appended.
  */
 const keptMs = 30 * 24 * 60 * 60 * 1000
 /**
@@ -174,7 +174,8 @@ export class FollowUps {
     try {
       await this.#client.setStreamMetadata(this.#stream, { truncateBefore }, { signal })
     } catch (error) {
-      // Ignore a missing right to manage the stream. Hiding only saves space, and follow-ups work without it.
+      // Carry on if the client lacks the `manage` right for the stream. Hiding only saves space, and follow-ups work
+      // without it.
       if (!(error instanceof ForbiddenError)) throw error
     }
   }
@@ -192,8 +193,8 @@ interface FollowUp {
 }
 
 /**
- * Sets the time of the next attempt after a failure. The time is rounded up to a multiple of the pause, so that
- * failing follow-ups are tried in the same pass and reported in one error.
+ * Sets the time of the next attempt after a failure. The time is rounded up to a multiple of the pause. That way,
+ * several failing follow-ups tend to get the same time, so they are retried together and reported in one error.
  */
 function postpone(followUp: FollowUp): void {
   const pause = Math.min(retryMsMin * 2 ** followUp.failures++, retryMsMax)

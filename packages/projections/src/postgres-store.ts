@@ -66,8 +66,9 @@ function fromPool(pool: PgPool<PgConnection>): SqlClient<PgConnection> {
       const connection = await connect(pool)
       let isBroken = false
       try {
-        // The default of the database may be a stricter level. Instances that wait for a lease would then fail with
-        // serialization errors, and so would projections that have nothing in common but the table of leases.
+        // Set the isolation level, because the database's default may be stricter. At a stricter level, instances that
+        // wait for a lease would fail with serialization errors. Even unrelated projections would fail, because they
+        // share the table of leases.
         await connection.query('begin isolation level read committed')
         const result = await run(connection)
         // Postgres answers COMMIT with ROLLBACK if a statement failed and `run` ignored the error.

@@ -98,7 +98,7 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
         if (reached >= position) return
         // While no new event passes the filter, the projection saves its position only occasionally. Do not wait for
         // the next save: return now if none of the events from `reached + 1` to `position` passes the filter. This
-        // is not possible while another version is live, because that version may have another filter.
+        // shortcut works only while our own version is live, because another version may have another filter.
         if (version === this.#options.version && reached > seen && !(await this.#hasMatch(reached + 1n, position, signal))) return
         seen = reached
         await Promise.race([saved.promise, sleep(pause, undefined, { signal })]).catch((error: unknown) => {
@@ -203,9 +203,12 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
   }
 
   /**
-   * Called when the log has refused the saved checkpoint. Overwrites it with a checkpoint that no log accepts. This is
-   * needed if the log has lost its last events. The new event at the checkpoint's position may be reclaimed later. The
-   * node could then no longer compare fingerprints, and would wrongly accept the old checkpoint.
+   * Called when the log has refused the saved checkpoint. Overwrites it with a checkpoint that no log accepts, so that
+   * the refusal is permanent.
+   *
+   * If the log has lost its last events, a different event takes the checkpoint's position. The node notices this by
+   * comparing fingerprints. But once that event is reclaimed, the node has nothing to compare, and would wrongly accept
+   * the old checkpoint.
    */
   async #markAsLost(lease: ProjectionLease<Db>, signal: AbortSignal): Promise<void> {
     const { position, checkpoint } = lease.start
@@ -254,8 +257,8 @@ function isPartial(message: SubscriptionMessage | undefined): boolean {
 }
 
 /**
- * Returns the position of the last event, or 0. It avoids reading the event itself, because the client library might
- * throw on that event or omit it from the result.
+ * Returns the position of the last event, or 0. It runs a query that matches nothing, which still reports how far it
+ * has searched. Reading the last event instead would be unreliable: the client might throw on that event or skip it.
  */
 async function lastPosition<In extends EventType, Out extends EventType>(client: Client<In, Out>): Promise<number> {
   const { position } = await client.query({ items: [{ tags: ['no event has this tag'] }] }, { consistency: 'local' })

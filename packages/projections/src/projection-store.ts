@@ -41,8 +41,10 @@ export interface ProjectionLease<Db> {
   /**
    * Runs `write`, saves the position and renews the lease, all in one transaction. If `hasCaughtUp` is true, this
    * version becomes live, unless another live version is further ahead in the same log. (In a checkpoint, the part
-   * after the `@` identifies the log.) If `save` rejects, the transaction was rolled back, with one exception: if
-   * COMMIT got no answer, for example because the connection was lost, the transaction may have been committed.
+   * after the `@` identifies the log.)
+   *
+   * If `save` rejects, the transaction was normally rolled back. The exception is a COMMIT that got no answer, for
+   * example because the connection was lost. That transaction may have been committed.
    * @throws LeaseLostError, and whatever `write` throws
    */
   save(next: SavedPosition, hasCaughtUp: boolean, write: (db: Db) => Promise<void>): Promise<void>

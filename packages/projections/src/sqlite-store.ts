@@ -5,15 +5,15 @@ import { SqlProjectionStore, type SqlClient } from './sql-projection-store.ts'
 
 /**
  * Settles when the most recent transaction of this process has ended. The process runs one transaction at a time,
- * because SQLite blocks the whole process while it waits for another connection's lock. Two concurrent transactions
- * could therefore deadlock.
+ * because two transactions could deadlock. SQLite blocks the whole process while one connection waits for a lock, so
+ * the connection that holds the lock could never finish.
  */
 let lastTransaction: Promise<unknown> = Promise.resolve()
 
 /**
  * Stores a projection in SQLite. All projections in a process can share the connection. Use a separate connection for
- * any other writes, or they would become part of a projection's transaction. A handler must not wait for anything but
- * the database, because other connections cannot write while the handler runs.
+ * any other writes, or they would become part of a projection's transaction. A handler must await only database calls,
+ * because other connections cannot write while the handler runs.
  */
 export function sqliteStore(database: DatabaseSync): ProjectionStore<DatabaseSync> {
   const client: SqlClient<DatabaseSync> = {
