@@ -31,7 +31,10 @@ interface Usable extends Certificates {
 /** The files are read at most this often. */
 const readMilliseconds = 1_000
 const makeNew = 'make a new one with "synod certificates node"'
-/** Advice by system error code. Other codes, such as too many open files, say nothing about the file itself. */
+/**
+ * What the operator should do, for each system error code that points to a problem with the file. Other errors, such as
+ * too many open files, are not caused by the file, and get no advice.
+ */
 const advice: Readonly<Record<string, string>> = { ENOENT: 'create it with "synod certificates"', EACCES: 'correct its permissions' }
 
 export class CertificateFiles implements Credentials {

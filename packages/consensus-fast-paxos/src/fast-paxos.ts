@@ -246,8 +246,8 @@ export class FastPaxos implements Protocol<FastPaxosMessage> {
     for (const index of missing.keys()) if (window.isDecided(index) || this.#rounds.has(index)) missing.delete(index)
     const from = window.decidedThrough + 1
     if (learner.knownThrough >= from && !learner.isFruitless) return
-    // The range also extends to the slots of this node's own rounds, because an acceptor may have no room for an entry
-    // until all earlier slots are decided.
+    // Also repair the slots below this node's own rounds, because those rounds may be stuck behind them. An acceptor
+    // whose window is full has no room for an entry until all earlier slots are decided.
     const to = Math.min(Math.max(wantTo, window.acceptedHigh, ...rounds.rounds.keys()), from + settings.windowMax)
     for (let index = from; index <= to; index++) {
       // Start no more rounds here once `repairsMax` are running, counting those for this node's own offers. The first

@@ -1,8 +1,8 @@
 /**
  * Assigns a slot to every offer (an entry that this node has been asked to propose). Normally, the node that receives
  * an offer takes the next slot that it believes to be free. If two nodes take the same slot, their proposals collide.
- * After a collision, a single member assigns the slots for all nodes. Of the members that respond quickly, it is the
- * one that the configuration lists first. A node goes back to choosing its own slots when the other nodes have not
+ * After a collision, a single member assigns the slots for all nodes. That job goes to the first member in the
+ * configuration that responds quickly. A node goes back to choosing its own slots when the other nodes have not
  * proposed anything for a while. Asking for a slot costs two more message delays, but avoids collisions. Safety does
  * not depend on how slots are assigned, because a classic round resolves every collision.
  */
@@ -143,8 +143,8 @@ export class Offers {
 
   /**
    * Takes the next free slot. Skips slots that other nodes know to be decided, even if this node has not learned those
-   * decisions yet. Returns undefined if the window has no room, because other nodes might ignore proposals for later
-   * slots.
+   * decisions yet. Returns undefined if the window has no room, because other nodes might ignore a proposal for a slot
+   * beyond the window.
    */
   #nextFree(): Index | undefined {
     const { learner, window } = this.#core

@@ -6,9 +6,9 @@ import { coreDefaults, numericOptions, type SlotSettings } from '@synod/consensu
  */
 export interface Settings extends SlotSettings {
   /**
-   * A fast round that has the votes of a classic quorum waits at least this long for a fast quorum, counted from the
-   * start of the round. Then a classic round takes over. This is also how long a node first waits for an answer when it
-   * has asked another node to assign slots.
+   * The minimum time that a fast round waits for a fast quorum, counted from the start of the round. It applies once a
+   * classic quorum has voted for the entry. When the wait is over, a classic round takes over. The value is also the
+   * first timeout for a request that asks another node to assign slots.
    */
   readonly fastTimeoutMs: number
 }

@@ -117,8 +117,8 @@ export class SlotRounds {
     round.yes.set(from, { ballot: accepted, entry })
     const { options, quorums } = this.#core
     if (!quorums.phase1(new Set(round.yes.keys()))) return
-    // If no earlier vote forces a value, propose this node's own offer or, failing that, an entry that another node has
-    // proposed.
+    // An earlier vote may force the value. Otherwise, propose this node's own offer. If there is no offer either,
+    // propose an entry that an acceptor has reported.
     const reported = [...round.yes.values()].find((vote) => vote.ballot.round > 0)
     const chosen = forcedVote(quorums, round.yes) ?? round.offer ?? reported
     this.#propose(index, round, ballot, chosen?.entry ?? options.noop)
@@ -176,7 +176,8 @@ export class SlotRounds {
     const longestMs = waitMsMax(settings, round.entry)
     if (round.phase !== 'Fast') round.sentAt = clock.now
     // End the fast round only once a classic quorum has answered, because a classic round would need that many answers
-    // too. After `longestMs`, end it regardless: the explorer relies on a long wait having the same effect as refusals.
+    // too. After `longestMs`, end it regardless. The explorer needs this: it may drop refusals, and relies on a timeout
+    // to start the classic round that they would have started.
     else if (quorums.phase1(new Set([...round.yes.keys(), ...round.no])) || clock.now - round.sentAt >= longestMs) {
       if (quorums.phase2(new Set(round.yes.keys()))) for (const node of silent) this.#peers.onSilent(node)
       return this.#prepare(index, round)

@@ -85,7 +85,7 @@ class Reading {
     if (this.#ended !== undefined) return
     this.#silence?.refresh()
     // Use the reply subject to tell stream messages from status messages. A publisher controls every other part of a
-    // message.
+    // message, and could make it look like a status message.
     if (!message.reply?.startsWith('$JS.ACK.')) return this.#onStatus(message)
     const { sequence, delivered } = placeOf(message.reply)
     if (delivered !== ++this.#delivered) return this.end('messages were lost on their way from the server')

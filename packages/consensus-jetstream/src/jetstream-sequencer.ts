@@ -157,8 +157,8 @@ class JetstreamSequencer implements Sequencer {
     const { replicas, answerMsMax } = this.#options
     const inbox = createInbox()
     const published: Link['published'] = new Map()
-    // Ignore errors here. An error means that this node's NATS user may not subscribe to answers, and `newest` reports
-    // that problem.
+    // Ignore errors here. An error means that this node's NATS user is not allowed to subscribe to answers, and
+    // `newest` reports that problem.
     connection.subscribe(`${inbox}.*`, { callback: (error, message) => (error === null ? this.#onAnswer(published, message) : undefined) })
     this.#link = { connection, stream: new JetstreamStream(connection, this.#name, replicas, answerMsMax), published, inbox }
     return true
@@ -186,8 +186,9 @@ class JetstreamSequencer implements Sequencer {
   }
 
   /**
-   * If this node's NATS user may not publish to the stream, the server reports an error instead of answering the
-   * messages. If the user may not answer flow control, the server reports an error too, and stops delivering.
+   * Handles two missing permissions of this node's NATS user. Without the permission to publish to the stream, the
+   * published messages get no answer. Without the permission to reply to flow control messages, the server stops
+   * delivering. In both cases, the server only reports an error on the connection.
    */
   #onServerError(error: Error): void {
     if (!(error instanceof PermissionViolationError)) return

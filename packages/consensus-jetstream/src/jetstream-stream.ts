@@ -97,7 +97,8 @@ export class JetstreamStream {
    */
   async check(): Promise<void> {
     const manager = await this.#manager
-    // Test the permission to publish without changing the stream: the server refuses any message that has this header.
+    // Publish a message to test the permission. Its header names the wrong stream, so the server refuses the message,
+    // and the stream does not change.
     const elsewhere = headers()
     elsewhere.set('Nats-Expected-Stream', 'none')
     const [{ config }] = await Promise.all([
@@ -110,7 +111,8 @@ export class JetstreamStream {
       throw new RangeError(
         `the stream ${this.name} already exists with ${config.num_replicas} of ${this.#replicas} replicas: give it more replicas, or delete it if it is empty`,
       )
-    // Test the permission to read. Nobody subscribes to this subject, so the server soon removes the consumer.
+    // Create a consumer to test the permission to read. Nobody subscribes to the consumer's subject, so the server soon
+    // removes the consumer.
     await this.deliver(1, createInbox(), 100)
   }
 

@@ -1,8 +1,8 @@
 /**
  * Reads the stream continuously. It first checks that the stream exists and still has all messages that this node has
  * already read. It then resumes at the last of those messages, or earlier if an entry is still missing parts. It
- * repeats these steps if the connection is lost. It also checks the stream every second. The connection stays open when
- * the stream loses its leader, so reading alone would not reveal that.
+ * repeats these steps if the connection is lost. It also checks the stream every second, to notice if the stream has
+ * lost its leader. Reading alone would not reveal this, because the connection stays open.
  */
 import type { Scheduler } from '@synod/scheduler'
 import { BrokenEpochError, type EntryOrder, type Taken } from './entry-order.ts'
@@ -67,8 +67,8 @@ export class StreamFollower {
   }
 
   /**
-   * Stops reading and waits for the reader to finish. Close the sequencer before you await this. Otherwise, this also
-   * waits for any request that the sequencer has not answered yet.
+   * Stops reading and waits for the reader to finish. Close the sequencer before you await the result. Otherwise, you
+   * also have to wait for the sequencer's unanswered requests.
    */
   async close(): Promise<void> {
     this.stop()

@@ -45,9 +45,9 @@ export function encodeMarker(publisher: Publisher, number: number): Bytes {
 }
 
 /**
- * Decodes a message from the stream. Returns undefined if it was not published by a node. Throws an Error if its
- * format version is not the one that this node uses. Skipping such a message would leave this node with different
- * entries from the other nodes.
+ * Decodes a message from the stream. Returns undefined if it was not published by a node. Throws an Error if its format
+ * version is not the one that this node uses. The message cannot simply be skipped, because this node would then have
+ * different entries from the nodes that can read it.
  */
 export function decodeMessage(data: Bytes): StreamMessage | undefined {
   if (data[0] !== mark) return undefined

@@ -9,10 +9,10 @@ const chainOf = ({ header }: StoredHeader): string => bytesToHex(decodeHeader(he
 
 /**
  * Selects the entries to keep when an epoch is ended by force. All nodes read the same stream, so their entries differ
- * only if the stream has lost messages and received others in their place. An acknowledged entry is in the stores of a
- * majority. So the surviving nodes are grouped by the entries they have, and the result begins with the entries of the
- * largest group. The differing entries of a smaller group are added at the end, but only if that group and the lost
- * nodes together could have formed a majority.
+ * only if the stream has lost messages and received others in their place. The surviving nodes are grouped by the
+ * entries they have, and the result begins with the entries of the largest group. The differing entries of a smaller
+ * group are added at the end if they may have been acknowledged. An acknowledged entry is in the stores of a majority,
+ * so the smaller group and the lost nodes together must form a majority.
  */
 export const survivors: SurvivorRules = {
   vote: (header) => bytesToHex(decodeHeader(header).chain),

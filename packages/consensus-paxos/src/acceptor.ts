@@ -61,10 +61,10 @@ export class Acceptor {
     const operations: StoreOperation[] = compareBallots(ballot, window.promised) > 0 ? [window.raisePromise(ballot)] : []
     const indexes: Index[] = []
     for (const slot of slots) {
-      // A slot up to `decidedThrough` counts as accepted, whatever the proposed entry is. If the leader's ballot is
-      // higher than the ballot that chose the decided entry, the leader proposes the same entry. If the leader's ballot
-      // is lower, the proposed entry may be a different one, but it cannot be chosen: a quorum has promised the higher
-      // ballot, and the remaining nodes do not form a quorum.
+      // A slot up to `decidedThrough` counts as accepted, whatever the proposed entry is. To see why this is safe,
+      // compare the leader's ballot with the ballot that chose the decided entry. If the leader's ballot is higher, the
+      // leader proposes the same entry. If the leader's ballot is lower, the proposed entry may be a different one, but
+      // it cannot be chosen: a quorum has promised the higher ballot, and the remaining nodes do not form a quorum.
       if (slot.index <= window.decidedThrough || this.#accept(from, ballot, slot, operations)) indexes.push(slot.index)
     }
     if (operations.length > 0) window.persist(operations)

@@ -74,7 +74,7 @@ export class Election {
       this.#on.preVote()
       this.#start('PreVoting')
     } else if (this.isCandidate && clock.now - state.askedAt >= settings.heartbeatMs / 2) {
-      // Ask again, because a node that has not answered may have only just opened this epoch.
+      // Ask again, because a node that has not answered may have opened this epoch too late to get the request.
       this.#ask()
     }
   }

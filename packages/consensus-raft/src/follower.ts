@@ -108,8 +108,8 @@ export class Follower {
       while (ownTerm !== undefined && hint - 1 > log.decidedThrough && log.termAt(hint - 1) === ownTerm) hint--
       outbox.send([from], { kind: 'conflict', term, sequence, previous, hint, hintTerm: ownTerm ?? 0 })
     }
-    // If neither branch was taken, the entry at `previous` was decided under another leader. The sender does not know
-    // yet that it is no longer the leader.
+    // If neither branch was taken, the entry at `previous` is decided here, but the sender has a different entry there.
+    // So a newer leader has replaced the sender, and the sender does not know that yet.
     this.onCommit(commit, from)
   }
 

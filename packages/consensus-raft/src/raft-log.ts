@@ -186,9 +186,9 @@ export class RaftLog {
   }
 
   /**
-   * Adds the next decided entry, which came from a peer. The entry is stored and marked as decided in a single write,
-   * because this node may not know the term in which it was decided. Without that mark, a leader of an older term could
-   * overwrite the entry after a restart.
+   * Adds the next decided entry, which came from a peer. The entry is stored and marked as decided in a single write.
+   * This node may not have seen the term in which the entry was decided, so it may still follow a leader of an older
+   * term. If a crash kept the entry but lost the mark, that leader could overwrite the entry.
    */
   learn(index: Index, learned: LogEntry): void {
     const operations = this.termAt(index) === learned.term ? [this.#operation(index, learned.entry)] : this.#replace(index, [learned])

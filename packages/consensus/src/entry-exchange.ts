@@ -18,8 +18,8 @@
  *
  * A timeout cannot tell a lost part from a slow one. So if no part arrives for a while, the receiver sends a probe: a
  * request for a single byte. A link delivers frames in order. So when the answer to the probe arrives, any part that
- * was requested earlier and is still missing must be lost. The receiver requests a part again only if a later answer
- * has overtaken it.
+ * was requested earlier and is still missing must be lost. The receiver requests a part again only after the answer to
+ * a later request has arrived.
  *
  * `take` asks a peer to fetch an entry, and `taken` confirms that it has the entry. `want` requests a `part`.
  *
@@ -88,7 +88,8 @@ const smallBytesMax = 64 * 1024
 const tinyBytesMax = 4 * 1024
 /**
  * How many times a small or medium entry is sent to the same peer inside a message. After that, the entry is sent
- * separately, which costs an extra round trip. So lower limits would slow down recovery from lost messages.
+ * separately, which costs an extra round trip. With lower limits, a resend after a lost message would pay for that
+ * round trip more often.
  */
 const smallCopiesMax = 3
 const mediumCopiesMax = 2
@@ -108,7 +109,7 @@ const partBytesMax = 128 * 1024
 const askedBytesMax = 512 * 1024
 /** A probe is sent if no part arrives for this long. */
 const probeMs = 250
-/** If a later part overtakes a part whose request is older than this, the older part is requested again. */
+/** A part is requested again if its request is older than this, and a part that was requested later has arrived. */
 const replyMs = 1000
 /** If no part arrives for this long, this node gives up on the entry. */
 const giveUpMs = 10_000

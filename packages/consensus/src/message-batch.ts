@@ -1,6 +1,7 @@
 /**
- * All messages sent to one peer in one event loop turn share a frame, with this layout: (length u32 · message · count
- * u8 · (hash 32 · length u32)…)…
+ * All messages sent to one peer in one event loop turn share a frame, with this layout:
+ *
+ *   (length u32 · message · count u8 · (hash 32 · length u32)…)…
  */
 import { ByteReader, ByteWriter, unlessMalformed, type Bytes } from '@synod/codec'
 import { hashBytes, type EntryName } from './entry-exchange.ts'

@@ -83,8 +83,8 @@ export function checkIntersection(quorums: Quorums): void {
   const subset = (mask: number): Set<NodeId> => new Set(members.filter((_, bit) => (mask & (1 << bit)) !== 0))
   const all = 2 ** members.length - 1
   for (let mask = 0; mask <= all; mask++) {
-    // Every superset of a quorum is also a quorum. So for each phase-1 quorum, it is enough to check whether all the
-    // remaining members together form a phase-2 quorum.
+    // Every superset of a quorum is also a quorum. So if some phase-2 quorum lies entirely outside a phase-1 quorum,
+    // all the outside members together are a phase-2 quorum too. It is enough to check that one set.
     const first = subset(mask)
     const rest = subset(all & ~mask)
     if (quorums.phase1(first) && quorums.phase2(rest))

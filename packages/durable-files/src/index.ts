@@ -9,7 +9,10 @@ import { dirname } from 'node:path'
  */
 const cannotSync = ['EACCES', 'EPERM', 'EINVAL', 'ENOTSUP']
 
-/** Makes the creation, renaming and removal of files in the folder durable, unless the system does not allow that. */
+/**
+ * Makes the creation, renaming and removal of files in the folder durable. Does nothing if the system does not allow
+ * the folder to be synced.
+ */
 export async function syncFolder(folder: string): Promise<void> {
   if (process.platform === 'win32') return // Windows cannot sync a folder
   try {
@@ -38,8 +41,8 @@ export async function makeFolder(folder: string, mode?: number): Promise<void> {
 
 /**
  * Returns true only if there is definitely nothing at `path`. Use this instead of `existsSync` before creating
- * something there. `existsSync` also reports a missing path if the disk fails, or if a link points to a disk that is
- * not mounted.
+ * something there. `existsSync` returns false even if something may be there: if the disk fails, or if a link points to
+ * a disk that is not mounted.
  */
 export function isMissing(path: string): boolean {
   return lstatSync(path, { throwIfNoEntry: false }) === undefined
@@ -93,7 +96,8 @@ async function copyReaders(from: string, to: FileHandle, mode: number): Promise<
   if (former === undefined) return
   const { uid, gid } = await to.stat()
   const groupMode = former.mode & 0o070
-  // Changing the group may be forbidden, so it is only tried if the group has any permissions.
+  // This process may not be allowed to change the group. So a different group is only a reason to call `chown` if the
+  // old file's group had any permissions.
   if (former.uid !== uid || (groupMode !== 0 && former.gid !== gid)) await to.chown(former.uid, former.gid)
   await to.chmod((mode & 0o707) | groupMode)
 }

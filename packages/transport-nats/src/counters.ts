@@ -35,8 +35,8 @@ export function peerCountersFromZero() {
     /** Links that were closed because the peer did not answer two probes. */
     linksSilent: 0,
     /**
-     * How many times a message to the peer's subject was refused, either by a different node, or because the peer does
-     * not know this node.
+     * How many times a message to the peer's subject was refused. Either a different node listens on that subject, or
+     * the peer does not know this node.
      */
     linksMisdirected: 0,
   }

@@ -70,9 +70,9 @@ export class Handshakes {
   }
 
   /**
-   * Begins a handshake with the peer. If one is already in progress, it is replaced only if it is still unanswered, and
-   * one of two conditions holds. Either it was sent to a different subject, or `isThere` is true. `isThere` means that
-   * the peer is known to be listening now, so it must have missed the first message.
+   * Begins a handshake with the peer. A handshake that is already in progress is normally left to continue. But an
+   * unanswered handshake is replaced if it was sent to a different subject, or if `isThere` is true. `isThere` means
+   * that the peer is known to be listening now, so its silence shows that it has missed the first message.
    */
   begin(peer: NodeId, subject: string, isThere = false): void {
     const former = this.#begun.get(peer)

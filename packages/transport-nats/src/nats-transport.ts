@@ -4,9 +4,9 @@
  * because the NATS client would have to track the answer to every request. A frame is never kept for later: if the
  * server or the peer does not answer, the frame is dropped and counted.
  *
- * Three measures ensure that a node notices a hung server, and does not buffer much data for it. The NATS client probes
- * the server. Each node probes its peers, and limits the bytes that the server has not confirmed (peer-link.ts). If the
- * server stops answering, the socket is closed immediately (@synod/nats-dial).
+ * Three measures ensure that a node notices a hung server, and does not buffer much data for it. First, the NATS client
+ * probes the server. Second, each node probes its peers, and limits the bytes that the server has not confirmed
+ * (peer-link.ts). Third, if the server stops answering, the socket is closed immediately (@synod/nats-dial).
  */
 import { randomBytes } from 'node:crypto'
 import { type Bytes, MalformedError, type NodeId } from '@synod/codec'

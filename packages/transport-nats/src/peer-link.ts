@@ -176,8 +176,8 @@ export class PeerLink implements Link<string> {
 
   /**
    * Probes the peer, and takes the link down after too many missed probes. The link counts ticks instead of measuring
-   * time. That way, if this process was suspended, it reads the answers that arrived in the meantime before it gives up
-   * on the peer.
+   * time, because this process may have been suspended. A suspension then counts as only one tick, so the answers that
+   * arrived in the meantime are read before the link gives up on the peer.
    */
   tick(): void {
     if (this.#up && !this.#answered && ++this.#probesMissed >= probesMissedMax) {

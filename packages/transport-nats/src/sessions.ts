@@ -18,8 +18,8 @@ export class Sessions {
   readonly #byId = new Map<string, Session>()
 
   /**
-   * Adds a session, unless its id is already in use. Ids are not secret, so another member could otherwise replace an
-   * existing session by beginning a handshake with the same id.
+   * Adds a session, unless its id is already in use. Ids are not secret. Without this check, another member could
+   * replace an existing session by beginning a handshake with the same id.
    */
   add(session: Session): void {
     if (this.#byId.has(session.id)) return

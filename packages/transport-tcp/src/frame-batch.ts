@@ -3,7 +3,7 @@
  * followed by its bytes. Small frames are copied into shared buffers (slabs), so that a thousand frames need only a few
  * buffers. Large frames are not copied.
  *
- * No part of a slab is written twice, because the socket may not have sent it yet.
+ * Bytes in a slab are never overwritten, because the socket may still be waiting to send them.
  */
 import type { Bytes } from '@synod/codec'
 

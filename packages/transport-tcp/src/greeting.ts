@@ -8,8 +8,8 @@
  *   question  "SYNq", and the rest as above. It means: a greeting with this token named you as its sender. Was it yours?
  *   answer    "SYNa" · length u8 of the rest · version u8 · verdict u8 · [length u8, id] of the answering node · frameBytesMax u32
  *
- * The three messages differ in their first bytes. TCP allows a socket to connect to itself, and a node could otherwise
- * mistake its own hello for an answer. call-back.ts explains the question.
+ * The three messages begin with different bytes, so that a node cannot mistake its own hello for an answer. A node may
+ * receive its own hello because TCP allows a socket to connect to itself. call-back.ts explains the question.
  */
 import { ByteReader, type Bytes, bytesEqual, ByteWriter, isNodeId, MalformedError, type NodeId } from '@synod/codec'
 

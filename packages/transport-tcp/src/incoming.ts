@@ -113,7 +113,8 @@ export class Incoming {
     socket.on('error', () => {})
     socket.once('close', () => {
       clearTimeout(late)
-      // The other side may already have opened a new connection from the same port.
+      // Delete the entry only if it is still this socket's. The other side may already have opened a new connection
+      // from the same port, which has the same key.
       if (this.#strangers.get(origin)?.socket === socket) this.#strangers.delete(origin)
     })
     this.#entrance.enter(socket)

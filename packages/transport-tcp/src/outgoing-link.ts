@@ -149,8 +149,8 @@ export class OutgoingLink implements Link<Address> {
       return
     }
     this.#heard = false
-    // If bytes are already waiting to be sent, they serve as the probe. Skip the ping, so that the queue does not grow
-    // while the peer is not reading.
+    // Bytes that are already waiting to be sent serve as the probe, because the peer also sends signs of life while it
+    // reads frames. Skip the ping, so that the queue does not grow while the peer is not reading.
     if (this.#socket!.writableLength > 0) return
     this.#batch.addPing()
     this.flush()
@@ -197,8 +197,9 @@ export class OutgoingLink implements Link<Address> {
       this.#onData(chunk)
       if (this.#up) clearTimeout(late)
     })
-    // Ignore errors here, because 'close' follows every error and counts the failure. Only an error after 'connect' is
-    // reported as a TLS error. An earlier one just means that the peer cannot be reached.
+    // The first listener ignores all errors, because 'close' follows every error and counts the failure. The listener
+    // for TLS errors is added only after 'connect', because an earlier error just means that the peer cannot be
+    // reached.
     socket.on('error', () => {})
     if (credentials !== undefined) socket.once('connect', () => socket.on('error', (error) => this.#onTlsError(error, credentials)))
     socket.once('close', () => {

@@ -49,8 +49,8 @@ export interface Transport {
    */
   peerCounters?(): ReadonlyMap<NodeId, Readonly<Record<string, number>>>
   /**
-   * Returns the reason why a link could not be opened, for each peer whose address answered the attempt. The text is
-   * meant for operators. This method is optional.
+   * Returns, for each peer, why the link to it could not be opened. A peer is listed only if something answered at its
+   * address. The text is meant for operators. This method is optional.
    */
   refusals?(): ReadonlyMap<NodeId, string>
   /**

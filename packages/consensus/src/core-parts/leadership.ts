@@ -12,8 +12,8 @@ import type { Origin, ReadRounds } from './read-rounds.ts'
 
 export interface LeadershipState {
   /**
-   * Reads wait until this node knows all decisions up to this index, because an earlier leader may already have
-   * acknowledged those entries.
+   * An earlier leader may have acknowledged the entries up to this index, and a read must see them. So reads wait until
+   * this node knows all decisions up to here.
    */
   readonly readFloor: Index
   /**

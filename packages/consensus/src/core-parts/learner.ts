@@ -106,9 +106,9 @@ export class Learner {
   }
 
   /**
-   * Whether the last fetch returned nothing, and some of its slots are still missing. The flag stays set if one of
-   * those slots is decided without a fetch, for example in a round that this node runs. Otherwise, the node would wait
-   * for a dead peer again after every such round.
+   * Whether the last fetch returned nothing, and some of its slots are still missing. While this flag is set, a core
+   * without a leader runs its own rounds for those slots instead of waiting for a peer. Deciding one of the slots in a
+   * round does not clear the flag. If it did, the node would wait for a dead peer again after every round.
    */
   get isFruitless(): boolean {
     return this.#state.isFruitless
@@ -163,10 +163,10 @@ export class Learner {
       )
       return
     }
-    // The slot need not be written again if this node accepted the entry under the ballot that chose it. In that case,
-    // no other entry can replace the stored one, even if this node forgets that the slot is decided. But an entry that
-    // was accepted under a lower ballot has to be written again, because a late accept message could still overwrite
-    // it.
+    // If this node accepted the entry under the ballot that chose it, the slot need not be written again. Every higher
+    // ballot proposes the same entry, so the stored entry is safe even if this node forgets that the slot is decided.
+    // But if this node accepted the entry under a lower ballot, the slot has to be written again, marked as decided.
+    // Otherwise, a late accept message could overwrite the entry after a restart.
     const accepted = held !== undefined && chosenAt !== undefined && sameBallot(held.accepted, chosenAt) && bytesEqual(held.entry, entry)
     if (!accepted && !mustHold && !window.hasRoom(index, entry.length)) return this.#outbox.trace('windowFull', { index })
     const slot = { promised: held?.promised ?? noBallot, accepted: accepted ? held.accepted : noBallot, decided: true, entry }

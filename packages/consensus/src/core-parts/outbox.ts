@@ -1,7 +1,7 @@
 /**
  * Collects the effects of one step, in order. Also collects the messages that the node sends to itself, such as its own
- * promises and votes. As on any other node, a promise or vote only counts once it is durable, so these messages are
- * held here until then.
+ * promises and votes. A promise or a vote counts only once it is durable, even if it is the node's own. So these
+ * messages are held here until the write has finished.
  */
 import type { Effect, ProtocolOptions, Token } from '../protocol.ts'
 import type { Index, StoreOperation } from '@synod/log'

@@ -116,9 +116,9 @@ export class SlotWindow {
   }
 
   /**
-   * If this node knows that the slot is decided, tells the proposer and returns true. Otherwise, returns false. Decided
-   * slots are dropped from the window, so without this answer the proposer could conclude that nothing was ever
-   * accepted in the slot.
+   * If this node knows that the slot is decided, tells the proposer and returns true. Otherwise, returns false. The
+   * proposer needs this answer because decided slots are dropped from the window. A normal promise would report no vote
+   * for a dropped slot, and the proposer could conclude that nothing was ever accepted there.
    */
   answerDecided(from: NodeId, index: Index): boolean {
     if (!this.isDecided(index)) return false

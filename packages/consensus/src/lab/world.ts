@@ -213,7 +213,7 @@ export class World<M> {
   runTo(time: number, until: () => boolean = () => false): boolean {
     while (this.nextAt <= time) {
       if (until()) return true
-      // The `until` callback may have scheduled an earlier event.
+      // Look up the next event only now, because the `until` callback may have scheduled an earlier one.
       const event = this.#events.next!
       this.#events.pop()
       this.#now = event.time
