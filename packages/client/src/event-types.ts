@@ -27,10 +27,12 @@ export type OutputsOf<S extends EventSchemas> = {
 }[keyof S & string]
 
 /**
- * Defines how events that were stored under an old type are converted when they are read. For example, `{ Registered: {
- * StudentEnrolled: toData } }` reads stored `Registered` events as `StudentEnrolled` events. The function `toData`
- * converts the stored data to the current data. Give one function if the event was renamed or its data has changed,
- * several if it was split, and none if it is no longer needed. If a function returns undefined, its event is left out.
+ * Defines how events that were stored under an old type are converted when they are read. Each key is an old type, and
+ * its value has one function for each current type that replaces it. For example,
+ * `{ Registered: { StudentEnrolled: toData } }` reads stored `Registered` events as `StudentEnrolled` events. The
+ * function `toData` converts the stored data to the current data. Give one function if the event was renamed or its
+ * data has changed, several if it was split, and none if it is no longer needed. If a function returns undefined, its
+ * event is left out.
  */
 export type Upcasters<E extends EventType = EventType> = Readonly<Record<string, Upcaster<E>>>
 

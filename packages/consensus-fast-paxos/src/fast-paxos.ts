@@ -247,7 +247,7 @@ export class FastPaxos implements Protocol<FastPaxosMessage> {
     const from = window.decidedThrough + 1
     if (learner.knownThrough >= from && !learner.isFruitless) return
     // Also repair the slots below this node's own rounds, because those rounds may be stuck behind them. An acceptor
-    // whose window is full has no room for an entry until all earlier slots are decided.
+    // whose window is full may have no room for an entry until all earlier slots are decided.
     const to = Math.min(Math.max(wantTo, window.acceptedHigh, ...rounds.rounds.keys()), from + settings.windowMax)
     for (let index = from; index <= to; index++) {
       // Start no more rounds here once `repairsMax` are running, counting those for this node's own offers. The first

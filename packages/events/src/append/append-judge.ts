@@ -185,9 +185,9 @@ export class AppendJudge implements CommandPart<AppendCommand> {
   }
 
   #isHidden({ stream, revision, position }: EventPlace): boolean {
-    // The state is missing only if `streamsOf` left the stream out, because nothing was hidden when the batch was
-    // prefetched. A command that has hidden events since then would have loaded their stream. So a stream without a
-    // loaded state has no hidden events.
+    // The state is missing only if `streamsOf` left the stream out, because no stream's retention had ever been changed
+    // when the batch was prefetched. A command that has changed this stream's retention since then would have loaded
+    // the stream. So a stream without a loaded state has no hidden events.
     const state = this.#streams.get(stream)
     return state !== undefined && !isShown(this.#visibility.hiddenIn(state), revision, position)
   }

@@ -60,8 +60,8 @@ export interface EventLimits {
   /** A subscription sends a checkpoint at least this often, provided that its position has advanced. */
   readonly checkpointIntervalMs: number
   /**
-   * A subscription also sends a checkpoint after it has delivered or skipped this many events. If the subscription is
-   * only skipping events while it waits for a match, it sends at most eight of these extra checkpoints per
+   * A subscription also sends a checkpoint after it has delivered or skipped this many events. While the subscription
+   * has caught up and is waiting for a matching event, it sends at most eight of these extra checkpoints per
    * `checkpointIntervalMs`.
    */
   readonly checkpointEventsMax: number

@@ -23,7 +23,7 @@ export class StreamState {
   retention: RetentionState
   /**
    * The object that collects the unflushed postings of the stream's category (postings-index.ts). It is cached here to
-   * save a lookup for each event.
+   * save a lookup for each event. After a flush, another object may have taken its place.
    */
   category: RecentTerm | undefined = undefined
   /**

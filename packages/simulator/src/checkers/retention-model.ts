@@ -64,7 +64,8 @@ interface Told extends Moment {
   /**
    * The clock reading from which this process measures elapsed time. It is reset whenever retention time advances. A
    * process in the majority that caused the advance continues from its last reported reading. For any other process,
-   * the value is undefined until its next tick, and is then the reading in that tick.
+   * the value is undefined until a tick arrives that the process proposed after it had applied the advance. The value
+   * is then the reading in that tick.
    */
   from: number | undefined
 }
