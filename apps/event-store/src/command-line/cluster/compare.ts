@@ -31,9 +31,9 @@ export function compare(one: string, other: string, options: CompareOptions): Pr
       output.line(options.json === true ? JSON.stringify(difference) : text)
     const readBoth = (range: string): Promise<Page[]> =>
       Promise.all([one, other].map((url) => keepTrying(options.timeout, run, () => readPage(url, range, run))))
-    // Find each node's last position now, and compare only up to the lower of the two. The pages themselves do not show
-    // where to stop: a short page may just have reached its size limit, and an empty page may never come while clients
-    // keep appending.
+    // Find each node's last position now, and stop after the page that reaches the lower of the two. The pages
+    // themselves do not show where to stop: a short page may just have reached its size limit, and an empty page may
+    // never come while clients keep appending.
     const ends = (await readBoth('direction=backward&limit=1')).map(({ events }) => events[0]?.position ?? 0)
     let reportedAt = performance.now()
     for (let last = options.from - 1; ;) {
