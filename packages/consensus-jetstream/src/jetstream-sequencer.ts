@@ -48,7 +48,7 @@ async function prepare(configuration: Configuration, options: JetstreamOptions, 
   try {
     for (const startedAt = performance.now(); ; await sleep(prepareAgainMs)) {
       try {
-        await sequencer.newest(true)
+        await sequencer.newest(0)
         return await sequencer.check()
       } catch (error) {
         if (!(error instanceof SequencerError) || isDenied(error)) throw error
@@ -125,8 +125,8 @@ class JetstreamSequencer implements Sequencer {
     return true
   }
 
-  async newest(make: boolean): Promise<number> {
-    return this.#linked().stream.newest(make)
+  async newest(known: number): Promise<number> {
+    return this.#linked().stream.newest(known)
   }
 
   async check(): Promise<void> {

@@ -12,6 +12,7 @@ import {
   JetStreamApiError,
   RetentionPolicy,
   StorageType,
+  type ClusterInfo,
   type JetStreamManager,
   type StreamConfig,
 } from '@nats-io/jetstream'
@@ -71,21 +72,21 @@ export class JetstreamStream {
     this.#manager.catch(() => undefined)
   }
 
-  /**
-   * Returns the sequence number of the newest message, as the stream's leader reports it. If `make` is true, a missing
-   * stream is created. Rejects with a SequencerError.
-   */
-  async newest(make: boolean): Promise<number> {
+  /** Implements `Sequencer.newest`. */
+  async newest(known: number): Promise<number> {
     const manager = await this.#manager
     try {
-      const { config, state } = await manager.streams.info(this.name)
+      const { config, state, cluster } = await manager.streams.info(this.name)
       const wrong = whatIsWrong(config)
       if (wrong !== undefined)
         throw new SequencerError('unavailable', `the stream ${this.name} may lose messages: correct the setting ${wrong}`)
+      if (cluster !== undefined && !cluster.leader) throw new NoLeaderError(this.name)
+      if (state.last_seq < known && !isFromCurrentLeader(cluster, config.num_replicas))
+        throw new SequencerError('unavailable', `the NATS server that answers for the stream ${this.name} is behind`)
       return state.last_seq
     } catch (error) {
       if (!isMissing(error)) throw asSequencerError(error, `the leader of the stream ${this.name} does not answer`)
-      if (!make) throw new SequencerError('missing', `there is no stream ${this.name}`)
+      if (known > 0) throw new SequencerError('missing', `there is no stream ${this.name}`)
     }
     await this.#make(manager)
     return 0
@@ -158,6 +159,37 @@ function whatIsWrong(config: StreamConfig): string | undefined {
   return names.find((name) => name !== 'discard' && config[name] !== keepsEverything[name])
 }
 
+/**
+ * A leader sends a heartbeat every second, and its replicas wait at least four seconds before they elect another one.
+ * So it is still the leader if they have answered within this time.
+ */
+const replicaSilenceMsMax = 3000
+
+/**
+ * Whether a description of the stream comes from a leader that is in contact with a majority of the replicas. Other
+ * servers also answer, each with the length of its own copy:
+ *
+ * - every replica, while it knows of no leader;
+ * - the server that first led the stream, for ten seconds after it has restarted;
+ * - a leader that is cut off from the replicas, for up to twenty seconds.
+ *
+ * The description does not name its sender, but it lists all replicas except the sender.
+ */
+export function isFromCurrentLeader(cluster: ClusterInfo | undefined, replicaCount: number): boolean {
+  if (cluster === undefined) return true
+  const { leader, replicas: others = [] } = cluster
+  if (!leader || others.some(({ name }) => name === leader)) return false
+  // `active` is the time since the replica last answered, or 0 if it never has.
+  const inContact = others.filter(({ active }) => active > 0 && active < replicaSilenceMsMax * nanosecondsPerMs)
+  return 1 + inContact.length > replicaCount / 2
+}
+
+class NoLeaderError extends SequencerError {
+  constructor(stream: string) {
+    super('unavailable', `the stream ${stream} has no leader: check that a majority of its NATS servers are running`)
+  }
+}
+
 function isMissing(error: unknown): boolean {
   return error instanceof JetStreamApiError && error.code === JetStreamApiCodes.StreamNotFound
 }
@@ -166,10 +198,11 @@ function isMissing(error: unknown): boolean {
 const clusterNotAvailable = 10008
 
 /**
- * Whether the error means that the NATS servers have no leader yet. In that state they either report that they are
- * unavailable, or time out because they are still waiting for the old leader.
+ * Whether the error means that the NATS servers have no leader yet. In that state they either say so, report that they
+ * are unavailable, or time out because they are still waiting for the old leader.
  */
 export function isElecting(error: unknown): boolean {
+  if (error instanceof NoLeaderError) return true
   const cause = error instanceof SequencerError ? error.cause : undefined
   return cause instanceof TimeoutError || (cause instanceof JetStreamApiError && cause.code === clusterNotAvailable)
 }

@@ -24,11 +24,11 @@ export interface Sequencer {
    */
   publish(messages: readonly Bytes[], onRefused: (why: string) => void): boolean
   /**
-   * Returns the sequence number of the newest message, or 0 for an empty stream. The answer comes from the stream's
-   * leader, not from a replica that may be behind. If `make` is true, the stream is created if it does not exist.
-   * Rejects with a SequencerError.
+   * Returns the sequence number of the newest message, or 0 for an empty stream. `known` is the number of the last
+   * message that the caller has read. A lower answer suggests that messages were lost, so only the stream's current
+   * leader may give one. If `known` is 0, the stream is created if it does not exist. Rejects with a SequencerError.
    */
-  newest(make: boolean): Promise<number>
+  newest(known: number): Promise<number>
   /**
    * Reads all messages, starting at this sequence number, and never ends on its own. It reads only a limited number of
    * messages ahead of the caller. Throws a SequencerError when the signal aborts or the connection is lost. To

@@ -134,7 +134,7 @@ export class StreamFollower {
     const askedAt = scheduler.now()
     let newest: number
     try {
-      newest = await sequencer.newest(known === 0)
+      newest = await sequencer.newest(known)
     } catch (error) {
       if (!(error instanceof SequencerError && error.code === 'missing')) throw error
       newest = 0

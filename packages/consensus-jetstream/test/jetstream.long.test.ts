@@ -121,6 +121,52 @@ describe('three NATS servers', () => {
     await nodes.agree(['again'])
   })
 
+  test('a replica that is behind does not break the epoch while the stream has no leader', async () => {
+    await open()
+    await nodes.decide('n1', 'a')
+    const behind = (await streamLeader()) === 0 ? 1 : 0
+    const others = [1 - behind, 2]
+    await nats.kill(behind)
+    await nodes.decide('n3', 'b')
+    await nodes.agree(['a', 'b'])
+    for (const at of others) nats.signal(at, 'SIGSTOP')
+    try {
+      // The only server that answers has missed the second entry. It reports its own length after ten seconds.
+      await nats.startOne(behind)
+      const reasons = (): unknown => nodes.members.map((id) => nodes.node(id).loglet.status().why)
+      await expect.poll(reasons, { timeout: 60_000 }).toEqual(nodes.members.map(() => expect.stringMatching(/has no leader/)))
+    } finally {
+      for (const at of others) nats.signal(at, 'SIGCONT')
+    }
+    await nodes.decide('n1', 'c')
+    await nodes.agree(['a', 'b', 'c'])
+  }, 180_000)
+
+  test('only a leader with a majority may report that the stream is shorter than expected', async () => {
+    await open()
+    await nodes.decide('n1', 'a')
+    const leader = await streamLeader()
+    const others = [0, 1, 2].filter((at) => at !== leader)
+    await using connection = await connect({ servers: [nats.servers[leader]!] })
+    const stream = new JetstreamStream(connection, streamName(nodes.configuration), 3, 30_000)
+    const answer = (): Promise<unknown> => stream.newest(1000).catch(String)
+    await expect.poll(answer, { timeout: 30_000 }).toBeTypeOf('number')
+    for (const at of others) nats.signal(at, 'SIGSTOP')
+    try {
+      await expect.poll(answer, { timeout: 30_000 }).toMatch(/the NATS server that answers for the stream .* is behind/)
+    } finally {
+      for (const at of others) nats.signal(at, 'SIGCONT')
+    }
+  })
+
+  /** Returns the number of the server that leads the stream, counted from 0. */
+  async function streamLeader(): Promise<number> {
+    const { manager, close } = await connected()
+    const { cluster } = await manager.streams.info(streamName(nodes.configuration))
+    await close()
+    return nats.names.indexOf(cluster?.leader ?? '')
+  }
+
   /** Waits until every node has received more entries. */
   async function progress(): Promise<void> {
     const counts = new Map([...nodes.nodes].map(([id, { delivered }]) => [id, delivered.length]))

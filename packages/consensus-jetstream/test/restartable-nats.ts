@@ -34,6 +34,10 @@ export class RestartableNats {
     return this.#places.map(({ port }) => `127.0.0.1:${port}`)
   }
 
+  get names(): readonly string[] {
+    return this.#places.map(({ name }) => name)
+  }
+
   get size(): number {
     return this.#places.length
   }
