@@ -20,7 +20,7 @@ export abstract class PendingRequest<T> implements ConnectionRequest {
   readonly promise: Promise<T>
   readonly bytes: number
   patience = 0
-  /** Whether a node refused the last attempt because it was too busy. */
+  /** Whether the last answer was a refusal from a node that was too busy. */
   protected wasBusy = false
   /** Whether an earlier attempt may have been carried out. See `onDoubt`. */
   protected isInDoubt = false

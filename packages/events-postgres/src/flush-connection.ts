@@ -14,7 +14,7 @@ import { from as copyFrom } from 'pg-copy-streams'
 import { writeCells } from './cell-rows.ts'
 import { flushRows } from './flush-rows.ts'
 import { checkMark, isSameMark, markColumns, markOf, type OwnedMark } from './mark.ts'
-import { isPassing, readSideErrorOf } from './postgres-failure.ts'
+import { isRetryable, readSideErrorOf } from './postgres-failure.ts'
 import type { CheckedOptions } from './postgres-read-side-options.ts'
 
 export class FlushConnection {
@@ -45,7 +45,7 @@ export class FlushConnection {
     }
     await retry(attempt, {
       forMs: this.#settings.reconnectTimeoutMs,
-      mayRetry: (error) => !this.#closed && isPassing(error),
+      mayRetry: (error) => !this.#closed && isRetryable(error),
       onRetry: () => this.retries++,
     }).catch((error: unknown) => {
       throw readSideErrorOf(error)

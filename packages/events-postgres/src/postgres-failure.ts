@@ -1,8 +1,8 @@
 import { ReadSideError, rebuildHint } from '@synod/events'
-import { describeFailure, mayPass } from '@synod/postgres-schema'
+import { describeFailure, isTransient } from '@synod/postgres-schema'
 
-export function isPassing(error: unknown): boolean {
-  return !(error instanceof ReadSideError) && mayPass(error)
+export function isRetryable(error: unknown): boolean {
+  return !(error instanceof ReadSideError) && isTransient(error)
 }
 
 export function readSideErrorOf(error: unknown): ReadSideError {

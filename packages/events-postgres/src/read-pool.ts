@@ -15,7 +15,7 @@ import {
 import { ReadSideError } from '@synod/events'
 import type pg from 'pg'
 import { checkMark, readMark, type OwnedMark } from './mark.ts'
-import { isPassing, readSideErrorOf } from './postgres-failure.ts'
+import { isRetryable, readSideErrorOf } from './postgres-failure.ts'
 import type { CheckedOptions } from './postgres-read-side-options.ts'
 import type { Row } from './row.ts'
 
@@ -71,7 +71,7 @@ export class ReadPool {
     }
     return retry(attempt, {
       forMs: this.#settings.reconnectTimeoutMs,
-      mayRetry: isPassing,
+      mayRetry: isRetryable,
       onRetry: () => this.#counters.read_side_retries++,
     }).catch((error: unknown) => {
       throw this.readFailed(error)

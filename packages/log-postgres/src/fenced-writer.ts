@@ -24,7 +24,7 @@ import { GroupCommit, StoreError, type Epoch, type Index, type StoreCommit, type
 import { retry, type PostgresClient } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
 import { mergeOperations, operationBytes, type Merged } from './operation-merge.ts'
-import { isDamage, isPassing, isTimeout, storeErrorOf } from './postgres-failure.ts'
+import { isDamage, isRetryable, isTimeout, storeErrorOf } from './postgres-failure.ts'
 import type { StoreSettings } from './postgres-log-store-options.ts'
 import { PieceFiller, type PieceFill } from './piece-filler.ts'
 import { PieceDirectory, type KnownPiece } from './piece-directory.ts'
@@ -193,7 +193,7 @@ export class FencedWriter {
       const { rowCount } = await client.query(statement)
       if (rowCount === 1) return
     } catch (error) {
-      if (isPassing(error)) this.#counters.unknown_commits++
+      if (isRetryable(error)) this.#counters.unknown_commits++
       throw error
     }
     throw new Error('the write had no effect') // the next attempt finds out why
@@ -229,8 +229,8 @@ export class FencedWriter {
         throw error
       }
     }
-    return retry(attempt, { forMs: settings.reconnectTimeoutMs, mayRetry: isPassing }).catch((error: unknown) => {
-      if (!isPassing(error)) throw error
+    return retry(attempt, { forMs: settings.reconnectTimeoutMs, mayRetry: isRetryable }).catch((error: unknown) => {
+      if (!isRetryable(error)) throw error
       const why = isTimeout(error)
         ? `Postgres did not finish a write within ${settings.statementTimeoutMs} ms (statementTimeoutMs): check its disk, its locks and the network, or raise that limit`
         : `a write got no answer, and Postgres could not be reached within ${settings.reconnectTimeoutMs} ms (reconnectTimeoutMs): make sure that it is running`

@@ -1,9 +1,9 @@
 import { StoreError } from '@synod/log'
-import { describeFailure, mayPass } from '@synod/postgres-schema'
+import { describeFailure, isTransient } from '@synod/postgres-schema'
 import pg from 'pg'
 
-export function isPassing(error: unknown): boolean {
-  return !(error instanceof StoreError) && mayPass(error)
+export function isRetryable(error: unknown): boolean {
+  return !(error instanceof StoreError) && isTransient(error)
 }
 
 /** Whether a statement on an open connection got no answer within `statementTimeoutMs`. pg has no code for this. */

@@ -11,7 +11,7 @@ import { missingSlice, reclaimedError, StoreError, type Epoch, type Index, type 
 import type pg from 'pg'
 import { slotChecksum } from './checksum.ts'
 import type { KnownPiece, PieceDirectory } from './piece-directory.ts'
-import { isDamage, isPassing, isTableGone, storeErrorOf } from './postgres-failure.ts'
+import { isDamage, isRetryable, isTableGone, storeErrorOf } from './postgres-failure.ts'
 import type { StoreSettings } from './postgres-log-store-options.ts'
 
 const rowsMax = 1024
@@ -273,7 +273,7 @@ export class SlotReader {
   #retried<T>(read: () => Promise<T>): Promise<T> {
     return retry(read, {
       forMs: this.#settings.reconnectTimeoutMs,
-      mayRetry: (error) => isPassing(error) && !this.pool.ending,
+      mayRetry: (error) => isRetryable(error) && !this.pool.ending,
       onRetry: () => this.#counters.read_retries++,
     }).catch((error: unknown) => {
       throw isTableGone(error) || isDamage(error) ? error : storeErrorOf(error)

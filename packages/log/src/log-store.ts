@@ -166,8 +166,8 @@ export interface LogStore {
    */
   ownJournal?(): Promise<{ readonly writtenTo: number; readonly neededFrom: number }>
   /**
-   * Returns the used storage in bytes, the number of written rows, and so on. The node's metrics look up some of them
-   * by name, such as `storage_bytes`. The other names become metric labels.
+   * Returns the store's counters by name, such as the bytes used and the rows written. Some counters, such as
+   * `storage_bytes`, have a metric of their own. The rest appear in `synod_package_number`, with their name as a label.
    */
   counters(): Readonly<Record<string, number>>
   /** Closes the store after all outstanding writes. Idempotent. */

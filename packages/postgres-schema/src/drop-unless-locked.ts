@@ -1,5 +1,5 @@
 import type pg from 'pg'
-import { isLockTimeout } from './may-pass.ts'
+import { isLockTimeout } from './transient-errors.ts'
 
 /**
  * Drops a table if it exists. Returns false if another session still holds a lock on the table after `waitMs`. The wait

@@ -43,7 +43,7 @@ export async function projectEvents<E extends EventType, Db>(
   const { name, version = 1, filter } = projection
   const target = { db, table: `${name}_v${version}` }
   await projection.create?.(target)
-  for (const event of passing(events, filter)) await projection.handle(event, target)
+  for (const event of matching(events, filter)) await projection.handle(event, target)
   return target
 }
 
@@ -52,7 +52,7 @@ export async function reactToEvents<E extends EventType>(
   reactor: TestedReactor<E>,
 ): Promise<readonly FollowUp<E>[]> {
   const followUps: FollowUp<E>[] = []
-  for (const event of passing(events, reactor.filter)) {
+  for (const event of matching(events, reactor.filter)) {
     const followUp: TestedReaction<E>['followUp'] = async (stream, next, time) => {
       check(next, 'at' in time ? time.at : new Date(time.after))
       followUps.push({ stream, event: next, ...time })
@@ -72,6 +72,6 @@ function check(event: NewEvent, due: Date): void {
   void new EventCodec(undefined, 'refuse').encode([event])
 }
 
-function passing<E extends EventType>(events: readonly RecordedEvent<E>[], filter: EventFilter = {}): readonly RecordedEvent<E>[] {
+function matching<E extends EventType>(events: readonly RecordedEvent<E>[], filter: EventFilter = {}): readonly RecordedEvent<E>[] {
   return events.filter((event) => streamMatches(filter, event.stream) && contentMatches(filter, event))
 }

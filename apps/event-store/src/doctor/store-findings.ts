@@ -66,7 +66,7 @@ const explained: Readonly<Record<string, Explained>> = {
 const needsQuorum = new Set(['unavailable', 'wiped', 'diverged', 'learning'])
 
 /** Transient states, which need no action from the operator. */
-const passing: Readonly<Record<string, string>> = {
+const temporaryStates: Readonly<Record<string, string>> = {
   starting: 'is starting, and accepts no appends yet.',
   stopping: 'is stopping.',
   stopped: 'has stopped.',
@@ -75,7 +75,7 @@ const passing: Readonly<Record<string, string>> = {
 export function storeFindings({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
   const serving = nodes.find(({ state }) => state === 'serving')
   return nodes.flatMap((node) => {
-    const found = explained[node.state] ?? explainPassing(node)
+    const found = explained[node.state] ?? explainTemporary(node)
     if (found === undefined || (serving === undefined && needsQuorum.has(node.state))) return []
     const { name, what, meaning, steps } = found
     const why = node.why === undefined || name === 'storeLost' ? '' : ` The node says: ${node.why}.`
@@ -83,8 +83,8 @@ export function storeFindings({ nodes }: ObservedCluster, site: Site): readonly 
   })
 }
 
-function explainPassing({ state }: ObservedNode): Explained | undefined {
-  const what = passing[state]
+function explainTemporary({ state }: ObservedNode): Explained | undefined {
+  const what = temporaryStates[state]
   if (what === undefined) return undefined
   return {
     name: 'notServing',

@@ -15,11 +15,11 @@ const refusals = new Set([
 ])
 
 /** These system errors may be transient. They do not mean that anything is wrong with the file being read. */
-const passing = new Set<unknown>(['EIO', 'ESTALE', 'EMFILE', 'ENFILE', 'ENOMEM'])
+const transientCodes = new Set<unknown>(['EIO', 'ESTALE', 'EMFILE', 'ENFILE', 'ENOMEM'])
 
 /** Returns the exit code of a node that has failed. The code says whether it makes sense to start the node again. */
 export function nodeExitCode(error: Error): number {
-  if (error instanceof ConfigError) return mayPass(error) ? exitCodes.failure : exitCodes.nodeRefused
+  if (error instanceof ConfigError) return isTransient(error) ? exitCodes.failure : exitCodes.nodeRefused
   if (
     (error instanceof StoreError || error instanceof LogError || error instanceof TransportError || error instanceof ReadSideError) &&
     refusals.has(error.code)
@@ -32,7 +32,7 @@ export function nodeExitCode(error: Error): number {
   return error instanceof ServerError || cannotListen || code === 'EACCES' ? exitCodes.failure : exitCodes.nodeFailed
 }
 
-/** Looks at all causes, because the system error may have been wrapped more than once. */
-function mayPass(error: unknown): boolean {
-  return error instanceof Error && (passing.has((error as NodeJS.ErrnoException).code) || mayPass(error.cause))
+/** Whether the error or any of its causes is a system error that may be transient. */
+function isTransient(error: unknown): boolean {
+  return error instanceof Error && (transientCodes.has((error as NodeJS.ErrnoException).code) || isTransient(error.cause))
 }

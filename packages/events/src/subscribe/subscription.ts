@@ -356,7 +356,10 @@ export class Subscription implements Checkpointed {
     this.#outbox.push({ kind: 'checkpoint', position: this.#considered })
   }
 
-  /** Waits until an event for this subscription is applied, a checkpoint is due, or the first target can be chosen. */
+  /**
+   * Waits until an event for this subscription is applied or a checkpoint is due. The wait also ends when the node is
+   * first up to date, because the subscription can then choose the position at which it will send `caughtUp`.
+   */
   async #wait(): Promise<void> {
     if (!this.#hasFired && !this.#mustChooseFirst && !(this.#isIdle && this.#isCheckpointDue)) {
       const { promise, resolve } = Promise.withResolvers<void>()

@@ -177,9 +177,9 @@ class Progress {
     return true
   }
 
-  tell(text: string, isPassing = false): void {
+  tell(text: string, isTemporary = false): void {
     if (!this.#isLive) console.log(text)
-    else process.stdout.write(isPassing ? `\r\u001b[K${text}` : `\r\u001b[K${text}\n`)
+    else process.stdout.write(isTemporary ? `\r\u001b[K${text}` : `\r\u001b[K${text}\n`)
   }
 
   end(): void {

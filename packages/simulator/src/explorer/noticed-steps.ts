@@ -1,8 +1,8 @@
 /**
  * Finds the steps that other nodes can notice, meaning those that send or decide something new. All other steps are
  * "unnoticed", for example receiving the first of several promises. An unnoticed step can just as well be taken later,
- * because messages can be delivered at any time. So the search postpones an unnoticed step until just before the first
- * noticeable step of that node that depends on it. The search still reaches every possible message and decision.
+ * because messages can be delivered at any time. So the search postpones an unnoticed step until the same node needs
+ * it for a step that others notice. The search still reaches every possible message and decision.
  */
 import type { SpecificationEvent } from '../specification/specification-event.ts'
 import type { NodeTable } from './node-table.ts'

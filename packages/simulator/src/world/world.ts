@@ -1,8 +1,8 @@
 /**
  * Virtual time for many simulated processes in one real process. No real time is spent waiting: the clock jumps to the
- * next timer. Each simulated turn runs one task. Before the next one, all pending promise callbacks run, without a real
- * turn of the event loop. This relies on `nextTick`: if a microtask calls it, the callback runs only after the
- * microtask queue is empty. So a simulated turn takes about a microsecond, which is much less than with `setImmediate`.
+ * next timer. Each simulated turn runs one task and then all pending promise callbacks, without a real turn of the
+ * event loop. This works because a `nextTick` that is scheduled from a microtask waits until the microtask queue is
+ * empty. A simulated turn takes about a microsecond, which is much less than with `setImmediate`.
  *
  * Tasks that belong to a life (a process of a node) run only while that process is alive. While the process is paused,
  * its tasks are queued in order.
