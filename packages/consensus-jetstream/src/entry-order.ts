@@ -24,9 +24,15 @@ export interface Taken {
   readonly decided?: DecidedEntry
 }
 
-/** Thrown if the stream no longer contains the messages that this node has read. */
-export class BrokenEpochError extends Error {
-  override readonly name = 'BrokenEpochError'
+/** Thrown if a message is missing from the copy of the stream that is being read, or has changed in it. */
+export class MismatchError extends Error {
+  override readonly name = 'MismatchError'
+  /** The sequence number of that message. */
+  readonly sequence: number
+  constructor(sequence: number, what: string) {
+    super(`message ${sequence} ${what}`)
+    this.sequence = sequence
+  }
 }
 
 interface LastMessage {
@@ -88,11 +94,11 @@ export class EntryOrder {
 
   /**
    * Processes the next message of the stream. Returns undefined if the message was not published by a voter, or has
-   * already been processed. Throws a BrokenEpochError if a message is missing or has changed. Throws a different Error
-   * if the message was published by a newer version.
+   * already been processed. Throws a MismatchError if a message is missing or has changed. Call `begin` before you
+   * continue after that. Throws a different Error if the message was published by a newer version.
    */
   take({ sequence, data }: SequencedMessage): Taken | undefined {
-    if (sequence !== this.#next) throw new BrokenEpochError(`message ${this.#next} is missing, and message ${sequence} came instead`)
+    if (sequence !== this.#next) throw new MismatchError(this.#next, `is missing, and message ${sequence} came instead`)
     this.#next++
     const message = decodeMessage(data)
     const isVoter = message !== undefined && this.#voters.has(message.from)
@@ -101,7 +107,7 @@ export class EntryOrder {
     const digest = digestOf(data)
     if (this.#last?.sequence === sequence) {
       if (bytesEqual(digest, this.#last.digest)) return undefined
-      throw new BrokenEpochError(`message ${sequence} is not the one that was read before`)
+      throw new MismatchError(sequence, 'is not the one that was read before')
     }
     const last = { sequence, digest, readFrom: this.#assembler.readFrom(sequence) }
     this.#last = last

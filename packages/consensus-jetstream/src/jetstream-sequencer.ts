@@ -1,6 +1,6 @@
 /**
  * A sequencer that is backed by JetStream. It uses one connection to the NATS servers. The connection is dropped if the
- * server does not answer, and is reopened whenever it is lost.
+ * server does not answer or cannot reach the stream's leader, and is reopened whenever it is lost.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { createInbox, PermissionViolationError, type Msg, type NatsConnection } from '@nats-io/transport-node'
@@ -9,7 +9,7 @@ import type { Configuration } from '@synod/log'
 import { PersistentConnection } from '@synod/nats-dial'
 import type { NatsServers } from '@synod/nats-dial/nats-url'
 import { readStream } from './jetstream-reading.ts'
-import { isDenied, isElecting, JetstreamStream, streamName } from './jetstream-stream.ts'
+import { isDenied, isLeaderMissing, JetstreamStream, streamName } from './jetstream-stream.ts'
 import type { JetstreamOptions } from './options.ts'
 import { SequencerError, type SequencedMessage, type Sequencer, type SequencerFactory, type SequencerOptions } from './sequencer.ts'
 
@@ -23,6 +23,8 @@ const prepareMsMax = 5000
  * about ten seconds, and do not create streams until then.
  */
 const electionMsMax = 30_000
+/** A node tries the next server if it has not reached the stream's leader through the current one for this long. */
+const leaderlessMsMax = 5000
 
 interface Link {
   readonly connection: NatsConnection
@@ -33,6 +35,8 @@ interface Link {
    */
   readonly published: Map<string, (why: string) => void>
   readonly inbox: string
+  /** The time since which requests on this connection have failed to reach the stream's leader. */
+  leaderlessSince?: number | undefined
 }
 
 export function jetstreamSequencers(options: JetstreamOptions, nats: NatsServers): SequencerFactory {
@@ -52,7 +56,7 @@ async function prepare(configuration: Configuration, options: JetstreamOptions, 
         return await sequencer.check()
       } catch (error) {
         if (!(error instanceof SequencerError) || isDenied(error)) throw error
-        if (performance.now() - startedAt > (isElecting(error) ? electionMsMax : prepareMsMax)) throw error
+        if (performance.now() - startedAt > (isLeaderMissing(error) ? electionMsMax : prepareMsMax)) throw error
       }
     }
   } finally {
@@ -126,7 +130,17 @@ class JetstreamSequencer implements Sequencer {
   }
 
   async newest(known: number): Promise<number> {
-    return this.#linked().stream.newest(known)
+    const link = this.#linked()
+    try {
+      const newest = await link.stream.newest(known)
+      link.leaderlessSince = undefined
+      return newest
+    } catch (error) {
+      link.leaderlessSince = isLeaderMissing(error) ? (link.leaderlessSince ?? performance.now()) : undefined
+      const hasWaited = performance.now() - (link.leaderlessSince ?? Infinity) > leaderlessMsMax
+      if (hasWaited && this.#servers.length > 1) void link.connection.close()
+      throw error
+    }
   }
 
   async check(): Promise<void> {

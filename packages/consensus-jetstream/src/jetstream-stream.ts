@@ -80,20 +80,21 @@ export class JetstreamStream {
       const wrong = whatIsWrong(config)
       if (wrong !== undefined)
         throw new SequencerError('unavailable', `the stream ${this.name} may lose messages: correct the setting ${wrong}`)
-      if (cluster !== undefined && !cluster.leader) throw new NoLeaderError(this.name)
+      if (cluster !== undefined && !cluster.leader)
+        throw new NoLeaderError(`the stream ${this.name} has no leader: check that a majority of its NATS servers are running`)
       if (state.last_seq < known && !isFromCurrentLeader(cluster, config.num_replicas))
-        throw new SequencerError('unavailable', `the NATS server that answers for the stream ${this.name} is behind`)
+        throw new NoLeaderError(`the NATS server that answers for the stream ${this.name} is behind`)
       return state.last_seq
     } catch (error) {
       if (!isMissing(error)) throw asSequencerError(error, `the leader of the stream ${this.name} does not answer`)
-      if (known > 0) throw new SequencerError('missing', `there is no stream ${this.name}`)
     }
-    await this.#make(manager)
-    return 0
+    if (known === 0) return this.#make(manager).then(() => 0)
+    if (await this.#isListed(manager)) throw new NoLeaderError(`the NATS server that answers for the stream ${this.name} cannot open it`)
+    throw new SequencerError('missing', `there is no stream ${this.name}`)
   }
 
   /**
-   * Confirms that the stream's leader answers, and that this node's NATS user may publish to the stream and read it.
+   * Confirms that the stream's leader answers, and that this node's NATS user may list, publish to and read the stream.
    * Rejects with a SequencerError, or with a RangeError if the stream has too few replicas.
    */
   async check(): Promise<void> {
@@ -105,6 +106,7 @@ export class JetstreamStream {
     const [{ config }] = await Promise.all([
       manager.streams.info(this.name),
       this.#connection.request(this.name, '', { headers: elsewhere, timeout: this.#answerMsMax }),
+      this.#isListed(manager),
     ]).catch((error: unknown) => {
       throw asSequencerError(error, `the stream ${this.name} cannot be used`)
     })
@@ -137,6 +139,18 @@ export class JetstreamStream {
   }
 
   /**
+   * Whether the stream exists. A server that cannot open its own copy also answers "stream not found", but the list of
+   * streams comes only from the leader of the whole NATS cluster.
+   */
+  async #isListed(manager: JetStreamManager): Promise<boolean> {
+    try {
+      return (await Array.fromAsync(manager.streams.names(this.name))).includes(this.name)
+    } catch (error) {
+      throw asSequencerError(error, `the NATS servers cannot confirm whether the stream ${this.name} exists`)
+    }
+  }
+
+  /**
    * Creates the stream. Several nodes may do this at the same time: they request the same settings, so only one stream
    * is created.
    */
@@ -161,7 +175,7 @@ function whatIsWrong(config: StreamConfig): string | undefined {
 
 /**
  * A leader sends a heartbeat every second, and its replicas wait at least four seconds before they elect another one.
- * So it is still the leader if they have answered within this time.
+ * So it counts as the current leader if they have answered within this time.
  */
 const replicaSilenceMsMax = 3000
 
@@ -170,10 +184,10 @@ const replicaSilenceMsMax = 3000
  * servers also answer, each with the length of its own copy:
  *
  * - every replica, while it knows of no leader;
- * - the server that first led the stream, for ten seconds after it has restarted;
+ * - the server that is meant to lead a new or resized stream, for the first ten seconds;
  * - a leader that is cut off from the replicas, for up to twenty seconds.
  *
- * The description does not name its sender, but it lists all replicas except the sender.
+ * The description does not name its sender. But if it names a leader, it lists all replicas except the sender.
  */
 export function isFromCurrentLeader(cluster: ClusterInfo | undefined, replicaCount: number): boolean {
   if (cluster === undefined) return true
@@ -181,12 +195,14 @@ export function isFromCurrentLeader(cluster: ClusterInfo | undefined, replicaCou
   if (!leader || others.some(({ name }) => name === leader)) return false
   // `active` is the time since the replica last answered, or 0 if it never has.
   const inContact = others.filter(({ active }) => active > 0 && active < replicaSilenceMsMax * nanosecondsPerMs)
-  return 1 + inContact.length > replicaCount / 2
+  // While a stream is being moved to other servers, it has more replicas than its settings say.
+  return 1 + inContact.length > Math.max(replicaCount, 1 + others.length) / 2
 }
 
+/** Another server has answered instead of the stream's leader. */
 class NoLeaderError extends SequencerError {
-  constructor(stream: string) {
-    super('unavailable', `the stream ${stream} has no leader: check that a majority of its NATS servers are running`)
+  constructor(message: string) {
+    super('unavailable', message)
   }
 }
 
@@ -198,10 +214,11 @@ function isMissing(error: unknown): boolean {
 const clusterNotAvailable = 10008
 
 /**
- * Whether the error means that the NATS servers have no leader yet. In that state they either say so, report that they
- * are unavailable, or time out because they are still waiting for the old leader.
+ * Whether the error means that no leader can be reached, because of an election or because the server is cut off from
+ * the others. In that state another server answers in the leader's place, reports that JetStream is unavailable, or
+ * lets the request time out.
  */
-export function isElecting(error: unknown): boolean {
+export function isLeaderMissing(error: unknown): boolean {
   if (error instanceof NoLeaderError) return true
   const cause = error instanceof SequencerError ? error.cause : undefined
   return cause instanceof TimeoutError || (cause instanceof JetStreamApiError && cause.code === clusterNotAvailable)

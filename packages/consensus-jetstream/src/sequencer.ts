@@ -33,7 +33,7 @@ export interface Sequencer {
    * Reads all messages, starting at this sequence number, and never ends on its own. It reads only a limited number of
    * messages ahead of the caller. Throws a SequencerError when the signal aborts or the connection is lost. To
    * continue, the caller has to start again. There may be only one reader at a time. The first batch is empty, and
-   * shows that the engine has agreed to deliver the messages.
+   * shows that the engine has agreed to deliver the messages. Each call may read a different replica of the stream.
    */
   read(from: number, signal: AbortSignal): AsyncIterable<readonly SequencedMessage[]>
   counters(): Readonly<Record<string, number>>
@@ -61,7 +61,7 @@ export class SequencerError extends Error {
   /**
    * - `unavailable`: there is no connection, no leader or no answer, or the stream has the wrong settings. Another
    *   attempt may succeed later.
-   * - `missing`: the stream does not exist.
+   * - `missing`: the engine has confirmed that the stream does not exist.
    */
   readonly code: 'unavailable' | 'missing'
   constructor(code: SequencerError['code'], message: string, options?: ErrorOptions) {

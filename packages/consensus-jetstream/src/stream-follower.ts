@@ -5,8 +5,8 @@
  * lost its leader. Reading alone would not reveal this, because the connection stays open.
  */
 import type { Scheduler } from '@synod/scheduler'
-import { BrokenEpochError, type EntryOrder, type Taken } from './entry-order.ts'
-import { SequencerError, type Sequencer } from './sequencer.ts'
+import { MismatchError, type EntryOrder, type Taken } from './entry-order.ts'
+import { SequencerError, type SequencedMessage, type Sequencer } from './sequencer.ts'
 
 export interface StreamFollowerOptions {
   readonly sequencer: Sequencer
@@ -34,6 +34,12 @@ const suspicionMs = 10_000
 const stallMs = 2500
 /** The stream counts as unusable after this many consecutive failures. A single late answer is tolerated. */
 const failuresMax = 2
+/**
+ * The stream counts as broken after this many attempts to read it have found a message missing or changed. One attempt
+ * proves little, because it reads a single replica, which JetStream picks at random. If one of two running replicas is
+ * damaged, the chance that all attempts read that one is one in a million.
+ */
+const mismatchesMax = 20
 
 export class StreamFollower {
   readonly #options: StreamFollowerOptions
@@ -52,6 +58,8 @@ export class StreamFollower {
    * to restart.
    */
   #isDoubted = false
+  /** Set from the time a message was found missing or changed until that message has been read intact. */
+  #mismatch: { readonly sequence: number; readonly count: number } | undefined
   #closed = false
 
   constructor(options: StreamFollowerOptions) {
@@ -61,9 +69,8 @@ export class StreamFollower {
 
   /** Explains why the stream cannot be used at the moment. Undefined if it can be used. */
   get why(): string | undefined {
-    if (this.#shortSince === undefined && this.#failures < failuresMax && this.#isReading && this.#options.order.isConfirmed)
-      return undefined
-    return this.#why
+    const isSuspect = this.#shortSince !== undefined || this.#mismatch !== undefined || this.#failures >= failuresMax
+    return !isSuspect && this.#isReading && this.#options.order.isConfirmed ? undefined : this.#why
   }
 
   /**
@@ -105,19 +112,39 @@ export class StreamFollower {
       if (this.#closed || this.#isDoubted) return
       const wasConfirmed = this.#isReading && order.isConfirmed
       this.#isReading = true
-      const taken: Taken[] = []
-      for (const message of messages) {
-        const one = order.take(message)
-        if (one !== undefined) taken.push(one)
-      }
+      const { taken, mismatch } = this.#take(messages)
       const wait = onTaken(taken)
       if (!wasConfirmed) onChange()
       if (wait !== undefined) {
         this.#waitingSince = undefined
         await wait
       }
+      if (mismatch !== undefined) return this.#onMismatch(mismatch)
       this.#waitingSince = scheduler.now()
     }
+  }
+
+  /** Processes messages up to the first mismatch. `order` has counted the ones before it, so they must be handed on. */
+  #take(messages: readonly SequencedMessage[]): { readonly taken: Taken[]; readonly mismatch?: MismatchError } {
+    const taken: Taken[] = []
+    try {
+      for (const message of messages) {
+        const one = this.#options.order.take(message)
+        if (one !== undefined) taken.push(one)
+        if (message.sequence === this.#mismatch?.sequence) this.#mismatch = undefined
+      }
+      return { taken }
+    } catch (error) {
+      if (error instanceof MismatchError) return { taken, mismatch: error }
+      throw error
+    }
+  }
+
+  #onMismatch({ sequence, message }: MismatchError): void {
+    const before = this.#mismatch ?? { sequence, count: 0 }
+    this.#mismatch = { sequence: Math.max(sequence, before.sequence), count: before.count + 1 }
+    this.#why = message
+    if (this.#mismatch.count >= mismatchesMax) this.#break()
   }
 
   async #lookAll(): Promise<void> {
@@ -150,15 +177,18 @@ export class StreamFollower {
     this.#shortSince ??= scheduler.now()
     this.#isDoubted = true
     this.#why = `the stream has ${newest} ${newest === 1 ? 'message' : 'messages'}, but this node has read ${known} from it`
-    if (askedAt - this.#shortSince >= suspicionMs) throw new BrokenEpochError(this.#why)
+    if (askedAt - this.#shortSince >= suspicionMs) this.#break()
+  }
+
+  #break(): void {
+    if (this.#closed) return
+    this.stop()
+    this.#options.onBroken(this.#why)
   }
 
   #onError(error: unknown): void {
     if (this.#closed) return
-    if (error instanceof BrokenEpochError) {
-      this.stop()
-      this.#options.onBroken(error.message)
-    } else if (error instanceof SequencerError) {
+    if (error instanceof SequencerError) {
       this.#why = error.message
       // After an outage, restart the count of how long the stream has been too short. This gives the stream's new
       // leader the full `suspicionMs` to catch up.

@@ -1,10 +1,11 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import { queryObjects } from 'node:v8'
 import { jetstreamManager, type JetStreamManager } from '@nats-io/jetstream'
 import { connect, headers } from '@nats-io/transport-node'
 import { loglet } from '@synod/consensus-jetstream'
 import { startNats } from '@synod/local-servers'
 import type { LogletFactory } from '@synod/log'
-import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest'
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import { readStream } from '../src/jetstream-reading.ts'
 import { JetstreamStream, streamName } from '../src/jetstream-stream.ts'
 import { LogletNodes } from './loglet-nodes.ts'
@@ -121,52 +122,6 @@ describe('three NATS servers', () => {
     await nodes.agree(['again'])
   })
 
-  test('a replica that is behind does not break the epoch while the stream has no leader', async () => {
-    await open()
-    await nodes.decide('n1', 'a')
-    const behind = (await streamLeader()) === 0 ? 1 : 0
-    const others = [1 - behind, 2]
-    await nats.kill(behind)
-    await nodes.decide('n3', 'b')
-    await nodes.agree(['a', 'b'])
-    for (const at of others) nats.signal(at, 'SIGSTOP')
-    try {
-      // The only server that answers has missed the second entry. It reports its own length after ten seconds.
-      await nats.startOne(behind)
-      const reasons = (): unknown => nodes.members.map((id) => nodes.node(id).loglet.status().why)
-      await expect.poll(reasons, { timeout: 60_000 }).toEqual(nodes.members.map(() => expect.stringMatching(/has no leader/)))
-    } finally {
-      for (const at of others) nats.signal(at, 'SIGCONT')
-    }
-    await nodes.decide('n1', 'c')
-    await nodes.agree(['a', 'b', 'c'])
-  }, 180_000)
-
-  test('only a leader with a majority may report that the stream is shorter than expected', async () => {
-    await open()
-    await nodes.decide('n1', 'a')
-    const leader = await streamLeader()
-    const others = [0, 1, 2].filter((at) => at !== leader)
-    await using connection = await connect({ servers: [nats.servers[leader]!] })
-    const stream = new JetstreamStream(connection, streamName(nodes.configuration), 3, 30_000)
-    const answer = (): Promise<unknown> => stream.newest(1000).catch(String)
-    await expect.poll(answer, { timeout: 30_000 }).toBeTypeOf('number')
-    for (const at of others) nats.signal(at, 'SIGSTOP')
-    try {
-      await expect.poll(answer, { timeout: 30_000 }).toMatch(/the NATS server that answers for the stream .* is behind/)
-    } finally {
-      for (const at of others) nats.signal(at, 'SIGCONT')
-    }
-  })
-
-  /** Returns the number of the server that leads the stream, counted from 0. */
-  async function streamLeader(): Promise<number> {
-    const { manager, close } = await connected()
-    const { cluster } = await manager.streams.info(streamName(nodes.configuration))
-    await close()
-    return nats.names.indexOf(cluster?.leader ?? '')
-  }
-
   /** Waits until every node has received more entries. */
   async function progress(): Promise<void> {
     const counts = new Map([...nodes.nodes].map(([id, { delivered }]) => [id, delivered.length]))
@@ -235,6 +190,78 @@ describe('the stream', () => {
   })
 })
 
+describe('a NATS server that does not speak for the stream', () => {
+  // Each test has its own servers, because it leaves them in a bad state.
+  let own: RestartableNats
+  beforeEach(async () => {
+    own = await RestartableNats.start(3)
+    nodes = new LogletNodes(logletAt(own))
+    await nodes.start()
+    await nodes.available()
+    await nodes.decide('n1', 'a')
+    await nodes.agree(['a'])
+  }, 180_000)
+  afterEach(() => own?.stop())
+
+  test('a replica that is behind does not break the epoch while the stream has no leader', async () => {
+    const behind = (await followers())[0]!
+    const others = [0, 1, 2].filter((at) => at !== behind)
+    await own.kill(behind)
+    await nodes.decide('n3', 'b')
+    await nodes.agree(['a', 'b'])
+    for (const at of others) own.signal(at, 'SIGSTOP')
+    const reasons = [...nodes.nodes.values()].map(({ loglet: one }) => {
+      const seen = new Set<string | undefined>()
+      one.onStatus(() => seen.add(one.status().why))
+      return seen
+    })
+    // The only server that answers has missed the second entry. It reports its own length after ten seconds.
+    await own.startOne(behind)
+    for (const seen of reasons) await expect.poll(() => [...seen].join(), { timeout: 60_000 }).toMatch(/has no leader/)
+    for (const at of others) own.signal(at, 'SIGCONT')
+    await nodes.decide('n1', 'c')
+    await nodes.agree(['a', 'b', 'c'])
+  }, 180_000)
+
+  test('a replica that is cut off and cannot open its copy does not break the epoch, and the node leaves it', async () => {
+    const damaged = (await followers())[0]!
+    const name = streamName(nodes.configuration)
+    await own.kill(damaged)
+    own.damage(damaged, name)
+    await own.startOne(damaged, { isCutOff: true })
+    await using connection = await connect({ servers: [own.servers[damaged]!] })
+    const manager = await jetstreamManager(connection, { checkAPI: false, timeout: 1000 })
+    await expect.poll(() => manager.streams.info(name).catch(String), { timeout: 60_000 }).toMatch(/stream not found/)
+    await expect(new JetstreamStream(connection, name, 3, 1000).newest(1)).rejects.toMatchObject({ code: 'unavailable' })
+    // After a restart, each node first connects to the server that has its own number.
+    const id = nodes.members[damaged]!
+    await nodes.crash(id)
+    await nodes.start(id)
+    await nodes.decide(id, 'b')
+    await nodes.agree(['a', 'b'])
+  }, 180_000)
+
+  test('a leader that has lost its majority is not believed if it reports too few messages', async () => {
+    const name = streamName(nodes.configuration)
+    const others = await followers()
+    await using connection = await connect({ servers: own.servers.filter((_, at) => !others.includes(at)) })
+    const stream = new JetstreamStream(connection, name, 3, 1000)
+    await expect.poll(() => stream.newest(1000).catch(String), { timeout: 60_000 }).toBeTypeOf('number')
+    for (const at of others) own.signal(at, 'SIGSTOP')
+    // After four seconds, the others could have elected a new leader. This one continues for at least ten seconds.
+    await sleep(4000)
+    await expect(stream.newest(1000)).rejects.toMatchObject({ code: 'unavailable' })
+  }, 180_000)
+
+  /** Returns the numbers of the servers that do not lead the stream, counted from 0. */
+  async function followers(): Promise<number[]> {
+    await using connection = await connect({ servers: [...own.servers] })
+    const manager = await jetstreamManager(connection, { timeout: 30_000 })
+    const { cluster } = await manager.streams.info(streamName(nodes.configuration))
+    return own.names.flatMap((name, at) => (name === cluster?.leader ? [] : [at]))
+  }
+})
+
 describe('one NATS server', () => {
   let one: RestartableNats
   beforeAll(async () => void (one = await RestartableNats.start(1)), 180_000)
@@ -264,6 +291,11 @@ describe('one NATS server', () => {
 
   test.each([
     ['read the stream', ['$JS.API.STREAM.>', '_INBOX.>', '*'], /Permissions Violation for Publish to "\$JS\.API\.CONSUMER\./],
+    [
+      'list streams',
+      ['$JS.API.STREAM.INFO.*', '$JS.API.STREAM.CREATE.*', '$JS.API.CONSUMER.>', '_INBOX.>', '*'],
+      /"\$JS\.API\.STREAM\.NAMES"/,
+    ],
     ['publish to the stream', ['$JS.>', '_INBOX.>'], /Permissions Violation for Publish to "synod-/],
   ])('that does not let the user %s is refused before the epoch begins', async (_, subjects, why) => {
     await using strict = await startNats({ jetstream: true, credentials: { user: 'u', password: 'p', subjects } })

@@ -2,6 +2,7 @@ import { SimulatedStream } from '@synod/consensus-jetstream/simulated'
 import type { Capabilities } from '@synod/log'
 import { LogletCluster } from '@synod/log/loglet-conformance'
 import { afterEach, describe, expect, test } from 'vitest'
+import type { SequencedMessage } from '../src/sequencer.ts'
 
 let stream: SimulatedStream
 let cluster: LogletCluster
@@ -107,6 +108,39 @@ describe.each(['quorumDisk', 'external'] as const)('a stream that has changed, w
     await cluster.startNode('n3')
     await cluster.until(() => /message 1 is missing, and message 3 came instead/.test(why('n3') ?? ''))
     expect(texts('n3')).toEqual([])
+  })
+
+  test.each([
+    ['lacks a message', (messages: SequencedMessage[]) => messages.filter(({ sequence }) => sequence !== 3)],
+    ['has changed a message', (messages: SequencedMessage[]) => messages.map(({ sequence }) => ({ sequence, data: new Uint8Array(1) }))],
+  ])('if one replica %s, the node continues with another replica', async (_, damage) => {
+    await open(durability)
+    await decide('n1', 'a')
+    await everywhere(1)
+    await cluster.scheduler.run(1000)
+    await cluster.crash('n3')
+    await decide('n1', 'b', 'c', 'd')
+    stream.damagedCopies.push(damage, damage, damage)
+    await cluster.startNode('n3')
+    await cluster.until(() => texts('n3').length === 4 || broken.test(why('n3') ?? ''))
+    expect(texts('n3')).toEqual(['a', 'b', 'c', 'd'])
+    expect(stream.damagedCopies).toEqual([])
+    await decide('n3', 'e')
+  })
+
+  test('if every replica lacks a message, the node is unavailable until it gives up, and keeps what came before', async () => {
+    await open(durability)
+    await cluster.crash('n3')
+    await decide('n1', 'a', 'b', 'c')
+    const damage = (messages: SequencedMessage[]): SequencedMessage[] => messages.filter(({ sequence }) => sequence !== 2)
+    stream.damagedCopies.push(...Array.from({ length: 1000 }, () => damage))
+    await cluster.startNode('n3')
+    await cluster.until(() => why('n3') === 'message 2 is missing, and message 3 came instead')
+    const reasons: (string | undefined)[] = []
+    cluster.node('n3').loglet.onStatus(() => reasons.push(why('n3')))
+    await cluster.until(() => broken.test(why('n3') ?? ''))
+    expect(reasons).toEqual([expect.stringMatching(broken)])
+    expect(texts('n3')).toEqual(['a'])
   })
 
   test('if all servers are away for a while and lose nothing, every node continues', async () => {

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { freePort, startNats, type NatsServer } from '@synod/local-servers'
@@ -42,9 +42,11 @@ export class RestartableNats {
     return this.#places.length
   }
 
-  async startOne(at: number): Promise<void> {
-    const { name, port, routePort, dataDir } = this.#places[at]!
-    const routes = this.#places.map((place) => `nats://127.0.0.1:${place.routePort}`)
+  /** Starts a server. If it is cut off, clients can reach it, but it has no connection to the other servers. */
+  async startOne(at: number, { isCutOff = false } = {}): Promise<void> {
+    const { name, port, dataDir } = this.#places[at]!
+    const routePort = isCutOff ? await freePort() : this.#places[at]!.routePort
+    const routes = (isCutOff ? [{ routePort }] : this.#places).map((place) => `nats://127.0.0.1:${place.routePort}`)
     const cluster = { name: 'synod', port: routePort, routes }
     this.#running.set(at, await startNats({ name, port, dataDir, jetstream: true, ...(this.size > 1 && { cluster }) }))
   }
@@ -77,6 +79,13 @@ export class RestartableNats {
   wipe(at: number): void {
     if (this.#running.has(at)) throw new Error('it runs')
     rmSync(this.#places[at]!.dataDir, { recursive: true, force: true })
+  }
+
+  /** Makes a server that is down unable to open its copy of a stream: a file takes the place of the stream's folder. */
+  damage(at: number, stream: string): void {
+    const folder = join(this.#places[at]!.dataDir, 'jetstream', '$G', 'streams', stream)
+    rmSync(folder, { recursive: true })
+    writeFileSync(folder, '')
   }
 
   async stop(): Promise<void> {

@@ -29,6 +29,8 @@ export class SimulatedStream {
   readonly scheduler: Scheduler
   readonly messageBytesMax: number
   faults: StreamFaults = { lossRate: 0, duplicateRate: 0, delayMsMax: 2 }
+  /** Each of the next readers takes one function from this list, and reads a copy of the stream that it has damaged. */
+  readonly damagedCopies: ((messages: SequencedMessage[]) => SequencedMessage[])[] = []
   readonly #random: () => number
   #messages: Bytes[] = []
   #synced = 0
@@ -190,11 +192,12 @@ class SimulatedSequencer implements Sequencer {
     const life = this.#life()
     let next = from
     signal.addEventListener('abort', () => this.#stream.wake(), { once: true })
+    const damage = life === undefined ? undefined : this.#stream.damagedCopies.shift()
     if (life !== undefined) yield []
     while (life !== undefined && this.#life() === life && !signal.aborted) {
       const batch = this.#stream.from(next)
       next = (batch.at(-1)?.sequence ?? next - 1) + 1
-      if (batch.length > 0) yield batch
+      if (batch.length > 0) yield damage?.(batch) ?? batch
       else {
         await this.#stream.change()
         // Simulates the network delay from the stream to this node.
