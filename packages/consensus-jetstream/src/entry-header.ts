@@ -49,9 +49,8 @@ export function digestOf(message: Bytes): Bytes {
 }
 
 /**
- * Returns the chained digest after an entry. `digest` is the digest of the message that completed the entry. That
- * message alone is enough to identify the entry, because it contains the publisher and the publisher's number for the
- * entry.
+ * Returns the chained digest after an entry. `sequence` is the number of the message that completed the entry. `digest`
+ * must cover all bytes of the entry.
  */
 export function nextChain(previous: Bytes, sequence: number, digest: Bytes): Bytes {
   return digestOf(new ByteWriter(digestBytes * 2 + 8).raw(previous).u53(sequence).raw(digest).finish())

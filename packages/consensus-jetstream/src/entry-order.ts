@@ -114,7 +114,7 @@ export class EntryOrder {
     if (!isVoter) return undefined
     if (entry === undefined) return { message, reached: this.#index }
     this.#index++
-    this.#chain = nextChain(this.#chain, sequence, digest)
+    this.#chain = nextChain(this.#chain, sequence, message.parts === 1 ? digest : digestOf(entry))
     if (this.#index === this.#storedThrough) this.#storedChain = this.#chain
     if (this.#index <= this.#storedThrough) return { message, reached: this.#index }
     const decided = { index: this.#index, header: encodeHeader({ ...last, chain: this.#chain }), entry }

@@ -9,7 +9,7 @@ import type { Configuration } from '@synod/log'
 import { PersistentConnection } from '@synod/nats-dial'
 import type { NatsServers } from '@synod/nats-dial/nats-url'
 import { readStream } from './jetstream-reading.ts'
-import { isDenied, isLeaderMissing, JetstreamStream, streamName } from './jetstream-stream.ts'
+import { isDenied, isLeaderMissing, isUnserved, JetstreamStream, streamName } from './jetstream-stream.ts'
 import type { JetstreamOptions } from './options.ts'
 import { SequencerError, type SequencedMessage, type Sequencer, type SequencerFactory, type SequencerOptions } from './sequencer.ts'
 
@@ -136,7 +136,7 @@ class JetstreamSequencer implements Sequencer {
       link.leaderlessSince = undefined
       return newest
     } catch (error) {
-      link.leaderlessSince = isLeaderMissing(error) ? (link.leaderlessSince ?? performance.now()) : undefined
+      link.leaderlessSince = isLeaderMissing(error) || isUnserved(error) ? (link.leaderlessSince ?? performance.now()) : undefined
       const hasWaited = performance.now() - (link.leaderlessSince ?? Infinity) > leaderlessMsMax
       if (hasWaited && this.#servers.length > 1) void link.connection.close()
       throw error

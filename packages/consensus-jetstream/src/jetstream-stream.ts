@@ -16,7 +16,7 @@ import {
   type JetStreamManager,
   type StreamConfig,
 } from '@nats-io/jetstream'
-import { createInbox, headers, PermissionViolationError, TimeoutError, type NatsConnection } from '@nats-io/transport-node'
+import { createInbox, headers, PermissionViolationError, RequestError, TimeoutError, type NatsConnection } from '@nats-io/transport-node'
 import type { Configuration } from '@synod/log'
 import { SequencerError } from './sequencer.ts'
 
@@ -222,6 +222,11 @@ export function isLeaderMissing(error: unknown): boolean {
   if (error instanceof NoLeaderError) return true
   const cause = error instanceof SequencerError ? error.cause : undefined
   return cause instanceof TimeoutError || (cause instanceof JetStreamApiError && cause.code === clusterNotAvailable)
+}
+
+/** Whether no server has received the request. This happens if the server runs without JetStream. */
+export function isUnserved(error: unknown): boolean {
+  return error instanceof RequestError ? error.isNoResponders() : error instanceof Error && isUnserved(error.cause)
 }
 
 /** Whether the error was caused by a missing permission. */

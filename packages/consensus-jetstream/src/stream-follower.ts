@@ -93,6 +93,7 @@ export class StreamFollower {
       try {
         await this.#look()
         if (this.#shortSince === undefined) await this.#read()
+        if ((this.#mismatch?.count ?? 0) >= mismatchesMax) this.#break()
       } catch (error) {
         this.#onError(error)
       }
@@ -112,20 +113,20 @@ export class StreamFollower {
       if (this.#closed || this.#isDoubted) return
       const wasConfirmed = this.#isReading && order.isConfirmed
       this.#isReading = true
-      const { taken, mismatch } = this.#take(messages)
+      const { taken, isIntact } = this.#take(messages)
       const wait = onTaken(taken)
       if (!wasConfirmed) onChange()
       if (wait !== undefined) {
         this.#waitingSince = undefined
         await wait
       }
-      if (mismatch !== undefined) return this.#onMismatch(mismatch)
+      if (!isIntact) return
       this.#waitingSince = scheduler.now()
     }
   }
 
   /** Processes messages up to the first mismatch. `order` has counted the ones before it, so they must be handed on. */
-  #take(messages: readonly SequencedMessage[]): { readonly taken: Taken[]; readonly mismatch?: MismatchError } {
+  #take(messages: readonly SequencedMessage[]): { readonly taken: Taken[]; readonly isIntact: boolean } {
     const taken: Taken[] = []
     try {
       for (const message of messages) {
@@ -133,18 +134,14 @@ export class StreamFollower {
         if (one !== undefined) taken.push(one)
         if (message.sequence === this.#mismatch?.sequence) this.#mismatch = undefined
       }
-      return { taken }
+      return { taken, isIntact: true }
     } catch (error) {
-      if (error instanceof MismatchError) return { taken, mismatch: error }
-      throw error
+      if (!(error instanceof MismatchError)) throw error
+      const { sequence = 0, count = 0 } = this.#mismatch ?? {}
+      this.#mismatch = { sequence: Math.max(sequence, error.sequence), count: count + 1 }
+      this.#why = error.message
+      return { taken, isIntact: false }
     }
-  }
-
-  #onMismatch({ sequence, message }: MismatchError): void {
-    const before = this.#mismatch ?? { sequence, count: 0 }
-    this.#mismatch = { sequence: Math.max(sequence, before.sequence), count: before.count + 1 }
-    this.#why = message
-    if (this.#mismatch.count >= mismatchesMax) this.#break()
   }
 
   async #lookAll(): Promise<void> {
@@ -169,6 +166,8 @@ export class StreamFollower {
     this.#failures = 0
     if (newest >= known) {
       this.#shortSince = undefined
+      // The stream may have lost the missing message before this node read it. Then there is no gap any more.
+      if (newest < (this.#mismatch?.sequence ?? 0)) this.#mismatch = undefined
       const hasMore = newest > order.sequence || !order.isConfirmed
       if (hasMore && scheduler.now() - (this.#waitingSince ?? Infinity) >= stallMs)
         this.#reading.abort('the stream has more messages, but none of them arrived')

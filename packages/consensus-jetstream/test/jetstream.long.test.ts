@@ -281,6 +281,14 @@ describe('one NATS server', () => {
     await nodes.agree(['a', 'b'])
   })
 
+  test('that runs without JetStream is left for the next server', async () => {
+    await using plain = await startNats()
+    vi.stubEnv('NATS_URL', `${plain.url},nats://${one.servers[0]}`)
+    nodes = new LogletNodes(loglet({ replicas: 1 }), 1)
+    await nodes.start()
+    await nodes.decide('n1', 'a', 30_000)
+  })
+
   test('that does not let the user subscribe to answers is reported with the missing permission', async () => {
     await using strict = await startNats({ jetstream: true, credentials: { user: 'u', password: 'p', subjects: ['$JS.>'] } })
     vi.stubEnv('NATS_URL', `nats://u:p@${strict.host}:${strict.port}`)

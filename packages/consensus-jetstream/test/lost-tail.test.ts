@@ -38,6 +38,14 @@ async function decide(id: string, ...entries: readonly string[]): Promise<void> 
   for (const entry of entries) await cluster.decide(id, new TextEncoder().encode(entry))
 }
 
+function lacking(missing: number): (messages: SequencedMessage[]) => SequencedMessage[] {
+  return (messages) => messages.filter(({ sequence }) => sequence !== missing)
+}
+
+function changingAll(messages: SequencedMessage[]): SequencedMessage[] {
+  return messages.map(({ sequence }) => ({ sequence, data: new Uint8Array(1) }))
+}
+
 const everywhere = (count: number): Promise<void> => cluster.until(() => cluster.members.every((id) => texts(id).length >= count))
 const broken = /^epoch 1 is broken at n\d: .* Otherwise force a new epoch on any node: synod members force n\d$/
 
@@ -111,8 +119,8 @@ describe.each(['quorumDisk', 'external'] as const)('a stream that has changed, w
   })
 
   test.each([
-    ['lacks a message', (messages: SequencedMessage[]) => messages.filter(({ sequence }) => sequence !== 3)],
-    ['has changed a message', (messages: SequencedMessage[]) => messages.map(({ sequence }) => ({ sequence, data: new Uint8Array(1) }))],
+    ['lacks a message', lacking(3)],
+    ['has changed a message', changingAll],
   ])('if one replica %s, the node continues with another replica', async (_, damage) => {
     await open(durability)
     await decide('n1', 'a')
@@ -132,8 +140,7 @@ describe.each(['quorumDisk', 'external'] as const)('a stream that has changed, w
     await open(durability)
     await cluster.crash('n3')
     await decide('n1', 'a', 'b', 'c')
-    const damage = (messages: SequencedMessage[]): SequencedMessage[] => messages.filter(({ sequence }) => sequence !== 2)
-    stream.damagedCopies.push(...Array.from({ length: 1000 }, () => damage))
+    stream.damagedCopies.push(...Array.from({ length: 1000 }, () => lacking(2)))
     await cluster.startNode('n3')
     await cluster.until(() => why('n3') === 'message 2 is missing, and message 3 came instead')
     const reasons: (string | undefined)[] = []
@@ -141,6 +148,48 @@ describe.each(['quorumDisk', 'external'] as const)('a stream that has changed, w
     await cluster.until(() => broken.test(why('n3') ?? ''))
     expect(reasons).toEqual([expect.stringMatching(broken)])
     expect(texts('n3')).toEqual(['a'])
+  })
+
+  test('a node is never available between two reads that find a changed message', async () => {
+    await open(durability)
+    await decide('n1', 'a')
+    await everywhere(1)
+    stream.cut('n3')
+    await cluster.scheduler.run(300)
+    stream.damagedCopies.push(...Array.from({ length: 1000 }, () => changingAll))
+    const reasons: (string | undefined)[] = []
+    cluster.node('n3').loglet.onStatus(() => reasons.push(why('n3')))
+    stream.heal()
+    await cluster.until(() => broken.test(why('n3') ?? ''))
+    expect(reasons).not.toContain(undefined)
+  })
+
+  test('a gap in messages that no node has read no longer matters once the stream has lost them', async () => {
+    await open(durability)
+    await decide('n1', 'a')
+    await everywhere(1)
+    stream.sync()
+    for (const id of cluster.members) stream.cut(id)
+    await cluster.scheduler.run(100)
+    for (const byte of [2, 3]) stream.add(new Uint8Array([byte]))
+    stream.damagedCopies.push(...cluster.members.map(() => lacking(2)))
+    stream.heal()
+    await cluster.until(() => cluster.members.every((id) => why(id)?.startsWith('message 2 is missing') === true))
+    stream.losePower()
+    await cluster.ready()
+    await decide('n1', 'b')
+  })
+
+  test('a node notices that it has read different bytes in the first part of an entry', async () => {
+    await open(durability, 300)
+    await cluster.crash('n3')
+    await decide('n1', 'b'.repeat(500))
+    stream.damagedCopies.push((messages) =>
+      messages.map(({ sequence, data }) => ({ sequence, data: sequence === 1 ? data.with(-1, 0) : data })),
+    )
+    await cluster.startNode('n3')
+    await cluster.until(() => /have read different entries/.test(why('n3') ?? ''))
+    if (durability === 'quorumDisk') expect(texts('n3')).toEqual([])
   })
 
   test('if all servers are away for a while and lose nothing, every node continues', async () => {
