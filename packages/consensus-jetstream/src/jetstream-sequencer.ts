@@ -17,6 +17,10 @@ const prepareAgainMs = 250
 /** The default message size limit of a NATS server. Larger messages would not be faster. */
 const messageBytesMax = 1024 * 1024
 const unansweredMax = 4096
+/**
+ * How long `prepare` keeps retrying after other failures, not counting an election before them. For example, a new
+ * stream needs a moment before it accepts messages.
+ */
 const prepareMsMax = 5000
 /**
  * How long `prepare` keeps retrying during an election. NATS servers that have lost their leader elect a new one within
@@ -49,14 +53,18 @@ export function jetstreamSequencers(options: JetstreamOptions, nats: NatsServers
 
 async function prepare(configuration: Configuration, options: JetstreamOptions, nats: NatsServers): Promise<void> {
   const sequencer = new JetstreamSequencer({ configuration, self: 'prepare' }, options, nats)
+  const startedAt = performance.now()
+  let leaderlessAt = startedAt
   try {
-    for (const startedAt = performance.now(); ; await sleep(prepareAgainMs)) {
+    for (; ; await sleep(prepareAgainMs)) {
       try {
         await sequencer.newest(0)
         return await sequencer.check()
       } catch (error) {
         if (!(error instanceof SequencerError) || isDenied(error)) throw error
-        if (performance.now() - startedAt > (isLeaderMissing(error) ? electionMsMax : prepareMsMax)) throw error
+        const now = performance.now()
+        if (isLeaderMissing(error)) leaderlessAt = now
+        if (isLeaderMissing(error) ? now - startedAt > electionMsMax : now - leaderlessAt > prepareMsMax) throw error
       }
     }
   } finally {

@@ -3,7 +3,7 @@ import { queryObjects } from 'node:v8'
 import { jetstreamManager, type JetStreamManager } from '@nats-io/jetstream'
 import { connect, headers } from '@nats-io/transport-node'
 import { loglet } from '@synod/consensus-jetstream'
-import { startNats } from '@synod/local-servers'
+import { freePort, startNats } from '@synod/local-servers'
 import type { LogletFactory } from '@synod/log'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import { readStream } from '../src/jetstream-reading.ts'
@@ -14,12 +14,19 @@ import { RestartableNats } from './restartable-nats.ts'
 let nats: RestartableNats
 let nodes: LogletNodes
 
-beforeAll(async () => void (nats = await RestartableNats.start(3)), 180_000)
-afterAll(() => nats?.stop())
 afterEach(async () => {
   await nodes?.close()
   vi.unstubAllEnvs()
 })
+
+/**
+ * Gives each test of a suite three new servers. Servers that an earlier test has killed or stopped may need more than a
+ * minute to recover.
+ */
+function useThreeServers(): void {
+  beforeEach(async () => void (nats = await RestartableNats.start(3)), 180_000)
+  afterEach(() => nats?.stop())
+}
 
 /** Returns a loglet factory for these servers. The package reads NATS_URL when the loglet is created. */
 function logletAt({ servers }: RestartableNats, options: object = {}): LogletFactory {
@@ -28,7 +35,6 @@ function logletAt({ servers }: RestartableNats, options: object = {}): LogletFac
 }
 
 async function open(options: Readonly<Record<string, unknown>> = {}): Promise<LogletNodes> {
-  await nats.healthy()
   nodes = new LogletNodes(logletAt(nats, options))
   await nodes.start()
   await nodes.available()
@@ -40,6 +46,8 @@ function numbers(count: number): string[] {
 }
 
 describe('three NATS servers', () => {
+  useThreeServers()
+
   test('all nodes deliver the same order, and a barrier covers everything decided before it', async () => {
     await open()
     const tries = await Promise.all(numbers(300).map((text, at) => nodes.decide(`n${(at % 3) + 1}`, text)))
@@ -133,6 +141,8 @@ describe('three NATS servers', () => {
 })
 
 describe('the stream', () => {
+  useThreeServers()
+
   test('is created by all nodes at once, keeps everything, and forbids deletion', async () => {
     const factories = numbers(3).map(() => logletAt(nats))
     const { configuration } = new LogletNodes(factories[0]!)
@@ -191,34 +201,29 @@ describe('the stream', () => {
 })
 
 describe('a NATS server that does not speak for the stream', () => {
-  // Each test has its own servers, because it leaves them in a bad state.
-  let own: RestartableNats
+  useThreeServers()
   beforeEach(async () => {
-    own = await RestartableNats.start(3)
-    nodes = new LogletNodes(logletAt(own))
-    await nodes.start()
-    await nodes.available()
+    await open()
     await nodes.decide('n1', 'a')
     await nodes.agree(['a'])
   }, 180_000)
-  afterEach(() => own?.stop())
 
   test('a replica that is behind does not break the epoch while the stream has no leader', async () => {
     const behind = (await followers())[0]!
     const others = [0, 1, 2].filter((at) => at !== behind)
-    await own.kill(behind)
+    await nats.kill(behind)
     await nodes.decide('n3', 'b')
     await nodes.agree(['a', 'b'])
-    for (const at of others) own.signal(at, 'SIGSTOP')
+    for (const at of others) nats.signal(at, 'SIGSTOP')
     const reasons = [...nodes.nodes.values()].map(({ loglet: one }) => {
       const seen = new Set<string | undefined>()
       one.onStatus(() => seen.add(one.status().why))
       return seen
     })
     // The only server that answers has missed the second entry. It reports its own length after ten seconds.
-    await own.startOne(behind)
+    await nats.startOne(behind)
     for (const seen of reasons) await expect.poll(() => [...seen].join(), { timeout: 60_000 }).toMatch(/has no leader/)
-    for (const at of others) own.signal(at, 'SIGCONT')
+    for (const at of others) nats.signal(at, 'SIGCONT')
     await nodes.decide('n1', 'c')
     await nodes.agree(['a', 'b', 'c'])
   }, 180_000)
@@ -226,10 +231,10 @@ describe('a NATS server that does not speak for the stream', () => {
   test('a replica that is cut off and cannot open its copy does not break the epoch, and the node leaves it', async () => {
     const damaged = (await followers())[0]!
     const name = streamName(nodes.configuration)
-    await own.kill(damaged)
-    own.damage(damaged, name)
-    await own.startOne(damaged, { isCutOff: true })
-    await using connection = await connect({ servers: [own.servers[damaged]!] })
+    await nats.kill(damaged)
+    nats.damage(damaged, name)
+    await nats.startOne(damaged, { isCutOff: true })
+    await using connection = await connect({ servers: [nats.servers[damaged]!] })
     const manager = await jetstreamManager(connection, { checkAPI: false, timeout: 1000 })
     await expect.poll(() => manager.streams.info(name).catch(String), { timeout: 60_000 }).toMatch(/stream not found/)
     await expect(new JetstreamStream(connection, name, 3, 1000).newest(1)).rejects.toMatchObject({ code: 'unavailable' })
@@ -244,10 +249,10 @@ describe('a NATS server that does not speak for the stream', () => {
   test('a leader that has lost its majority is not believed if it reports too few messages', async () => {
     const name = streamName(nodes.configuration)
     const others = await followers()
-    await using connection = await connect({ servers: own.servers.filter((_, at) => !others.includes(at)) })
+    await using connection = await connect({ servers: nats.servers.filter((_, at) => !others.includes(at)) })
     const stream = new JetstreamStream(connection, name, 3, 1000)
     await expect.poll(() => stream.newest(1000).catch(String), { timeout: 60_000 }).toBeTypeOf('number')
-    for (const at of others) own.signal(at, 'SIGSTOP')
+    for (const at of others) nats.signal(at, 'SIGSTOP')
     // After four seconds, the others could have elected a new leader. This one continues for at least ten seconds.
     await sleep(4000)
     await expect(stream.newest(1000)).rejects.toMatchObject({ code: 'unavailable' })
@@ -255,10 +260,10 @@ describe('a NATS server that does not speak for the stream', () => {
 
   /** Returns the numbers of the servers that do not lead the stream, counted from 0. */
   async function followers(): Promise<number[]> {
-    await using connection = await connect({ servers: [...own.servers] })
-    const manager = await jetstreamManager(connection, { timeout: 30_000 })
+    const { manager, close } = await connected()
     const { cluster } = await manager.streams.info(streamName(nodes.configuration))
-    return own.names.flatMap((name, at) => (name === cluster?.leader ? [] : [at]))
+    await close()
+    return nats.names.flatMap((name, at) => (name === cluster?.leader ? [] : [at]))
   }
 })
 
@@ -279,6 +284,19 @@ describe('one NATS server', () => {
     await one.startOne(0)
     await nodes.decide('n2', 'b')
     await nodes.agree(['a', 'b'])
+  })
+
+  test('that has had no leader for a while still gets time for a short outage before the stream is created', async () => {
+    const [port, routePort] = [await freePort(), await freePort()]
+    const cluster = { name: 'synod', port: routePort, routes: [`nats://127.0.0.1:${routePort}`] }
+    await using leaderless = await startNats({ port, jetstream: true, cluster })
+    vi.stubEnv('NATS_URL', leaderless.url)
+    const factory = loglet({ replicas: 1 })
+    const outcome = factory.prepare!(new LogletNodes(factory).configuration).then(() => 'created', String)
+    await sleep(5500)
+    await leaderless.kill()
+    await using _working = await startNats({ port, jetstream: true })
+    expect(await outcome).toBe('created')
   })
 
   test('that runs without JetStream is left for the next server', async () => {
