@@ -32,8 +32,8 @@ interface Usable extends Certificates {
 const readMilliseconds = 1_000
 const makeNew = 'make a new one with "synod certificates node"'
 /**
- * What the operator should do if the file is missing or may not be read, by system error code. Other system errors get
- * no advice, because the file may not be their cause. For example, the process may have too many open files.
+ * Maps a system error code to advice for the operator. Other codes are left out, because they may have nothing to do
+ * with the file. For example, the process may have too many open files.
  */
 const advice: Readonly<Record<string, string>> = { ENOENT: 'create it with "synod certificates"', EACCES: 'correct its permissions' }
 

@@ -4,7 +4,7 @@
  * and unfinished entries have no index.
  *
  * Reading always starts at or before the last known message, which must still be there, unchanged. In this way, a node
- * notices if the stream has lost its newest messages, or was purged or recreated.
+ * notices if the stream has lost its newest messages or was recreated.
  */
 import { type Bytes, bytesEqual, type NodeId } from '@synod/codec'
 import type { DecidedEntry, Index } from '@synod/log'

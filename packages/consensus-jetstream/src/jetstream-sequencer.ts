@@ -53,8 +53,8 @@ export function jetstreamSequencers(options: JetstreamOptions, nats: NatsServers
 
 async function prepare(configuration: Configuration, options: JetstreamOptions, nats: NatsServers): Promise<void> {
   const sequencer = new JetstreamSequencer({ configuration, self: 'prepare' }, options, nats)
-  const startedAt = performance.now()
-  let leaderlessAt = startedAt
+  const electionDeadline = performance.now() + electionMsMax
+  let deadline = performance.now() + prepareMsMax
   try {
     for (; ; await sleep(prepareAgainMs)) {
       try {
@@ -63,8 +63,9 @@ async function prepare(configuration: Configuration, options: JetstreamOptions, 
       } catch (error) {
         if (!(error instanceof SequencerError) || isDenied(error)) throw error
         const now = performance.now()
-        if (isLeaderMissing(error)) leaderlessAt = now
-        if (isLeaderMissing(error) ? now - startedAt > electionMsMax : now - leaderlessAt > prepareMsMax) throw error
+        const isElecting = isLeaderMissing(error)
+        if (now > (isElecting ? electionDeadline : deadline)) throw error
+        if (isElecting) deadline = now + prepareMsMax
       }
     }
   } finally {

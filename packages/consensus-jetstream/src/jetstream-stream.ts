@@ -174,8 +174,8 @@ function whatIsWrong(config: StreamConfig): string | undefined {
 }
 
 /**
- * A leader sends a heartbeat every second, and its replicas wait at least four seconds before they elect another one.
- * So it counts as the current leader if they have answered within this time.
+ * A replica counts as being in contact with its leader if it has answered within this time. The leader sends a
+ * heartbeat every second, and a replica starts an election after at least four seconds without one.
  */
 const replicaSilenceMsMax = 3000
 
@@ -226,12 +226,17 @@ export function isLeaderMissing(error: unknown): boolean {
 
 /** Whether no server has received the request. This happens if the server runs without JetStream. */
 export function isUnserved(error: unknown): boolean {
-  return error instanceof RequestError ? error.isNoResponders() : error instanceof Error && isUnserved(error.cause)
+  return causesOf(error).some((cause) => cause instanceof RequestError && cause.isNoResponders())
 }
 
 /** Whether the error was caused by a missing permission. */
 export function isDenied(error: unknown): boolean {
-  return error instanceof PermissionViolationError || (error instanceof Error && isDenied(error.cause))
+  return causesOf(error).some((cause) => cause instanceof PermissionViolationError)
+}
+
+/** Returns the error, its cause, the cause of that, and so on. */
+function causesOf(error: unknown): Error[] {
+  return error instanceof Error ? [error, ...causesOf(error.cause)] : []
 }
 
 function asSequencerError(error: unknown, what: string): SequencerError {

@@ -41,10 +41,37 @@ const failuresMax = 2
  */
 const mismatchesMax = 20
 
+/** Counts the attempts that have found a message missing or changed, until that message is read intact. */
+class Mismatches {
+  count = 0
+  /** The highest sequence number among those messages, or 0 if there is none. */
+  #sequence = 0
+
+  add(sequence: number): void {
+    this.count++
+    this.#sequence = Math.max(this.#sequence, sequence)
+  }
+
+  onIntact(sequence: number): void {
+    if (sequence === this.#sequence) this.#clear()
+  }
+
+  /** A stream that now ends before the missing message no longer has a gap. */
+  onNewest(sequence: number): void {
+    if (sequence < this.#sequence) this.#clear()
+  }
+
+  #clear(): void {
+    this.count = 0
+    this.#sequence = 0
+  }
+}
+
 export class StreamFollower {
   readonly #options: StreamFollowerOptions
   readonly #running: Promise<unknown>
   readonly #pauses = new Set<() => void>()
+  readonly #mismatches = new Mismatches()
   #isReading = false
   /** When this reader began to wait for messages. Undefined while it is processing messages. */
   #waitingSince: number | undefined
@@ -58,8 +85,6 @@ export class StreamFollower {
    * to restart.
    */
   #isDoubted = false
-  /** Set from the time a message was found missing or changed until that message has been read intact. */
-  #mismatch: { readonly sequence: number; readonly count: number } | undefined
   #closed = false
 
   constructor(options: StreamFollowerOptions) {
@@ -69,7 +94,7 @@ export class StreamFollower {
 
   /** Explains why the stream cannot be used at the moment. Undefined if it can be used. */
   get why(): string | undefined {
-    const isSuspect = this.#shortSince !== undefined || this.#mismatch !== undefined || this.#failures >= failuresMax
+    const isSuspect = this.#shortSince !== undefined || this.#mismatches.count > 0 || this.#failures >= failuresMax
     return !isSuspect && this.#isReading && this.#options.order.isConfirmed ? undefined : this.#why
   }
 
@@ -93,7 +118,7 @@ export class StreamFollower {
       try {
         await this.#look()
         if (this.#shortSince === undefined) await this.#read()
-        if ((this.#mismatch?.count ?? 0) >= mismatchesMax) this.#break()
+        if (this.#mismatches.count >= mismatchesMax) this.#break()
       } catch (error) {
         this.#onError(error)
       }
@@ -132,13 +157,12 @@ export class StreamFollower {
       for (const message of messages) {
         const one = this.#options.order.take(message)
         if (one !== undefined) taken.push(one)
-        if (message.sequence === this.#mismatch?.sequence) this.#mismatch = undefined
+        this.#mismatches.onIntact(message.sequence)
       }
       return { taken, isIntact: true }
     } catch (error) {
       if (!(error instanceof MismatchError)) throw error
-      const { sequence = 0, count = 0 } = this.#mismatch ?? {}
-      this.#mismatch = { sequence: Math.max(sequence, error.sequence), count: count + 1 }
+      this.#mismatches.add(error.sequence)
       this.#why = error.message
       return { taken, isIntact: false }
     }
@@ -166,8 +190,7 @@ export class StreamFollower {
     this.#failures = 0
     if (newest >= known) {
       this.#shortSince = undefined
-      // The stream may have lost the missing message before this node read it. Then there is no gap any more.
-      if (newest < (this.#mismatch?.sequence ?? 0)) this.#mismatch = undefined
+      this.#mismatches.onNewest(newest)
       const hasMore = newest > order.sequence || !order.isConfirmed
       if (hasMore && scheduler.now() - (this.#waitingSince ?? Infinity) >= stallMs)
         this.#reading.abort('the stream has more messages, but none of them arrived')
