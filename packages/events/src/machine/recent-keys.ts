@@ -100,12 +100,8 @@ export class RecentKeys {
     load(this.#keys, place * 4, bytes, offset)
     this.#streams[place] = streamNumber
     this.#revisions[place] = revision
-    this.#enter(place)
-  }
-
-  #enter(place: number): void {
-    const hash = this.#hash(this.#keys, place * 4, this.#streams[place]!)
-    const at = this.#find(hash, this.#keys, place * 4, this.#streams[place]!)
+    const hash = this.#hash(this.#keys, place * 4, streamNumber)
+    const at = this.#find(hash, this.#keys, place * 4, streamNumber)
     this.#index[at] = place + 1
     this.#index[at + 1] = hash
   }
@@ -154,20 +150,26 @@ export class RecentKeys {
     return (hash << 1) & (this.#index.length - 1)
   }
 
+  /**
+   * Doubles the capacity. The node is blocked meanwhile, so this method goes through the arrays in order. That is
+   * about twice as fast as adding each key again.
+   */
   #grow(): void {
-    const [keys, streams, revisions, capacity] = [this.#keys, this.#streams, this.#revisions, this.#capacity]
-    this.#capacity = capacity * 2
-    this.#keys = new Uint32Array(this.#capacity * 4)
-    this.#streams = new Uint32Array(this.#capacity)
-    this.#revisions = new Float64Array(this.#capacity)
-    this.#index = new Uint32Array(this.#capacity * 4)
-    for (let position = this.#first; position <= this.#head; position++) {
-      const [from, to] = [position % capacity, position % this.#capacity]
-      for (let word = 0; word < 4; word++) this.#keys[to * 4 + word] = keys[from * 4 + word] ?? 0
-      this.#streams[to] = streams[from]!
-      this.#revisions[to] = revisions[from]!
-      this.#enter(to)
+    const [old, capacity] = [this.#index, this.#capacity * 2]
+    const index = (this.#index = new Uint32Array(capacity * 4))
+    for (let from = 0; from < old.length; from += 2) {
+      if (old[from] === 0) continue
+      const hash = old[from + 1]!
+      let to = this.#home(hash)
+      while (index[to] !== 0) to = (to + 2) & (index.length - 1)
+      index[to] = (this.#numberAt(old[from]! - 1) % capacity) + 1
+      index[to + 1] = hash
     }
+    // A key either keeps its place, or moves to the same place in the new half of the ring. So both halves get a copy.
+    this.#keys = copyTwice(this.#keys, new Uint32Array(capacity * 4))
+    this.#streams = copyTwice(this.#streams, new Uint32Array(capacity))
+    this.#revisions = copyTwice(this.#revisions, new Float64Array(capacity))
+    this.#capacity = capacity
   }
 
   /**
@@ -185,6 +187,12 @@ export class RecentKeys {
     hash = Math.imul(hash ^ (hash >>> 16), 0x85eb_ca6b)
     return (hash ^ (hash >>> 13)) >>> 0
   }
+}
+
+function copyTwice<T extends Uint32Array | Float64Array>(from: T, to: T): T {
+  to.set(from)
+  to.set(from, from.length)
+  return to
 }
 
 function load(words: Uint32Array, to: number, bytes: Bytes, offset: number): void {
