@@ -56,7 +56,7 @@ class Mismatches {
     if (sequence === this.#sequence) this.#clear()
   }
 
-  /** A stream that now ends before the missing message no longer has a gap. */
+  /** A gap disappears if the stream also loses the later messages before this node has read them. */
   onNewest(sequence: number): void {
     if (sequence < this.#sequence) this.#clear()
   }

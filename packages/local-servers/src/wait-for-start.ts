@@ -9,8 +9,8 @@ interface WaitForStartOptions {
 /** A start that takes longer than this is reported. */
 const slowStartMs = 15_000
 /**
- * How often the abort signal is checked. The interval is long enough for a normal start to finish first, even if the
- * signal has aborted. The caller can then shut the server down cleanly, so that it needs no recovery at its next start.
+ * How often the abort signal is checked. The interval is long on purpose, so that an abort does not interrupt a normal
+ * start. The caller can then shut the server down cleanly, and the server needs no recovery at its next start.
  */
 const abortCheckMs = 1_000
 

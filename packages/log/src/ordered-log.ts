@@ -107,7 +107,7 @@ export interface OrderedLog<O> {
   entries(from: Slot, to?: Slot): AsyncIterable<AppliedEntry>
   /**
    * Returns parts of applied entries in the requested order. A part that was reclaimed is undefined. Rejects with a
-   * StoreError `unavailable` if the store was set back, and the node has not yet fetched one of the entries again.
+   * StoreError `unavailable` if an entry is still being fetched or checked, for example after the store was set back.
    */
   slices(requests: readonly SlotSlice[]): Promise<(Bytes | undefined)[]>
   readonly space: LogSpace

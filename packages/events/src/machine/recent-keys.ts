@@ -84,8 +84,8 @@ export class RecentKeys {
   }
 
   /**
-   * Adds a key before the oldest one, with the number `first - 1`. Returns false if there is no room for it in the
-   * window.
+   * Adds a key before the oldest one, with the number `first - 1`. The stream must not have this key yet. Returns false
+   * if there is no room for it in the window.
    */
   addBefore(bytes: Bytes, offset: number, streamNumber: number, revision: number): boolean {
     const count = this.#head - this.#first + 1
@@ -169,6 +169,7 @@ export class RecentKeys {
     this.#keys = copyTwice(this.#keys, new Uint32Array(capacity * 4))
     this.#streams = copyTwice(this.#streams, new Uint32Array(capacity))
     this.#revisions = copyTwice(this.#revisions, new Float64Array(capacity))
+    // This comes last, because `#numberAt` needs the old capacity.
     this.#capacity = capacity
   }
 

@@ -2,8 +2,8 @@
  * The command `append` when no stream is given: appends JSON lines from a file or from standard input. It stops at the
  * first bad line, unless --keep-going is given. At the end, it reports which lines were appended. If a line has no
  * event id, one is derived from the source, the line number and the text. So running the command again with the same
- * input and source appends nothing twice. The source is `--source` or the path of the file. For standard input or a
- * pipe, the default is a random source.
+ * input and source appends nothing twice, as long as the store still remembers those ids (`idWindow`). The source is
+ * `--source` or the path of the file. For standard input or a pipe, the default is a random source.
  */
 import { randomUUID } from 'node:crypto'
 import { ForbiddenError, type Appended } from '@synod/client'

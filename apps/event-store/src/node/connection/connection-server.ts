@@ -39,8 +39,8 @@ export interface ConnectionServerOptions {
 }
 
 /**
- * How often the server checks the clients' connections, and looks for state changes that the node's log does not
- * announce.
+ * How often the server checks the clients' connections and polls the topology. Polling catches the changes that
+ * `node.onChange` does not report.
  */
 const checkMilliseconds = 100
 
