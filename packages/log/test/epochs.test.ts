@@ -1,5 +1,5 @@
 import { encodeEntry, type Configuration } from '@synod/log'
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { emptyDisks, genesis, openNode } from './support/open-node.ts'
 import { WrittenEpochs } from './support/written-epochs.ts'
 
@@ -65,4 +65,20 @@ it('a barrier above the seal says nothing: the read waits for a barrier of the n
 it('a barrier exactly at the seal says nothing, either', async () => {
   const sealedLast = [command(1, 'a'), command(2, 'b'), seal(2, '{}')]
   expect(await readAcross(new WrittenEpochs([sealedLast, [command(3, 'c')]]))).toBe(4)
+})
+
+it('a read requests no barriers from a sealed epoch while a slow machine is still applying its last slots', async () => {
+  const epochs = new WrittenEpochs([[command(1, 'a'), seal(2, '{}')], [command(2, 'b')]])
+  const [delivery, slowDisk] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
+  epochs.delivery = delivery.promise
+  const { log, machine } = await openNode(epochs, emptyDisks())
+  const prefetch = vi.spyOn(machine, 'prefetch').mockReturnValueOnce(slowDisk.promise)
+  delivery.resolve()
+  await expect.poll(() => prefetch.mock.calls.length).toBe(1)
+  const reading = log.read()
+  await expect.poll(() => log.counters()['barriers']).toBeGreaterThan(1)
+  slowDisk.resolve()
+  expect(await reading).toBe(3)
+  expect(epochs.barriers.filter((epoch) => epoch === 1).length).toBe(0)
+  await log.close()
 })

@@ -118,6 +118,7 @@ describe('simulation', () => {
     ['basic', 33430, 'a peer needs longer to read a full answer than a learner waits for it'],
     ['basic', 48075, 'a trickle of late parts of a large entry does not keep a node from requesting the others again'],
     ['multi', 49626, 'a new leader soon fills the gaps in windows that are full of later slots'],
+    ['basic', 61906, 'a read does not spin between the seal of an epoch and the start of the next one'],
   ] as const)('%s %i: %s', async (mode, seed, _why) => {
     expect((await runSeed({ mode, seed, isShort: true })).violations).toEqual([])
   })

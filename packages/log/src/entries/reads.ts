@@ -121,8 +121,13 @@ export class Reads {
   }
 
   async #barrier(): Promise<Place> {
-    const { record, loglet } = this.#options.epochs.running
-    return { epoch: record.configuration.epoch, slot: record.base + (await loglet.barrier()) }
+    const { running, chain } = this.#options.epochs
+    const { record, loglet } = running
+    const { epoch } = record.configuration
+    // A sealed epoch stays open until its last slots are applied, which can take long. Its barriers would be void, and
+    // the reads would request new ones without a pause.
+    if (chain.endOf(epoch) !== undefined) throw new LogError('unavailable', `epoch ${epoch} has ended, and the next one is not open yet`)
+    return { epoch, slot: record.base + (await loglet.barrier()) }
   }
 }
 

@@ -34,7 +34,7 @@ export class ListMachine implements StateMachine<number> {
     return this.#slot
   }
 
-  prefetch(): undefined {
+  prefetch(): Promise<void> | undefined {
     return undefined
   }
 

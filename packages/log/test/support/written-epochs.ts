@@ -11,6 +11,8 @@ export class WrittenEpochs {
   readonly #epochs: readonly (readonly Bytes[])[]
   /** Nothing is delivered before this promise has settled. */
   delivery: Promise<void> = Promise.resolve()
+  /** The epoch of each barrier that was requested. */
+  readonly barriers: number[] = []
 
   /** `epochs` contains the entries of each epoch, starting with epoch 1. */
   constructor(epochs: readonly (readonly Bytes[])[]) {
@@ -29,7 +31,10 @@ export class WrittenEpochs {
         const { promise: closed, resolve: close } = Promise.withResolvers<void>()
         return {
           offer: () => Promise.resolve('refused'),
-          barrier: () => Promise.resolve(entries.length),
+          barrier: () => {
+            this.barriers.push(epoch)
+            return Promise.resolve(entries.length)
+          },
           async *decided(from) {
             await delivery
             const header = new Uint8Array(0)
