@@ -177,7 +177,12 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
       return
     }
     const age = this.context.ticker.now - this.#placedAt
-    if (age >= refusalTicks) this.#wasTaken = true
+    if (age >= refusalTicks) {
+      this.#wasTaken = true
+      // Only time resets the pauses after refusals. An answer does not, because a node may accept a consumer and then
+      // refuse it at once, for example if it cannot read the group's next event.
+      this.#rests = 0
+    }
     // Let `patience` expire even if no event arrives. A consumer may get no events for a long time, and as long as it
     // has `patience`, the client takes longer to give up on a node that has failed.
     if (age > 2 * this.patience) this.patience = 0
@@ -190,7 +195,6 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
     if (answer.kind !== 'assigned') this.patience = 0
     if (answer.kind === 'refused') return this.#onRefused(answer)
     this.#wasTaken = true
-    this.#rests = 0
     this.onMessage(answer)
   }
 

@@ -143,6 +143,36 @@ it('a subscription reaches the one node that accepts it, however often it was re
   expect(await settled(taken)).toHaveLength(1)
 })
 
+it('a consumer pauses before it joins again if its node keeps accepting it and then refusing it', async ({ world }) => {
+  const [node] = await world.nodes(1)
+  const client = world.client([node])
+  // A real node behaves like this if it cannot read the group's next event.
+  let canRead = false
+  node.intercept = (message, connection) => {
+    if (message.kind !== 'consume') return false
+    connection.send({ kind: 'assigned', request: message.request, generation: 1, partitions: [0] })
+    if (!canRead) connection.refuse(message.request, 'unavailable')
+    return true
+  }
+  /** Counts the joins after many round trips, during which the client's clock stands still. */
+  const joins = async (): Promise<number> => {
+    for (let trip = 0; trip < 10; trip++) await client.append('a', event)
+    return node.messages('consume').length
+  }
+  const consumer = client.groups.consume('g')[Symbol.asyncIterator]()
+  void consumer.next().catch(() => undefined)
+  expect(await joins()).toBe(2)
+
+  canRead = true
+  vi.advanceTimersByTime(500)
+  expect(await joins()).toBe(3)
+
+  // The consumer has now stayed for a second, so the earlier refusals no longer count.
+  vi.advanceTimersByTime(1000)
+  for (const connection of node.connections) connection.refuse(node.messages('consume').at(-1)!.request, 'unavailable')
+  expect(await joins()).toBe(4)
+})
+
 it('a node that is not serving does not make the client forget the other nodes', async ({ world }) => {
   const [first, second] = await world.nodes(2)
   const client = world.client([first])
