@@ -69,7 +69,7 @@ export async function demandServing(run: Run, nodes: readonly SimNode[], when: s
   }
   const done: SimNode[] = []
   nodes.forEach((node, at) => void serve(node, at).then((served) => served && done.push(node)))
-  const isMissing = (node: SimNode): boolean => !done.includes(node) && isMember(run, node)
+  const isMissing = (node: SimNode): boolean => !done.includes(node) && isMember(run, node.id)
   const served = await world.runUntil(() => violations.length > 0 || !nodes.some(isMissing), msMax)
   if (served) return violations.length === 0
   if (isBeyondRepair(run, nodes)) tally.add('clusters without a quorum of disks')
@@ -82,7 +82,7 @@ export async function demandServing(run: Run, nodes: readonly SimNode[], when: s
  * True if the node is still a member. It may have been removed, for example by an earlier request that has succeeded in
  * the meantime.
  */
-function isMember({ latest }: Run, { id }: SimNode): boolean {
+export function isMember({ latest }: Run, id: NodeId): boolean {
   return latest.configuration.voters.some(({ node }) => node === id)
 }
 
@@ -126,7 +126,7 @@ function firstQuorum({ quorums }: Run, nodes: readonly SimNode[]): readonly SimN
 export async function settle(run: Run): Promise<void> {
   const { world, subscribers, onViolation } = run
   if (hasLostKeys(run)) return
-  const quorum = run.asked.nodes.filter((node) => isMember(run, node))
+  const quorum = run.asked.nodes.filter((node) => isMember(run, node.id))
   const clients = clientsOf(run)
   let clientsLeft = clients.length
   for (const client of clients) void client.done.then(() => clientsLeft--)

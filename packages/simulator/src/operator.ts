@@ -5,7 +5,7 @@
  */
 import type { Change } from '@synod/log'
 import { cores } from './cores/index.ts'
-import { demandServing, mend } from './liveness.ts'
+import { demandServing, isMember, mend } from './liveness.ts'
 import type { Run } from './run.ts'
 import type { Dice } from './world/dice.ts'
 import { changeText } from './world/reconfigurer.ts'
@@ -54,11 +54,9 @@ function drawChange(run: Run, dice: Dice): Change {
 }
 
 /** Starts the node with its current disk, and returns a change that gives the node a vote. */
-export function admit(run: Run, dice: Dice, { id }: SimNode): Change {
-  mend(run, [...new Set([...run.asked.nodes, ...run.nodes.filter((node) => node.id === id)])])
-  const isVoter = run.latest.configuration.voters.some(({ node }) => node === id)
-  if (isVoter && dice.chance(0.7)) return { kind: 'replace', node: id }
-  return { kind: 'add', node: id, address: run.network.addresses.get(id)!, url: `http://${id}` }
+export function admit(run: Run, dice: Dice, node: SimNode): Change {
+  mend(run, [...new Set([...run.asked.nodes, ...run.nodes.filter(({ id }) => id === node.id)])])
+  return isMember(run, node.id) && dice.chance(0.7) ? { kind: 'replace', node: node.id } : run.reconfigurer.addition(node.id)
 }
 
 /**
@@ -71,7 +69,7 @@ export async function demand(run: Run, dice: Dice, change: Change): Promise<void
   const ask = async (): Promise<void> => {
     while (!isDone && world.now < until) {
       const node = dice.pick(asked.nodes)
-      isDone = node.isUp && (await reconfigurer.ask(node, change, until - world.now))
+      isDone = node.isUp && (await reconfigurer.ask(node, updated(run, change), until - world.now))
       if (!isDone) await world.sleep(100)
     }
   }
@@ -81,6 +79,16 @@ export async function demand(run: Run, dice: Dice, change: Change): Promise<void
   const { epoch, voters } = run.latest.configuration
   const members = voters.map(({ node }) => node).join(' ')
   onViolation({ kind: 'liveness', message: `${changeText(change)} did not succeed within ${changeMsMax} ms: epoch ${epoch}, ${members}` })
+}
+
+/**
+ * A removal that was requested earlier may still take effect after the operator has chosen to replace that node. Only a
+ * member can be replaced, so the operator then adds the node instead.
+ */
+function updated(run: Run, change: Change): Change {
+  const { reconfigurer } = run
+  const isOvertaken = change.kind === 'replace' && reconfigurer.removalsRequested.has(change.node) && !isMember(run, change.node)
+  return isOvertaken ? reconfigurer.addition(change.node) : change
 }
 
 /** True if the node has a vote, and still has the disk (the same incarnation) that the vote was given to. */

@@ -4,6 +4,7 @@
  * adds it again. It asks to remove only members that lost their disks, so the nodes with intact disks normally remain a
  * quorum. If they do not, `isBeyondRepair` in `liveness.ts` detects that.
  */
+import type { NodeId } from '@synod/codec'
 import type { Change } from '@synod/log'
 import { cores } from '../cores/index.ts'
 import type { Dice } from './dice.ts'
@@ -25,6 +26,8 @@ export interface ReconfigurerOptions extends Pick<Surroundings, 'world' | 'netwo
 const expected = ['unavailable', 'refused', 'aborted', 'closed', 'busy']
 
 export class Reconfigurer {
+  /** The nodes whose removal has been requested, whether or not the request has succeeded. */
+  readonly removalsRequested = new Set<NodeId>()
   readonly #options: ReconfigurerOptions
   #isOver = false
   readonly #patience = new Set<AbortController>()
@@ -67,6 +70,7 @@ export class Reconfigurer {
     const text = changeText(change)
     trace.add(world.now, 'world', 'change', `${text}, asked at ${id}`)
     tally.add(`change: ${change.kind}`)
+    if (change.kind === 'remove') this.removalsRequested.add(change.node)
     try {
       const died = new Promise<undefined>((resolve) => void serving.life.onDeath(() => resolve(undefined)))
       const configuration = await Promise.race([died, serving.log.reconfigure(change, { signal: patience.signal })])
@@ -83,6 +87,11 @@ export class Reconfigurer {
     }
   }
 
+  /** Returns the change that adds the node at its current address. */
+  addition(node: NodeId): Change {
+    return { kind: 'add', node, address: this.#options.network.addresses.get(node)!, url: `http://${node}` }
+  }
+
   #draw(): Change {
     const { dice, nodes } = this.#options
     const [wiped] = dice.shuffled(nodes.filter(({ isWiped }) => isWiped))
@@ -91,8 +100,6 @@ export class Reconfigurer {
       return { kind: 'switch', protocol: core.package, protocolOptions: JSON.stringify(core.drawOptions(dice)) }
     }
     if (dice.chance(0.3)) return { kind: 'remove', node: wiped.id }
-    return dice.chance(0.5)
-      ? { kind: 'replace', node: wiped.id }
-      : { kind: 'add', node: wiped.id, address: this.#options.network.addresses.get(wiped.id)!, url: `http://${wiped.id}` }
+    return dice.chance(0.5) ? { kind: 'replace', node: wiped.id } : this.addition(wiped.id)
   }
 }
