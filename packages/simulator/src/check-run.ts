@@ -50,12 +50,12 @@ async function check(run: Run): Promise<void> {
   // Read the group's state before the log. A tick that is still in flight may hide an event, and the group then omits
   // that event. To explain the omission, the log that is read here must include the tick.
   const groupEnd = await readGroupEnd(run, serving)
-  let log = await readLog(serving, archive)
-  // Read the log again if a node has applied more slots in the meantime. An append can be decided after its client has
-  // given up, and subscribers may already have received its events.
+  const log = await readLog(serving, archive, 1)
+  // Also read the slots that a node has applied in the meantime. An append can be decided after its client has given
+  // up, and subscribers may already have received its events.
   while (servings.some((other) => other.log.status().applied > log.length)) {
     await run.world.sleep(50)
-    log = await readLog(serving, archive)
+    log.push(...(await readLog(serving, archive, log.length + 1)))
   }
   const model = new LogModel(run.plan.machineLimits)
   const answered = runModel(run, model, log, 1, applied)
@@ -162,21 +162,22 @@ interface LogSlot {
   readonly bytes: Uint8Array
 }
 
-/** Reads the whole log from a node. Reclaimed slots come from the archive. */
-async function readLog({ log }: Serving, archive: Archive): Promise<LogSlot[]> {
+/** Reads a node's log from the slot `from` to its end. Reclaimed slots come from the archive. */
+async function readLog({ log }: Serving, archive: Archive, from: number): Promise<LogSlot[]> {
   const slots: LogSlot[] = []
+  const next = (): number => from + slots.length
   for (;;) {
     try {
-      for await (const { slot, entry, bytes } of log.entries(slots.length + 1)) {
-        if (slot !== slots.length + 1) throw new Error(`slot ${slot} came after slot ${slots.length}`)
+      for await (const { slot, entry, bytes } of log.entries(next())) {
+        if (slot !== next()) throw new Error(`slot ${slot} came instead of slot ${next()}`)
         slots.push({ entry, bytes })
       }
       return slots
     } catch (error) {
       const isReclaimed = error instanceof StoreError && error.code === 'reclaimed'
-      if (!isReclaimed || archive.entry(slots.length + 1) === undefined) throw error
+      if (!isReclaimed || archive.entry(next()) === undefined) throw error
     }
-    for (let bytes = archive.entry(slots.length + 1); bytes !== undefined; bytes = archive.entry(slots.length + 1))
+    for (let bytes = archive.entry(next()); bytes !== undefined; bytes = archive.entry(next()))
       slots.push({ entry: decodeEntry(bytes), bytes })
   }
 }
