@@ -8,7 +8,7 @@
 import { bytesEqual, type Bytes } from '@synod/codec'
 import { decodeEntry } from '@synod/log'
 import { convergeMsMax, demandServing } from './liveness.ts'
-import { admit, demand, hasVote } from './operator.ts'
+import { admit, demand } from './operator.ts'
 import type { Run } from './run.ts'
 import type { SimNode } from './world/sim-node.ts'
 
@@ -28,7 +28,7 @@ export async function loseMajority(run: Run): Promise<void> {
   if (!plan.losesMajority || violations.length > 0) return
   reconfigurer.giveUp()
   const dice = run.dice.named('disaster')
-  const voters = dice.shuffled(run.nodes.filter((node) => hasVote(run, node)))
+  const voters = dice.shuffled(run.nodes.filter((node) => node.hasVote))
   const count = Math.floor(voters.length / 2)
   const [survivors, lost] = [voters.slice(0, count), voters.slice(count)]
   if (count === 0) return
@@ -55,7 +55,7 @@ export async function loseMajority(run: Run): Promise<void> {
   // One of the lost machines comes back with an empty disk.
   await demand(run, dice, admit(run, dice, lost[0]!))
   if (violations.length > 0) return
-  asked.nodes = run.nodes.filter((node) => hasVote(run, node))
+  asked.nodes = run.nodes.filter((node) => node.hasVote)
   const growMsMax = convergeMsMax + (lost.length - 1) * silentMs
   await demandServing(run, asked.nodes, `after ${lost[0]!.id} came back with an empty disk`, growMsMax)
   for (const reader of [...run.subscribers, ...run.consumers]) reader.hurry()

@@ -23,7 +23,7 @@ export async function operate(run: Run): Promise<void> {
     const change = drawChange(run, dice)
     await demand(run, dice, change)
     if (violations.length > 0) return
-    asked.nodes = run.nodes.filter((node) => hasVote(run, node))
+    asked.nodes = run.nodes.filter((node) => node.hasVote)
     // Start all voters. A node may have become a voter during the safety phase, and may still be stopped.
     mend(run, asked.nodes)
     await demandServing(run, asked.nodes, `after ${changeText(change)}`)
@@ -39,8 +39,8 @@ export async function operate(run: Run): Promise<void> {
 function drawChange(run: Run, dice: Dice): Change {
   const { voters } = run.latest.configuration
   // Consider only the nodes that clients send requests to. Other nodes may be voters too, but they may be stopped.
-  const serving = dice.shuffled(run.asked.nodes.filter((node) => hasVote(run, node)))
-  const outside = dice.shuffled(run.nodes.filter((node) => !hasVote(run, node)))
+  const serving = dice.shuffled(run.asked.nodes.filter((node) => node.hasVote))
+  const outside = dice.shuffled(run.nodes.filter((node) => !node.hasVote))
   const [victim, away] = [serving[0]!, outside[0]]
   const isQuorumWithoutVictim = (of: number): boolean => (serving.length - 1) * 2 > of
   if (away !== undefined && dice.chance(0.7)) return admit(run, dice, away)
@@ -55,7 +55,7 @@ function drawChange(run: Run, dice: Dice): Change {
 
 /** Starts the node with its current disk, and returns a change that gives the node a vote. */
 export function admit(run: Run, dice: Dice, node: SimNode): Change {
-  mend(run, [...new Set([...run.asked.nodes, ...run.nodes.filter(({ id }) => id === node.id)])])
+  mend(run, [...new Set([...run.asked.nodes, node])])
   return isMember(run, node.id) && dice.chance(0.7) ? { kind: 'replace', node: node.id } : run.reconfigurer.addition(node.id)
 }
 
@@ -89,9 +89,4 @@ function updated(run: Run, change: Change): Change {
   const { reconfigurer } = run
   const isOvertaken = change.kind === 'replace' && reconfigurer.removalsRequested.has(change.node) && !isMember(run, change.node)
   return isOvertaken ? reconfigurer.addition(change.node) : change
-}
-
-/** True if the node has a vote, and still has the disk (the same incarnation) that the vote was given to. */
-export function hasVote({ latest }: Run, { id, disk }: SimNode): boolean {
-  return latest.configuration.voters.some(({ node, incarnation }) => node === id && incarnation === disk.incarnation)
 }

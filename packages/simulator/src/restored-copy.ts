@@ -5,13 +5,12 @@
  * without help.
  */
 import { demandServing, returnMsMax } from './liveness.ts'
-import { hasVote } from './operator.ts'
 import type { Run } from './run.ts'
 
 export async function restoreCopy(run: Run): Promise<void> {
   const { plan, world, asked, trace, tally, violations, onViolation } = run
   // Consider only the nodes that clients use. Other nodes may be voters too, but they may still be stopped.
-  const voters = run.dice.named('copy').shuffled(asked.nodes.filter((node) => hasVote(run, node)))
+  const voters = run.dice.named('copy').shuffled(asked.nodes.filter((node) => node.hasVote))
   const [node, ...others] = voters
   if (!plan.restoresCopy || violations.length > 0 || node === undefined) return
   if (others.length * 2 <= run.latest.configuration.voters.length) return
@@ -33,7 +32,7 @@ export async function restoreCopy(run: Run): Promise<void> {
   const { incarnation } = node.disk
   node.isKeptUp = true
   node.start()
-  const isBack = (): boolean => node.disk.incarnation !== incarnation && hasVote(run, node)
+  const isBack = (): boolean => node.disk.incarnation !== incarnation && node.hasVote
   if (!(await world.runUntil(() => isBack() || violations.length > 0, returnMsMax)))
     onViolation({
       kind: 'liveness',

@@ -4,7 +4,6 @@
  * (`world/next-build.ts`) on its own.
  */
 import { demandServing } from './liveness.ts'
-import { hasVote } from './operator.ts'
 import type { Run } from './run.ts'
 import { nextCommandVersion } from './world/next-build.ts'
 
@@ -22,7 +21,7 @@ export async function finishUpgrade(run: Run): Promise<void> {
   }
   // Skip the check below if a voter is paused. A paused voter does not answer, and the cluster has to wait for it
   // before it can use the new commands.
-  if (!latest.configuration.voters.every(({ node }) => asked.nodes.some((each) => each.id === node && hasVote(run, each)))) return
+  if (!latest.configuration.voters.every(({ node }) => asked.nodes.some((each) => each.id === node && each.hasVote))) return
   const isRaised = (): boolean => latest.configuration.formats?.commands === nextCommandVersion
   if (await world.runUntil(() => isRaised() || violations.length > 0, raiseMsMax)) run.tally.add('upgrades finished')
   else onViolation({ kind: 'liveness', message: `every node was upgraded, but after ${raiseMsMax} ms the cluster uses the old formats` })

@@ -81,15 +81,16 @@ export class SimNode {
 
   /** True if the node has lost its disk, and has not been made a voter again since. */
   get isWiped(): boolean {
-    return this.#isWiped && !this.#hasVote
+    return this.#isWiped && !this.hasVote
   }
 
   /** True if the node has lost some or all of the data on its disk, and has not been made a voter again since. */
   get hasLostVote(): boolean {
-    return (this.#isWiped || this.#isSetBack) && !this.#hasVote
+    return (this.#isWiped || this.#isSetBack) && !this.hasVote
   }
 
-  get #hasVote(): boolean {
+  /** True if the node has a vote, and still has the disk (the same incarnation) that the vote was given to. */
+  get hasVote(): boolean {
     const { voters } = this.#around.latest.configuration
     return voters.some(({ node, incarnation }) => node === this.id && incarnation === this.disk.incarnation)
   }
@@ -307,7 +308,7 @@ export class SimNode {
     const isForDamage = this.disk.isDamaged && (error as StoreError).code === 'damaged'
     // The cluster raises its formats without waiting for nodes that have no vote. If such a node has not been upgraded,
     // it fails with `unknown_version` the next time it learns entries from the others.
-    const isOutdated = !this.#runsNextVersion && !this.#hasVote && (error as LogError).code === 'unknown_version'
+    const isOutdated = !this.#runsNextVersion && !this.hasVote && (error as LogError).code === 'unknown_version'
     if (isOutdated) this.#isUpgraded = true
     // This error is expected if the disk was set back while the node was installing a snapshot. The next start resumes
     // the installation.
