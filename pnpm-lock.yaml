@@ -1126,6 +1126,9 @@ importers:
       commander:
         specifier: 15.1.0
         version: 15.1.0
+      oxc-parser:
+        specifier: 0.156.0
+        version: 0.156.0
     devDependencies:
       '@synod/tsconfig':
         specifier: workspace:*

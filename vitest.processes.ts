@@ -80,13 +80,13 @@ const keepPlaces: Plugin = {
 /**
  * Returns the source of a module that redirects imports to the bundled modules. Two kinds of processes are not
  * redirected, and load the sources as usual. The first kind is any process with `--import` among its own arguments,
- * because it may patch the sources. The second kind is the vitest workers, which get the same `NODE_OPTIONS`.
+ * because it may plant a fault. The second kind is the vitest workers, which get the same `NODE_OPTIONS`.
  */
 function registration(places: readonly (readonly string[])[]): string {
   return `import { registerHooks } from 'node:module'
 const joined = new Map(${JSON.stringify(places)})
-const patches = process.execArgv.some((argument) => argument.startsWith('--import'))
-if (!patches && !process.argv[1]?.includes('/vitest/dist/')) {
+const mayPlant = process.execArgv.some((argument) => argument.startsWith('--import'))
+if (!mayPlant && !process.argv[1]?.includes('/vitest/dist/')) {
   registerHooks({
     resolve(specifier, context, nextResolve) {
       const found = joined.has(specifier) ? { url: specifier } : nextResolve(specifier, context)

@@ -13,7 +13,7 @@ export function isTrusted(chain: readonly X509Certificate[], authorities: readon
   const isIssued = (one: X509Certificate): boolean =>
     isValidNow(one) && trusted.some((issuer) => one.checkIssued(issuer) && one.verify(issuer.publicKey))
   const [own, ...others] = chain
-  for (const other of others.toReversed()) if (other.ca && isIssued(other)) trusted.push(other)
+  for (const other of others.toReversed()) if (/* @fault node-in-between */ other.ca && isIssued(other)) trusted.push(other)
   return own !== undefined && isIssued(own)
 }
 

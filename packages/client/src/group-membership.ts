@@ -144,6 +144,7 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
       const events = this.#codec.decode(item.stored, this.#options.filter)
       return events instanceof Promise ? events.then((decoded) => this.#toWaiting(item, decoded), fail) : this.#toWaiting(item, events)
     } catch (error) {
+      // @fault event-that-does-not-fit-ends-its-consumer
       return fail(error)
     }
   }

@@ -82,6 +82,7 @@ export class ByteReader {
    */
   count(itemBytesMin = 1): number {
     const count = this.u32()
+    // @fault count-believed
     if (count * itemBytesMin > this.remaining) throw new MalformedError(`${count} items in ${this.remaining} bytes`)
     this.#entries += count
     if (this.#entries > this.#entriesMax)

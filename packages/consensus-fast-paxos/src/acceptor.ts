@@ -40,6 +40,7 @@ export class Acceptor {
     if (this.#window.answerDecided(from, index)) return
     const held = this.#window.get(index) ?? untouched
     // After its first vote or promise for a slot, a node no longer takes part in the fast round.
+    // @fault second-vote-in-a-fast-round
     const isOpen = ballot.round === fastRound ? held.promised.round === 0 : compareBallots(ballot, held.promised) >= 0
     if (sameBallot(held.accepted, ballot) && sameBallot(held.promised, ballot))
       invariant(bytesEqual(held.entry, entry), () => `two values at index ${index} under ballot ${ballotText(ballot)}`)
@@ -50,7 +51,7 @@ export class Acceptor {
 
   #hold(index: Index, slot: HeldSlot): boolean {
     const hasRoom = this.#window.hasRoom(index, slot.entry.length)
-    if (hasRoom) this.#window.persist([this.#window.put(index, slot)])
+    if (hasRoom) /* @fault fast-vote-not-persisted */ this.#window.persist([this.#window.put(index, slot)])
     else this.#outbox.trace('windowFull', { index })
     return hasRoom
   }

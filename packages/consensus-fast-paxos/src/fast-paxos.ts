@@ -177,7 +177,7 @@ export class FastPaxos implements Protocol<FastPaxosMessage> {
         return this.#rounds.onNack(from, message)
       case 'chosen': {
         const held = window.get(message.index)
-        if (held !== undefined && sameBallot(held.accepted, message.ballot))
+        if (held !== undefined && /* @fault another-vote-taken-for-the-chosen-one */ sameBallot(held.accepted, message.ballot))
           learner.learn(message.index, held.entry, { chosenAt: message.ballot })
         else this.#state.wantTo = Math.max(this.#state.wantTo, message.index)
         return
@@ -221,7 +221,7 @@ export class FastPaxos implements Protocol<FastPaxosMessage> {
     for (;;) {
       const sequence = this.#reads.begin(options.self, window.acceptedHigh)
       if (sequence !== undefined) this.#sendStatus(sequence)
-      const confirmed = this.#reads.confirmed((nodes) => quorums.phase1(nodes))
+      const confirmed = this.#reads.confirmed((nodes) => /* @fault barrier-without-a-quorum */ quorums.phase1(nodes))
       if (confirmed === undefined) return
       // Every acknowledged entry was accepted by a fast or a classic quorum, which overlaps the quorum that has just
       // answered. So no acknowledged entry is above `confirmed.high`.

@@ -38,8 +38,10 @@ export function possibleVotes<V extends Pick<Vote, 'ballot'>>(quorums: FastQuoru
   return votes.filter(({ ballot }) => {
     const mayHaveVoted = quorums.members.filter((node) => {
       const report = reports.get(node)
+      // @fault fast-recovery-forgets-the-silent
       return report === undefined || compareBallots(report.ballot, ballot) === 0
     })
+    // @fault fast-recovery-chooses-freely
     return quorums.fast(new Set(mayHaveVoted))
   })
 }

@@ -69,6 +69,7 @@ export class Offers {
   onLearned(index: Index, entry: Bytes): void {
     const offer = this.#rounds.end(index)
     if (offer === undefined) return
+    // @fault winner-offered-again
     if (bytesEqual(offer.entry, entry)) return this.#settle(offer, 'offered')
     offer.isProposed = false
     this.#state.queue.unshift(offer)

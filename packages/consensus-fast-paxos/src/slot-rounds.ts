@@ -84,7 +84,12 @@ export class SlotRounds {
     const round: Round = { phase: 'Preparing', ballot: noBallot, entry: options.noop, offer, ...common }
     this.#state.rounds.set(index, round)
     if (offer === undefined || !quorums.fast(this.#peers.prompt)) return this.#prepare(index, round)
-    this.#propose(index, round, { round: fastRound, node: options.self, boot: options.boot }, offer.entry)
+    this.#propose(
+      index,
+      round,
+      { round: fastRound, node: options.self, boot: /* @fault fast-ballot-without-boot */ options.boot },
+      offer.entry,
+    )
   }
 
   /** Ends the round of a slot that is now decided. Returns the offer that this node tried to place in that slot. */
@@ -131,6 +136,7 @@ export class SlotRounds {
     round.yes.set(from, { ballot, entry: round.entry })
     const yes = new Set(round.yes.keys())
     if (round.phase === 'Fast') this.#peers.onPrompt(from)
+    // @fault fast-round-decided-by-a-majority
     if (round.phase === 'Fast' ? quorums.fast(yes) : quorums.phase2(yes)) {
       learner.learn(index, round.entry, { mustHold: true, chosenAt: ballot })
       outbox.send(outbox.others, { kind: 'chosen', ballot, index })

@@ -54,7 +54,8 @@ export class Assembler {
    */
   readFrom(sequence: number): number {
     let from = sequence
-    for (const { first, newest } of this.#incomplete.values()) if (sequence - newest < partsApartMax) from = Math.min(from, first)
+    for (const { first, newest } of this.#incomplete.values())
+      if (sequence - newest < partsApartMax) from = Math.min(from, /* @fault stream-parts-forgotten-at-a-restart */ first)
     return from
   }
 

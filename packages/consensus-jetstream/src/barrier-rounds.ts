@@ -100,6 +100,7 @@ export class BarrierRounds {
 
   #finish(id: number, { answers, cancel, resolve }: Round, isLate = false): boolean {
     const { peers, durable } = this.#options
+    // @fault stream-barrier-asks-nobody
     if (answers.size + 1 < Math.floor((peers.length + 1) / 2) + 1) return false
     // The maximum number of nodes that can be missing an acknowledged entry.
     const minority = Math.floor(peers.length / 2)

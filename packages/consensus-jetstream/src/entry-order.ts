@@ -98,6 +98,7 @@ export class EntryOrder {
    * continue after that. Throws a different Error if the message was published by a newer version.
    */
   take({ sequence, data }: SequencedMessage): Taken | undefined {
+    // @fault stream-gap-overlooked
     if (sequence !== this.#next) throw new MismatchError(this.#next, `is missing, and message ${sequence} came instead`)
     this.#next++
     const message = decodeMessage(data)
@@ -106,6 +107,7 @@ export class EntryOrder {
     if (sequence < this.sequence) return undefined
     const digest = digestOf(data)
     if (this.#last?.sequence === sequence) {
+      // @fault stream-last-message-not-compared
       if (bytesEqual(digest, this.#last.digest)) return undefined
       throw new MismatchError(sequence, 'is not the one that was read before')
     }

@@ -71,6 +71,7 @@ export class Publications {
         this.#options.onRefused(why)
         this.#settle(number, 'abandoned')
       })
+      // @fault stream-settles-on-publishing
       if (!isSent) this.#settle(number, 'refused')
     })
   }

@@ -209,7 +209,7 @@ export class Replicas {
 
   #onChain(from: NodeId, peer: Peer, { index, chain, asks }: Report, own: Bytes): void {
     if (asks) this.#options.send(from, { kind: 'report', index, chain: own, asks: false, broken: this.#broken })
-    peer.disagrees = !bytesEqual(chain, own)
+    peer.disagrees = /* @fault stream-counts-indexes-only */ !bytesEqual(chain, own)
     if (peer.disagrees) this.#options.onDisagreement(from, index)
     else if (index > peer.agreed) {
       peer.agreed = index

@@ -110,6 +110,7 @@ export class SequencedLoglet implements Loglet {
     })
     network.on(channel, (from, body) => this.#onMessage(from, body))
     const broken = recovered.meta.get(brokenKey)
+    // @fault stream-broken-epoch-forgotten
     if (broken !== undefined) this.#end(new TextDecoder().decode(broken))
     scheduler.defer(() => this.#tick())
   }
@@ -211,6 +212,7 @@ export class SequencedLoglet implements Loglet {
    */
   #advance(): void {
     if (this.#closed) return
+    // @fault stream-own-copy-is-enough
     const through = this.#isQuorum ? this.#replicas.through : this.#entries.durable
     if (through > this.#entries.released) {
       this.#entries.release(through)

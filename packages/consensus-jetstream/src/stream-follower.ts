@@ -39,7 +39,7 @@ const failuresMax = 2
  * proves little, because it reads a single replica, which JetStream picks at random. If one of two running replicas is
  * damaged, the chance that all attempts read that one is one in a million.
  */
-const mismatchesMax = 20
+const mismatchesMax = /* @fault stream-one-damaged-replica-believed */ 20
 
 /** Counts the attempts that have found a message missing or changed, until that message is read intact. */
 class Mismatches {
@@ -164,7 +164,7 @@ export class StreamFollower {
       if (!(error instanceof MismatchError)) throw error
       this.#mismatches.add(error.sequence)
       this.#why = error.message
-      return { taken, isIntact: false }
+      return { /* @fault stream-entries-before-gap-dropped */ taken, isIntact: false }
     }
   }
 

@@ -34,19 +34,27 @@ export class Acceptor {
   onPrepareSuffix(from: NodeId, { ballot, index }: Prepare): void {
     const window = this.#window
     if (compareBallots(ballot, window.promised) < 0) return this.#refuse(from, ballot, index, window.promised)
-    if (compareBallots(ballot, window.promised) > 0) window.persist([window.raisePromise(ballot)])
-    this.#outbox.answer(from, { kind: 'promise', ballot, index, decidedThrough: window.decidedThrough, slots: window.report(index) })
+    if (compareBallots(ballot, window.promised) > 0) /* @fault promise-not-persisted-multi */ window.persist([window.raisePromise(ballot)])
+    this.#outbox.answer(from, {
+      kind: 'promise',
+      ballot,
+      index,
+      decidedThrough: /* @fault promise-hides-what-is-decided-multi */ window.decidedThrough,
+      slots: window.report(index),
+    })
   }
 
   /** Phase 1 for one slot. Specified: Paxos.tla, Promise. */
   onPrepareSlot(from: NodeId, { ballot, index }: Prepare): void {
     const window = this.#window
+    // @fault promise-hides-what-is-decided-basic
     if (window.answerDecided(from, index)) return
     const promised = window.promisedAt(index)
     if (compareBallots(ballot, promised) < 0) return this.#refuse(from, ballot, index, promised)
     const held = window.get(index) ?? { promised: noBallot, accepted: noBallot, decided: false, entry: new Uint8Array(0) }
     if (compareBallots(ballot, promised) > 0) {
       if (!window.hasRoom(index, held.entry.length)) return this.#outbox.trace('windowFull', { index })
+      // @fault promise-not-persisted-basic
       window.persist([window.put(index, { ...held, promised: ballot })])
     }
     const slots = held.accepted.round > 0 ? [{ index, ballot: held.accepted, decided: false, entry: held.entry }] : []
@@ -56,8 +64,10 @@ export class Acceptor {
   /** Phase 2 under a leader's ballot. Specified: Learning.tla, Accept. */
   onAcceptSuffix(from: NodeId, { ballot, commit, slots }: Accept): void {
     const window = this.#window
+    // @fault accept-ballot-multi
     if (compareBallots(ballot, window.promised) < 0) return this.#refuse(from, ballot, slots[0]?.index ?? 0, window.promised)
     // Accepting an entry also raises the promise for all indexes, in the same write.
+    // @fault accepting-raises-no-promise-multi
     const operations: StoreOperation[] = compareBallots(ballot, window.promised) > 0 ? [window.raisePromise(ballot)] : []
     const indexes: Index[] = []
     for (const slot of slots) {
@@ -79,6 +89,7 @@ export class Acceptor {
     for (const slot of slots) {
       if (this.#window.answerDecided(from, slot.index)) continue
       const promised = this.#window.promisedAt(slot.index)
+      // @fault accept-ballot-basic
       if (compareBallots(ballot, promised) < 0) this.#refuse(from, ballot, slot.index, promised)
       else if (this.#accept(from, ballot, slot, operations)) indexes.push(slot.index)
     }
@@ -102,7 +113,10 @@ export class Acceptor {
       this.#outbox.trace('windowFull', { index })
       return false
     }
-    operations.push(window.put(index, { promised: ballot, accepted: ballot, decided: false, entry }))
+    // @fault vote-not-persisted
+    operations.push(
+      window.put(index, { promised: /* @fault accepting-raises-no-promise-basic */ ballot, accepted: ballot, decided: false, entry }),
+    )
     return true
   }
 

@@ -211,7 +211,7 @@ export class BasicPaxos implements Mode {
 
   #startRound(index: Index, lost: number): void {
     const { options, clock, settings, outbox } = this.#core
-    const ballot = { round: ++this.#state.highestRound, node: options.self, boot: options.boot }
+    const ballot = { round: ++this.#state.highestRound, node: options.self, boot: /* @fault ballot-without-boot-basic */ options.boot }
     const round: Round = {
       phase: 'Preparing',
       ballot,
@@ -235,13 +235,15 @@ export class BasicPaxos implements Mode {
     if (round?.phase !== 'Preparing' || !sameBallot(round.ballot, ballot)) return
     round.yes.add(from)
     const reported = slots.find((slot) => slot.index === index)
-    if (reported !== undefined && compareBallots(reported.ballot, round.best?.ballot ?? noBallot) > 0) round.best = reported
+    if (reported !== undefined && /* @fault lowest-ballot-wins-basic */ compareBallots(reported.ballot, round.best?.ballot ?? noBallot) > 0)
+      round.best = reported
     if (this.#core.options.quorums.phase1(round.yes)) this.#propose(index, round)
   }
 
   #propose(index: Index, round: Round): void {
     const { options, clock, outbox } = this.#core
     const [offer] = index === this.#state.offerIndex ? this.#state.offers : []
+    // @fault own-value-over-an-accepted-one
     const entry = round.best?.entry ?? offer?.entry ?? options.noop
     if (round.best === undefined && offer !== undefined) offer.isProposed = true
     round.phase = 'Accepting'
@@ -255,8 +257,14 @@ export class BasicPaxos implements Mode {
   #onAccepted(from: NodeId, { ballot, indexes }: Extract<PaxosMessage, { kind: 'accepted' }>): void {
     for (const index of indexes) {
       const round = this.#state.rounds.get(index)
-      if (round?.phase !== 'Accepting' || !sameBallot(round.ballot, ballot) || round.best === undefined) continue
+      if (
+        round?.phase !== 'Accepting' ||
+        /* @fault votes-counted-by-index-only-basic */ !sameBallot(round.ballot, ballot) ||
+        round.best === undefined
+      )
+        continue
       round.yes.add(from)
+      // @fault acknowledge-on-the-own-copy-basic
       if (!this.#core.options.quorums.phase2(round.yes)) continue
       this.#core.learner.learn(index, round.best.entry, { mustHold: true, chosenAt: ballot })
       this.#core.outbox.send(this.#core.outbox.others, { kind: 'chosen', ballot, index })
@@ -274,6 +282,7 @@ export class BasicPaxos implements Mode {
     const { clock, options, random, settings } = this.#core
     if (round.no.size === 0) round.lost++
     round.no.add(from)
+    // @fault duel-without-end
     const backOff = duelMs(random, round.lost)
     const left = new Set(options.members.filter((node) => !round.no.has(node)))
     const mayWin = round.phase === 'Preparing' ? options.quorums.phase1(left) : options.quorums.phase2(left)
@@ -286,7 +295,8 @@ export class BasicPaxos implements Mode {
   #onChosen(from: NodeId, { ballot, index }: Extract<PaxosMessage, { kind: 'chosen' }>): void {
     const { learner, window } = this.#core
     const held = window.get(index)
-    if (held !== undefined && sameBallot(held.accepted, ballot)) learner.learn(index, held.entry, { chosenAt: ballot })
+    if (held !== undefined && /* @fault accepted-taken-for-learned-basic */ sameBallot(held.accepted, ballot))
+      learner.learn(index, held.entry, { chosenAt: ballot })
     else if (index === window.decidedThrough + 1) learner.chase(index, from)
     else this.#want(index)
   }

@@ -111,7 +111,7 @@ export class Election {
   onPreVote(from: NodeId, { boot, nonce, decidedThrough }: Extract<PaxosMessage, { kind: 'preVote' }>, hearsLeader: boolean): void {
     const { outbox, settings, window } = this.#core
     const isFit = window.decidedThrough - decidedThrough <= settings.farBehindMax
-    const granted = isFit && !hearsLeader && !outbox.isStalled(settings.electionTimeoutMs)
+    const granted = isFit && /* @fault pre-vote-against-a-leader */ !hearsLeader && !outbox.isStalled(settings.electionTimeoutMs)
     outbox.send([from], { kind: 'preVoteReply', boot, nonce, granted, promised: window.promised, decidedThrough: window.decidedThrough })
   }
 
@@ -132,7 +132,11 @@ export class Election {
     const state = this.#state
     state.phase = 'Preparing'
     state.quietSince = clock.now
-    const ballot = { round: Math.max(state.highestRound, window.promised.round) + 1, node: options.self, boot: options.boot }
+    const ballot = {
+      round: Math.max(state.highestRound, window.promised.round) + 1,
+      node: options.self,
+      boot: /* @fault ballot-without-boot-multi */ options.boot,
+    }
     this.noteRound(ballot)
     state.candidacy = { ballot, from: window.decidedThrough + 1, promised: new Map(), reported: new Map(), sentAt: clock.now }
     outbox.trace('prepare', { ballot: ballotText(ballot), from: state.candidacy.from })
@@ -145,7 +149,10 @@ export class Election {
     candidacy.promised.set(from, decidedThrough)
     for (const slot of slots) {
       const best = candidacy.reported.get(slot.index)
-      if (best === undefined || (!best.decided && (slot.decided || compareBallots(slot.ballot, best.ballot) > 0)))
+      if (
+        best === undefined ||
+        (!best.decided && (slot.decided || /* @fault lowest-ballot-wins-multi */ compareBallots(slot.ballot, best.ballot) > 0))
+      )
         candidacy.reported.set(slot.index, slot)
     }
     if (!this.#core.options.quorums.phase1(new Set(candidacy.promised.keys()))) return

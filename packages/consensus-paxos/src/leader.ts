@@ -95,7 +95,7 @@ export class Leader {
     const { now } = clock
     const leading: LeaderState = {
       // Reads wait until everything that phase 1 reported is decided.
-      ...startLeadership(promised.keys(), high, now),
+      ...startLeadership(promised.keys(), /* @fault read-before-the-reported-slots */ high, now),
       ballot,
       proposals: new Map(),
       proposedBytes: 0,
@@ -110,8 +110,10 @@ export class Leader {
     this.#held.leading = leading
     for (const { index, entry, decided } of reported.values()) if (decided) learner.learn(index, entry, { mustHold: true })
     while (leading.nextIndex <= high) {
+      // @fault gap-not-filled
       if (window.isDecided(leading.nextIndex)) leading.nextIndex++
-      else this.#propose(leading, reported.get(leading.nextIndex)?.entry ?? options.noop, undefined)
+      else
+        this.#propose(leading, /* @fault no-op-over-an-accepted-value */ reported.get(leading.nextIndex)?.entry ?? options.noop, undefined)
     }
     this.#core.outbox.trace('leading', { ballot: ballotText(ballot), recoveredThrough, high })
     if (recoveredThrough > window.decidedThrough) {
@@ -145,11 +147,13 @@ export class Leader {
   onAccepted(from: NodeId, { ballot, indexes }: Extract<PaxosMessage, { kind: 'accepted' }>): void {
     for (const index of indexes) {
       const leading = this.#held.leading
-      if (leading === undefined || !sameBallot(leading.ballot, ballot)) return
+      if (leading === undefined || /* @fault votes-counted-by-index-only-multi */ !sameBallot(leading.ballot, ballot)) return
       const proposal = leading.proposals.get(index)
       if (proposal === undefined) continue
       if (!proposal.votes.has(from)) this.#leadership.hear(leading, from)
+      // @fault asked-counts-as-accepted
       proposal.votes.add(from)
+      // @fault acknowledge-on-the-own-copy-multi
       if (this.#core.options.quorums.phase2(proposal.votes)) this.#onChosen(leading, index, proposal)
     }
   }
@@ -179,6 +183,7 @@ export class Leader {
     const isOurs = bytesEqual(proposal.entry, entry)
     if (proposal.origin !== undefined) this.#answerOffer(leading, proposal.origin, isOurs)
     if (!isOurs) return this.#stepDown('another value was decided')
+    // @fault unasked-nodes-forgotten
     if (proposal.later.length > 0) leading.behind.push({ index, entry, to: proposal.later })
     endBackOff(this.#core, leading.proposals.get(this.#core.window.decidedThrough + 1))
   }
@@ -285,7 +290,9 @@ export class Leader {
    */
   #sendToAll(leading: LeaderState): void {
     const { clock, outbox } = this.#core
-    const due = [...leading.proposals].filter(([, { later, sentAt }]) => later.length > 0 && sentAt < clock.now)
+    const due = [...leading.proposals].filter(
+      ([, { later, sentAt }]) => /* @fault silent-quorum-asked-alone */ later.length > 0 && sentAt < clock.now,
+    )
     for (const node of outbox.others) {
       const slots = due.flatMap(([index, { entry, later }]) => (later.includes(node) ? [{ index, entry }] : []))
       if (slots.length > 0) this.#sendAccept(leading, [node], slots)

@@ -224,6 +224,7 @@ export class MultiPaxos implements Mode {
     const { window, outbox, clock } = this.#core
     const state = this.#state
     const highest = compareBallots(state.leaderBallot, window.promised) > 0 ? state.leaderBallot : window.promised
+    // @fault leader-ballot-unchecked
     if (compareBallots(ballot, highest) < 0) {
       outbox.send([from], { kind: 'nack', ballot, index: 0, promised: highest })
       return false

@@ -93,10 +93,15 @@ export class Election {
       return { kind: 'vote', term: log.term, boot, nonce, granted, decidedThrough: log.decidedThrough }
     }
     if (isPreVote) {
-      const granted = isFit && request.term > log.term && !hearsLeader && !outbox.isStalled(settings.electionTimeoutMs)
+      const granted =
+        isFit &&
+        request.term > log.term &&
+        /* @fault raft-pre-vote-against-a-leader */ !hearsLeader &&
+        !outbox.isStalled(settings.electionTimeoutMs)
       return outbox.send([from], answer(granted))
     }
-    if (!isFit || request.term < log.term || (log.votedFor ?? from) !== from) return outbox.send([from], answer(false))
+    if (!isFit || request.term < log.term || /* @fault raft-votes-twice */ (log.votedFor ?? from) !== from)
+      return outbox.send([from], answer(false))
     if (log.votedFor === undefined) log.enter(log.term, from)
     this.onLeaderHeard()
     outbox.answer(from, answer(true))
@@ -105,6 +110,7 @@ export class Election {
   onVote(from: NodeId, { boot, nonce, granted }: MessageOf<'vote'>): void {
     const { options } = this.#core
     const state = this.#state
+    // @fault raft-stale-vote-counted
     if (!this.isCandidate || boot !== options.boot || nonce !== state.nonce) return
     state.answered.add(from)
     if (granted) state.granted.add(from)

@@ -77,6 +77,7 @@ export class Follower {
   hear(leader: NodeId, sequence: number): boolean {
     const state = this.#state
     invariant(state.leader === undefined || state.leader === leader, () => `${state.leader} and ${leader} lead term ${this.#core.log.term}`)
+    // @fault raft-replay-keeps-a-dead-leader
     if (sequence <= state.sequence) return false
     Object.assign(state, { leader, sequence, heardAt: this.#core.clock.now })
     return true
@@ -86,6 +87,7 @@ export class Follower {
     const { log, outbox } = this.#core
     // Skip the entries that are already decided here. Only the last of them has to be compared with the leader's log:
     // if it matches, so do all earlier entries.
+    // @fault committed-suffix-truncated
     const known = Math.max(0, log.decidedThrough - sent.previous)
     if (known > sent.entries.length) {
       // All entries in the message are already decided here. Either the message is old, or the leader does not know
@@ -98,10 +100,12 @@ export class Follower {
     const previous = sent.previous + known
     const previousTerm = sent.entries[known - 1]?.term ?? sent.previousTerm
     const ownTerm = log.termAt(previous)
+    // @fault raft-gapped-append-acknowledged
     if (ownTerm === previousTerm) {
       log.write(previous, sent.entries.slice(known))
       const match = sent.previous + sent.entries.length
       this.#state.matched = Math.max(this.#state.matched, match)
+      // @fault raft-acknowledges-before-sync
       outbox.answer(from, { kind: 'appended', term, match })
     } else if (previous > log.decidedThrough) {
       let hint = Math.min(previous, log.last + 1)
@@ -114,7 +118,7 @@ export class Follower {
   }
 
   onCommit(commit: Index, leader: NodeId): void {
-    this.#core.log.decide(Math.min(commit, this.#state.matched))
+    this.#core.log.decide(Math.min(commit, /* @fault raft-commit-without-a-match */ this.#state.matched))
     this.chase(commit, leader)
   }
 

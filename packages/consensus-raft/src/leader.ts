@@ -47,7 +47,7 @@ export class Leader {
     const firstIndex = log.last + 1
     const leading: LeaderState = {
       // Reads wait until an entry of the leader's own term is decided (Raft paper, section 8).
-      ...startLeadership(options.members, firstIndex, clock.now),
+      ...startLeadership(options.members, /* @fault raft-read-before-an-own-entry */ firstIndex, clock.now),
       members: startReplication(options.members, firstIndex, clock.now),
       origins: new Map(),
     }
@@ -80,7 +80,7 @@ export class Leader {
 
   onFollower(from: NodeId, message: MessageOf<'appended' | 'conflict' | 'heartbeatAck'>): void {
     const leading = this.#held.leading
-    if (leading === undefined || message.term !== this.#core.log.term) return
+    if (leading === undefined || /* @fault raft-stale-acknowledgement-counted */ message.term !== this.#core.log.term) return
     if (message.kind === 'heartbeatAck') return this.#leadership.onHeartbeatAck(leading, from, message.sequence)
     if (message.kind === 'conflict') return this.#replication.onConflict(leading.members, from, message)
     if (this.#replication.onAppended(leading.members, from, message)) this.#leadership.hear(leading, from)

@@ -61,7 +61,7 @@ export function recoverLog({ recovered, members }: ProtocolOptions): LogState {
   const base = { index: decidedThrough, term: baseTerm, bytesThrough: 0 }
   const state: LogState = { term: baseTerm, votedFor: undefined, base, entries: new Map(), staleFrom: undefined, decidedThrough }
   const [first] = window
-  if (first !== undefined && decodeTerms(first.header).previousTerm !== baseTerm) {
+  if (first !== undefined && /* @fault raft-suffix-of-another-log-kept-first */ decodeTerms(first.header).previousTerm !== baseTerm) {
     // Discard the stored entries in `window`, because they can never be decided. They were appended after entries that
     // a snapshot has since replaced with different ones.
     state.staleFrom = first.index
@@ -69,7 +69,8 @@ export function recoverLog({ recovered, members }: ProtocolOptions): LogState {
     let [before, bytesThrough] = [baseTerm, 0]
     for (const { index, header, entry } of window) {
       const { term, previousTerm } = decodeTerms(header)
-      const fits = index === decidedThrough + state.entries.size + 1 && previousTerm === before
+      const fits =
+        index === decidedThrough + state.entries.size + 1 && /* @fault raft-suffix-of-another-log-kept-rest */ previousTerm === before
       invariant(fits, () => `the stored log is inconsistent at index ${index}`)
       before = term
       bytesThrough += entry.length
@@ -149,6 +150,7 @@ export class RaftLog {
    */
   isCoveredBy(last: Index, lastTerm: number): boolean {
     const ownTerm = this.termAt(this.last) ?? 0
+    // @fault raft-votes-for-any-log
     return lastTerm > ownTerm || (lastTerm === ownTerm && last >= this.last)
   }
 
@@ -162,6 +164,7 @@ export class RaftLog {
     state.term = term
     state.votedFor = votedFor
     const value = new ByteWriter(16).u53(term).u16(votedFor === undefined ? 0 : this.#options.members.indexOf(votedFor) + 1)
+    // @fault raft-vote-not-persisted
     this.#persist([{ op: 'meta', epoch: this.#options.epoch, key: termKey, value: value.finish() }])
   }
 
@@ -170,7 +173,7 @@ export class RaftLog {
    * existing entry differs, it is removed together with all later ones.
    */
   write(previous: Index, entries: readonly LogEntry[]): void {
-    const known = entries.findIndex(({ term }, at) => this.termAt(previous + 1 + at) !== term)
+    const known = entries.findIndex(({ term }, at) => /* @fault raft-late-append-truncates */ this.termAt(previous + 1 + at) !== term)
     if (known !== -1) this.#persist(this.#replace(previous + 1 + known, entries.slice(known)))
   }
 
@@ -192,6 +195,7 @@ export class RaftLog {
    */
   learn(index: Index, learned: LogEntry): void {
     const operations = this.termAt(index) === learned.term ? [this.#operation(index, learned.entry)] : this.#replace(index, [learned])
+    // @fault raft-learned-not-told-decided
     this.#persist(operations, index)
     this.decide(index)
   }
@@ -201,6 +205,7 @@ export class RaftLog {
     const { epoch } = this.#options
     const operations: StoreOperation[] = []
     if (from <= this.last) {
+      // @fault raft-truncation-unchecked
       invariant(from > state.decidedThrough, () => `index ${from} is decided, but was about to be truncated`)
       for (let index = this.last; index >= from; index--) state.entries.delete(index)
       operations.push({ op: 'truncateFrom', epoch, index: from })

@@ -58,7 +58,7 @@ export class Replication {
   onConflict(members: ReplicationState, from: NodeId, { sequence, previous, hint, hintTerm }: MessageOf<'conflict'>): void {
     const { clock, log, reads } = this.#core
     const progress = members.get(from)
-    if (progress === undefined || sequence <= progress.sequence || previous > log.last) return
+    if (progress === undefined || /* @fault raft-stale-refusal-heeded */ sequence <= progress.sequence || previous > log.last) return
     // The follower reports that it lacks an entry that it has acknowledged. Either the reply is late, or the follower's
     // store was set back. In the second case, resending at once would only cause more conflicts, because the follower
     // first has to fetch the entries that it has lost. So ignore the conflicts of all messages that were sent so far,
@@ -136,7 +136,8 @@ export class Replication {
     const { log, options } = this.#core
     const matches = [...members].toSorted(([, one], [, other]) => other.match - one.match)
     for (const [at, [, { match }]] of matches.entries()) {
-      if (match <= log.decidedThrough || log.termAt(match) !== log.term) return
+      if (match <= log.decidedThrough || /* @fault commit-of-an-old-term */ log.termAt(match) !== log.term) return
+      // @fault raft-decides-at-a-minority
       if (!options.quorums.phase2(new Set(matches.slice(0, at + 1).map(([node]) => node)))) continue
       return log.decide(match)
     }

@@ -17,7 +17,10 @@ export const survivors: SurvivorRules = {
     const logs = [...stored].filter(
       ([, slots]) => decided.index === 0 || termOf(slots.find(({ index }) => index === decided.index)) === decidedTerm,
     )
-    const [best] = logs.toSorted(([, left], [, right]) => termOf(right.at(-1)) - termOf(left.at(-1)) || right.length - left.length)
+    const [best] = logs.toSorted(
+      ([, left], [, right]) =>
+        /* @fault forced-end-takes-the-longest-log */ termOf(right.at(-1)) - termOf(left.at(-1)) || right.length - left.length,
+    )
     if (best === undefined) return []
     const [node, slots] = best
     return slots.filter(({ index }) => index > decided.index).map(({ index }) => ({ node, index }))

@@ -216,6 +216,7 @@ export class CatchUp {
   /** Handles a reply with entries. A late reply is still used, even if another peer has been asked in the meantime. */
   #onSlots(from: NodeId, { from: first, slots }: Reply): void {
     const fetch = this.#fetch
+    // @fault answer-to-another-question
     if (fetch?.from !== first) return
     if (slots.length === 0) {
       if (from === fetch.peer && fetch.waiting) this.#askAnother()

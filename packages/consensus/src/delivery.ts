@@ -38,7 +38,7 @@ export class Delivery {
     const ready: DecidedEntry[] = []
     for (let index = this.through + 1; ; index++) {
       const next = this.#waiting.get(index)
-      if (next === undefined || (this.#tokens.get(index) ?? 0) > durable) break
+      if (next === undefined || /* @fault delivered-before-durable-here */ (this.#tokens.get(index) ?? 0) > durable) break
       this.#waiting.delete(index)
       this.#tokens.delete(index)
       ready.push(next)

@@ -106,7 +106,7 @@ const partBytesMax = 128 * 1024
  * tenth of a second. The entries that come from the same peer share the limit, but at least one part of each is always
  * requested.
  */
-const askedBytesMax = 512 * 1024
+const askedBytesMax = /* @fault all-parts-at-once */ 512 * 1024
 /** A probe is sent if no part arrives for this long. */
 const probeMs = 250
 /** A part is requested again if its request is older than this, and a part that was requested later has arrived. */
@@ -152,6 +152,7 @@ export class EntryExchange {
   }
 
   isLarge(entry: Bytes): boolean {
+    // @fault large-entries-inside-messages
     return entry.length > Math.min(inlineBytesMax, this.#network.bodyBytesMax / 2)
   }
 
@@ -370,6 +371,7 @@ export class EntryExchange {
 
   #onEntry({ name, entry }: Wanted): void {
     // An entry that was damaged in transit is fetched again the next time a message refers to it.
+    // @fault another-large-entry-taken
     if (!bytesEqual(hash('sha256', entry, 'buffer'), name.hash)) return
     this.#counters.entriesFetchedApart++
     this.#names.set(entry, name)

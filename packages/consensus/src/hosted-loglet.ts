@@ -182,7 +182,7 @@ export class HostedLoglet<M> implements Loglet {
   #tick(): void {
     if (this.#closed) return
     const { scheduler } = this.#options
-    this.#step({ kind: 'tick', now: scheduler.now() })
+    this.#step({ kind: 'tick', now: /* @fault timer-on-the-wall-clock */ scheduler.now() })
     this.#catchUp.onTick()
     this.#entries.onTick()
     if (!this.#closed) this.#cancelTick = scheduler.at(scheduler.now() + tickMs, () => this.#tick())
@@ -230,12 +230,14 @@ export class HostedLoglet<M> implements Loglet {
         this.#counters.persists++
         this.#lastToken = effect.token
         this.#operations.push(...effect.operations)
+        // @fault reads-what-is-not-decided
         this.#delivery.onPersist(effect.token, effect.operations)
         return
       case 'send':
         this.#outbox.add({
           to: effect.to,
           letter: this.#letters.encode(effect.message, effect.to),
+          // @fault send-before-sync
           after: effect.reveals === 'nothing' ? 0 : this.#lastToken,
           mayWait: effect.mayWait === true,
         })
@@ -303,6 +305,7 @@ export class HostedLoglet<M> implements Loglet {
     this.#counters.writes++
     const bytes = operations.reduce((sum, one) => sum + (one.op === 'slot' ? one.header.length + one.entry.length : 0), 0)
     this.#unwrittenBytes += bytes
+    // @fault store-write
     const write = this.#options.store.write(operations).then(
       () => {
         if (this.#closed) return

@@ -26,6 +26,7 @@ export class QuorumError extends Error {
 /** Every majority is a quorum for both phases. */
 export function majority(members: readonly NodeId[]): Quorums {
   const size = Math.floor(members.length / 2) + 1
+  // @fault acknowledge-at-a-minority
   return bySize(members, size, size)
 }
 
@@ -50,6 +51,7 @@ export function bySize(members: readonly NodeId[], phase1Size: number, phase2Siz
  */
 export function majorityAndFast(members: readonly NodeId[]): FastQuorums {
   const classicSize = Math.floor(members.length / 2) + 1
+  // @fault fast-quorum-too-small
   return classicAndFast(members, classicSize, Math.floor(members.length - classicSize / 2) + 1)
 }
 
@@ -62,6 +64,7 @@ export function classicAndFast(members: readonly NodeId[], classicSize: number, 
   const quorums: FastQuorums = {
     ...bySize(members, classicSize, classicSize),
     fast: (nodes) => fast.phase2(nodes),
+    // @fault fast-quorums-unchecked
     check: () => checkFastIntersection(quorums),
   }
   return quorums
@@ -87,6 +90,7 @@ export function checkIntersection(quorums: Quorums): void {
     // all the outside members together are a phase-2 quorum too. It is enough to check that one set.
     const first = subset(mask)
     const rest = subset(all & ~mask)
+    // @fault quorums-unchecked
     if (quorums.phase1(first) && quorums.phase2(rest))
       throw new QuorumError(`{${[...first].join(', ')}} for phase 1 and {${[...rest].join(', ')}} for phase 2 have no common member`)
   }

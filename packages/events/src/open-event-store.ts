@@ -67,6 +67,7 @@ export function openEventStore(options: OpenEventStoreOptions): OpenedEventStore
     proposing.close()
   }
   let closing: Promise<void> | undefined
+  // @fault event-store
   const store: OpenedEventStore = {
     append: (request, signalled = {}) => appends.append(request, signalled),
     readStream: (stream, range) => reads.readStream(stream, range),

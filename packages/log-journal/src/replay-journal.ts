@@ -87,7 +87,9 @@ class Replay {
     for (const { sequence, operations, segment } of journalRecords(segments, this.#reached)) {
       last = Math.max(last, sequence)
       lastSegment = segment
+      // @fault journal-not-replayed
       if (sequence <= this.#reached) continue
+      // @fault damaged-journal-believed-gap
       if (sequence > this.#reached + 1) return `records ${this.#reached + 1} to ${sequence - 1} of its journal are damaged`
       if (operations.some((operation) => operation.op === 'kept' && this.#state.decidedThrough(operation.epoch) < operation.to))
         return 'its database has lost slots that came from a peer'
@@ -95,7 +97,9 @@ class Replay {
       this.#reached = sequence
       if (this.#bytes >= copyBytesMax) await this.#save()
     }
+    // @fault damaged-journal-believed-end
     if (last > this.#reached) return `records ${this.#reached + 1} to ${last} of its journal are damaged`
+    // @fault lost-file-of-the-journal-believed
     if (isEndLost(segments, lastSegment)) return `files of its journal after record ${last} are missing or too short`
     if (last < this.#link.sequence) return `its journal ends at record ${last}, but its database has record ${this.#link.sequence}`
     return undefined

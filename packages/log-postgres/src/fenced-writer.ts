@@ -78,6 +78,7 @@ export class FencedWriter {
     this.commits = new GroupCommit({
       transactionBytesMax,
       outstandingBytesMax: options.settings.outstandingBytesMax,
+      // @fault acknowledge-before-commit
       commit: (operations) => this.#commit(operations),
       onCommit: options.onCommit,
       onFailure: () => this.#cut(),
@@ -193,6 +194,7 @@ export class FencedWriter {
       const { rowCount } = await client.query(statement)
       if (rowCount === 1) return
     } catch (error) {
+      // @fault unknown-commit-taken-for-failed
       if (isRetryable(error)) this.#counters.unknown_commits++
       throw error
     }
@@ -242,6 +244,7 @@ export class FencedWriter {
   async #settle(client: ClientBase, statement: WriteStatement): Promise<void> {
     const { boot, settings } = this.#options
     const found = await beginOwned(client, settings.schema, boot, 'update')
+    // @fault unknown-commit-written-again
     if (found === this.#sequence + 1) {
       await client.query('rollback')
       this.#counters.unknown_commits_done++

@@ -40,7 +40,8 @@ export function mergeOperations(operations: Iterable<StoreOperation>): Merged {
         const { index, header, entry } = operation
         const rows = inner(slots, epoch)
         // If the entry is new in this batch, it must be written even if a later operation only changes the header.
-        const isEntryThere = operation.isEntryThere === true && rows.get(index)?.isEntryThere !== false
+        const isEntryThere =
+          operation.isEntryThere === true && /* @fault header-without-its-entry */ rows.get(index)?.isEntryThere !== false
         rows.set(index, { epoch, index, header, entry, isEntryThere })
         break
       }

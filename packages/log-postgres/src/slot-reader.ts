@@ -70,6 +70,7 @@ export class SlotReader {
    */
   async batch(epoch: Epoch, from: Index, to: Index): Promise<StoredSlot[]> {
     for (let next = Math.max(1, from); next <= to;) {
+      // @fault reclaimed-slot-skipped-in-postgres
       const piece = this.#directory.holding(epoch, next)
       if (piece === undefined) return []
       if (piece.slots === undefined) throw reclaimedError(epoch, next)
@@ -254,6 +255,7 @@ export class SlotReader {
   #checked(epoch: Epoch, [indexBytes, checksum, ...parts]: CopiedRow): StoredSlot {
     const index = Number(indexBytes!.readBigInt64BE())
     const [header, entry] = parts.map((part) => new Uint8Array(part!)) as [Bytes, Bytes]
+    // @fault checksum-ignored
     if (slotChecksum(epoch, index, header, entry) !== checksum!.readInt32BE()) {
       throw new StoreError('damaged', `slot ${index} of epoch ${epoch} fails its checksum: repair it from a peer`)
     }

@@ -78,7 +78,9 @@ export async function takeOver(
     }
     const lost = await client.query<{ value: Buffer }>(`select value from "${schema}".meta where epoch = 0 and key = $1`, [lostKey])
     const setBack =
-      lost.rows[0]?.value.toString() === String(fence.sequence) ? 'slots that were not decided yet are damaged in its database' : undefined
+      /* @fault damaged-vote-forgotten */ lost.rows[0]?.value.toString() === String(fence.sequence)
+        ? 'slots that were not decided yet are damaged in its database'
+        : undefined
     return {
       recovered: { boot, ...(genesis && { genesis }), ...(setBack !== undefined && { setBack }), epochs },
       sequence: fence.sequence,

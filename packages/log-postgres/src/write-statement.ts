@@ -122,9 +122,13 @@ type Parameter = (value: unknown, type: string) => string
  * Updates the fence row. Also sets `synchronous_commit` to on for this transaction, in case the session has changed it.
  */
 function fencePart(schema: string): string {
+  // @fault fence-ignored
+  const isOwnBoot = 'boot = $1::bigint'
+  // @fault synchronous-commit-off
+  const commitSynchronously = "set_config('synchronous_commit', 'on', true) = 'on'"
   return `fence as materialized (update "${schema}".fence set write_sequence = $2::bigint
-  where id and boot = $1::bigint and write_sequence = $2::bigint - 1
-    and set_config('synchronous_commit', 'on', true) = 'on'
+  where id and ${isOwnBoot} and write_sequence = $2::bigint - 1
+    and ${commitSynchronously}
     and current_setting('fsync') = 'on' and current_setting('full_page_writes') = 'on'
   returning boot)`
 }

@@ -34,7 +34,10 @@ export function isKnown(used: Formats, known: Formats): boolean {
 
 /** Returns the newest formats that all of these builds know. */
 export function commonFormats(builds: readonly Formats[]): Formats {
-  return { log: Math.min(...builds.map(({ log }) => log)), commands: Math.min(...builds.map(({ commands }) => commands)) }
+  return {
+    log: Math.min(...builds.map(({ log }) => log)),
+    commands: /* @fault formats-that-one-voter-knows */ Math.min(...builds.map(({ commands }) => commands)),
+  }
 }
 
 export function formatsText({ log, commands }: Formats): string {

@@ -78,6 +78,7 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
     const why = hasVote(chain.current.configuration, genesis)
       ? ((await whyBehindMachine(options, recovered, chain, state)) ?? (await whyIrreparable(store, recovered, chain, flushed)))
       : undefined
+    // @fault set-back-store-votes-opening
     if (why !== undefined) {
       await beginIncarnation(store, nextIncarnation(self, genesis.incarnation, boot, options.nonce), why)
       const advice =

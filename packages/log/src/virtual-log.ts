@@ -109,7 +109,9 @@ export class VirtualLog<O> implements OrderedLog<O> {
     this.identity = bytesToHex(clusterIdentity(configuration))
     // A node that has diverged may have applied wrong entries, so it does not serve entries to its peers.
     if (diverged === undefined) {
-      exchange.answer('entries', (_, question) => answerEntries(store.undamaged, this.#epochs.chain, state.slot, question, scheduler))
+      exchange.answer('entries', (_, question) =>
+        answerEntries(/* @fault answer-waits-for-a-repair */ store.undamaged, this.#epochs.chain, state.slot, question, scheduler),
+      )
       exchange.answer('kept', (_, question) => answerKept(store.undamaged, this.#epochs.chain, state.slot, question))
     }
     this.#snapshots = machine.snapshots && this.#offerSnapshots(this.identity, machine.snapshots)
@@ -268,9 +270,12 @@ export class VirtualLog<O> implements OrderedLog<O> {
     if (principal !== '' && (!principal.isWellFormed() || Buffer.byteLength(principal) > principalBytesMax))
       throw new RangeError(`a principal must be well-formed Unicode, and at most ${principalBytesMax} bytes long`)
     if (this.#refusal() !== undefined) return Promise.resolve({ fate: 'never', why: 'notServing' })
+    // @fault nothing-appended-after-a-forced-end
     if (this.#machine.accepting?.() === false) return Promise.resolve({ fate: 'never', why: 'busy' })
     const { formats = firstFormats } = this.configuration()
+    // @fault new-commands-at-once
     if (command.version > formats.commands) return Promise.resolve({ fate: 'never', why: 'newFormat' })
+    // @fault proposed-command-version
     return this.#proposals.propose(command, signal)
   }
 
@@ -392,6 +397,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
     const { isFollowed } = this.#epochs.running
     // Block reads of the slots after the saved state until they have been checked. If the store was set back, it may
     // contain different entries from those that the machine has applied.
+    // @fault slot-read-before-it-is-fetched
     if (isFollowed) this.#readableThrough = saved
     const filled = await this.#epochs.fillUp(saved, flushed)
     if (filled === undefined) return

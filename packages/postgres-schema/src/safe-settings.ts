@@ -44,7 +44,7 @@ export async function refuseUnsafeSettings(
   const { rows } = await client.query<Found>(query, [[...Object.keys(unsafe), 'data_checksums']])
   for (const { name, value, source } of rows) {
     const rule = unsafe[name]
-    if (rule !== undefined && normalised(value) === rule.value) {
+    if (rule !== undefined && /* @fault unsafe-settings-accepted */ normalised(value) === rule.value) {
       throw refusal(
         `Postgres runs with ${name} = ${value} (set by: ${source}): ${rule.danger}. ${remedy(name, rule.value === 'off' ? 'on' : 'off', source)}`,
       )

@@ -88,6 +88,7 @@ const faultyTurnsMax = 60_000
 const violationsMax = 10
 
 export async function runSeed(options: SeedOptions): Promise<SeedResult> {
+  // @fault seed-without-end
   const run = begin(options)
   const { world, violations, plan } = run
   const onRejection = (error: unknown): void =>

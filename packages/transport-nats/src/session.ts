@@ -80,6 +80,7 @@ export class Session {
   open(sealed: Bytes): Bytes | undefined {
     const bytes = Buffer.from(sealed.buffer, sealed.byteOffset, sealed.length)
     const number = Number(bytes.readBigUInt64BE(numberAt))
+    // @fault sealed-message-repeated
     if (number <= this.#opened) return undefined
     const decipher = createDecipheriv(algorithm, this.#openKey, nonceOf(bytes), { authTagLength: tagBytes })
     decipher.setAAD(bytes.subarray(0, contentAt)).setAuthTag(bytes.subarray(-tagBytes))

@@ -55,6 +55,7 @@ export class FrameParser {
         this.#handler.onPing()
         continue
       }
+      // @fault frame-length-believed
       if (length > this.#frameBytesMax)
         throw new MalformedError(`a frame has ${length} bytes, but at most ${this.#frameBytesMax} are allowed`)
       if (chunk.length - at < length) {

@@ -127,6 +127,7 @@ export class IncomingConnection {
     this.#with.onGreeted(hello.from, this)
     void this.#with.callBack(hello).then((confirmed) => {
       if (this.#socket.destroyed) return
+      // @fault greeting-unconfirmed
       if (confirmed === 'welcome') this.#welcome(hello, bytes.subarray(greeted.bytes))
       else this.#refuseCopy(hello.from, confirmed)
     })
@@ -161,6 +162,7 @@ export class IncomingConnection {
       return 'otherCluster'
     }
     const why = doubt(from)
+    // @fault certificate-unread
     if (why !== undefined) {
       this.#warn(`by ${from}: ${why}. Give ${from} its own certificate, with "synod certificates node"`)
       return 'unproven'

@@ -85,6 +85,7 @@ export class OutgoingLink implements Link<Address> {
       return false
     }
     const waiting = this.#socket!.writableLength + this.#batch.bytes
+    // @fault unbounded-send-queue
     if (waiting + FrameBatch.sizeOf(frame) > options.queueBytesMax) {
       counters.droppedQueueFull++
       return false

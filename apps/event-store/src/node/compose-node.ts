@@ -105,6 +105,7 @@ async function composeOn(store: LogStore, config: NodeConfig, configFile: string
       keys: createKeyStore(config, configFile),
       eventLimits: { subscriptionsMax: config.limits.subscriptionsMax },
       loadLoglet: async (protocol, options) => {
+        // @fault package-loaded-by-any-name
         requireAllowed(protocol, config, configFile)
         return loadLoglet(protocol, options, configFile)
       },

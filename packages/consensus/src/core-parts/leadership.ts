@@ -123,6 +123,7 @@ export class Leadership<M, L extends LeadershipState> {
     const { clock, options, outbox, reads, settings } = this.#parts
     const limitMs = settings.electionTimeoutMs * 2
     for (const origin of reads.expire(clock.now)) this.#port.answerRead(origin, undefined)
+    // @fault raft-leads-without-a-quorum
     if (!options.quorums.phase2(new Set([options.self, ...this.#heardWithin(leading, limitMs)]))) {
       this.#port.stepDown('no quorum answers')
       return false
@@ -158,7 +159,10 @@ export class Leadership<M, L extends LeadershipState> {
     for (;;) {
       const sequence = reads.begin(options.self, 0)
       if (sequence !== undefined) this.#beat(leading, sequence)
-      const confirmed = decidedThrough >= leading.readFloor ? reads.confirmed((nodes) => options.quorums.phase2(nodes)) : undefined
+      const confirmed =
+        decidedThrough >= leading.readFloor
+          ? reads.confirmed((nodes) => /* @fault leader-reads-without-a-round */ options.quorums.phase2(nodes))
+          : undefined
       if (confirmed === undefined) break
       for (const origin of confirmed.origins) this.#port.answerRead(origin, decidedThrough)
     }

@@ -146,7 +146,7 @@ export class Learner {
     const { commit } = this.#state
     for (let next = this.#window.decidedThrough + 1; next <= commit.index; next++) {
       const held = this.#window.get(next)
-      if (held === undefined || !sameBallot(held.accepted, commit.ballot)) return
+      if (held === undefined || /* @fault accepted-taken-for-learned-multi */ !sameBallot(held.accepted, commit.ballot)) return
       this.#learnOne(next, held.entry, true, commit.ballot)
     }
   }
@@ -167,6 +167,7 @@ export class Learner {
     // ballot proposes the same entry, so the stored entry is safe even if this node forgets that the slot is decided.
     // But if this node accepted the entry under a lower ballot, the slot has to be written again, marked as decided.
     // Otherwise, a late accept message could overwrite the entry after a restart.
+    // @fault row-of-a-lower-ballot-kept
     const accepted = held !== undefined && chosenAt !== undefined && sameBallot(held.accepted, chosenAt) && bytesEqual(held.entry, entry)
     if (!accepted && !mustHold && !window.hasRoom(index, entry.length)) return this.#outbox.trace('windowFull', { index })
     const slot = { promised: held?.promised ?? noBallot, accepted: accepted ? held.accepted : noBallot, decided: true, entry }
@@ -174,7 +175,7 @@ export class Learner {
     const operations = accepted ? [] : [window.operation(index, slot)]
     window.decide(index, slot)
     if (!accepted) window.persist(operations)
-    this.#outbox.emit({ kind: 'decide', index, header, entry })
+    this.#outbox.emit({ kind: 'decide', index, header, /* @fault canary */ entry })
     this.onLearned(index, entry)
   }
 }

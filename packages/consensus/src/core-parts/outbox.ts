@@ -122,7 +122,10 @@ export class Outbox<M> {
   isStalled(limitMs: number): boolean {
     const { durableToken, largeWrites, lastToken, progressAt } = this.#state
     if (lastToken === durableToken || this.#clock.now - progressAt <= limitMs) return false
-    return this.#clock.now - progressAt > limitMs + slownessMs(largeWrites.reduce((sum, { bytes }) => sum + bytes, 0))
+    return (
+      this.#clock.now - progressAt >
+      limitMs + /* @fault large-writes-take-no-time */ slownessMs(largeWrites.reduce((sum, { bytes }) => sum + bytes, 0))
+    )
   }
 
   /** Persists the decided index in a write of its own if there have been no other writes for a while. */

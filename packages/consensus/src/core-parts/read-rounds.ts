@@ -72,7 +72,12 @@ export class ReadRounds {
 
   onAck(node: NodeId, sequence: number, high: Index): void {
     const { running } = this.#state
-    if (running === undefined || sequence < running.sequence || sequence > this.#state.sequence) return
+    if (
+      running === undefined ||
+      /* @fault read-confirmed-by-an-older-round */ sequence < running.sequence ||
+      sequence > this.#state.sequence
+    )
+      return
     running.acks.add(node)
     running.high = Math.max(running.high, high)
   }

@@ -41,7 +41,7 @@ export class Requests<M> {
   onAnswer(boot: number, id: number, index: Index | undefined): boolean {
     const { options, outbox } = this.#parts
     const request = this.#state.get(id)
-    if (request === undefined || boot !== options.boot) return false
+    if (request === undefined || /* @fault read-answer-of-another-boot */ boot !== options.boot) return false
     this.#state.delete(id)
     if (request.isRead) outbox.settleRead(id, index)
     else outbox.settle(id, index === undefined ? 'abandoned' : 'offered')

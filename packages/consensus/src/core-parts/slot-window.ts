@@ -184,7 +184,8 @@ export class SlotWindow {
   operation(index: Index, slot: HeldSlot): StoreOperation {
     const { entry } = slot
     const held = this.#state.slots.get(index)
-    const isEntryThere = entry.length >= largeBytesMin && held !== undefined && bytesEqual(held.entry, entry)
+    const isEntryThere =
+      entry.length >= largeBytesMin && held !== undefined && /* @fault another-entry-is-there */ bytesEqual(held.entry, entry)
     const operation = { op: 'slot', epoch: this.#options.epoch, index, header: this.header(slot), entry } as const
     return isEntryThere ? { ...operation, isEntryThere } : operation
   }
@@ -209,8 +210,9 @@ export class SlotWindow {
 
   /** Raises `decidedThrough` as far as possible, and removes the slots up to that index from the window. */
   #advance(): void {
+    // @fault hole-skipped
     for (let next = this.#state.decidedThrough + 1; this.#state.slots.get(next)?.decided; next++) {
-      this.#state.heldBytes -= this.#state.slots.get(next)!.entry.length
+      this.#state.heldBytes -= /* @fault hole-skipped-bytes */ this.#state.slots.get(next)!.entry.length
       this.#state.slots.delete(next)
       this.#state.decidedThrough = next
     }

@@ -45,7 +45,8 @@ export function survivingVotes(choose: (votes: SlotVotes, survivors: Survivors) 
  */
 export function highestVote(votes: SlotVotes): NodeId {
   const [highest] = [...votes].toSorted(
-    ([, left], [, right]) => Number(right.decided) - Number(left.decided) || compareBallots(right.accepted, left.accepted),
+    ([, left], [, right]) =>
+      Number(right.decided) - Number(left.decided) || /* @fault forced-end-takes-any-vote */ compareBallots(right.accepted, left.accepted),
   )
   return highest![0]
 }

@@ -132,6 +132,7 @@ export class AppendJudge implements CommandPart<AppendCommand> {
     const sealed = this.#sealed(blobs)
     if (sealed === undefined) return malformed('the data of a subject is not sealed')
     const states = append.writes.map(({ stream }) => this.#state(stream))
+    // @fault repeated-append
     const before = this.#appendedBefore(append, blobs, states)
     if (before !== undefined) return before
     const tombstoned = this.#visibility.hidesNothing ? -1 : states.findIndex((state) => this.#visibility.isTombstoned(state))
@@ -160,7 +161,9 @@ export class AppendJudge implements CommandPart<AppendCommand> {
     // expected revisions could then only match by coincidence.
     let newest = condition === undefined ? 0 : Math.max(condition.after, condition.through)
     if (visible !== undefined) for (const { position } of visible) newest = Math.max(newest, position)
+    // @fault condition-after-what-is-not-there
     if (newest > this.#head) return { kind: 'unknownPosition', position: newest, head: this.#head }
+    // @fault condition-judged-before-ordering
     if (condition !== undefined && this.#isOutdated(condition)) return { kind: 'conditionOutdated' }
     let revisions = this.#violationsOf(writes, states, 0)
     if (checks !== undefined) {
@@ -170,6 +173,7 @@ export class AppendJudge implements CommandPart<AppendCommand> {
     const match = typeof condition?.found === 'object' ? condition.found.position : 0
     if (revisions.length > 0 || match > 0) return { kind: 'violated', revisions, position: match }
     const hidden = visible === undefined || this.#visibility.hidesNothing ? -1 : visible.findIndex((place) => this.#isHidden(place))
+    // @fault decided-on-what-is-hidden
     if (hidden >= 0) return { kind: 'eventHidden', place: hidden }
     if (condition?.found === 'tooBroad') return { kind: 'conditionTooBroad' }
     return this.#streams.hasRoomFor(states) ? undefined : { kind: 'tooManyStreams' }
@@ -178,7 +182,7 @@ export class AppendJudge implements CommandPart<AppendCommand> {
   /** Returns true if the result of the condition's lookup may be outdated. */
   #isOutdated({ after, items, through, found }: Condition): boolean {
     if (found === 'tooBroad') return false
-    if (found !== undefined) return !this.#visibility.hidesNothing && this.#isHidden(found)
+    if (found !== undefined) return /* @fault condition-trusts-what-is-hidden */ !this.#visibility.hidesNothing && this.#isHidden(found)
     const mark = (kind: 'type' | 'tag') => (text: string) => markOf(this.#postings.termOf(kind, text))
     const marked = items.map(({ types, tags }) => ({ types: types.map(mark('type')), tags: tags.map(mark('tag')) }))
     return this.#window.mayMatch(marked, Math.max(after, through))
@@ -266,6 +270,7 @@ export class AppendJudge implements CommandPart<AppendCommand> {
     const violations: Violation[] = []
     for (let at = 0; at < expectations.length; at++) {
       const actual = this.#visibility.lastRevision(states[at]!)
+      // @fault expected-checked-before-ordering
       if (!isAsExpected(expectations[at]!.expected, states[at]!, actual)) violations.push({ place: first + at, actual })
     }
     return violations

@@ -78,6 +78,7 @@ export function checkAppend(request: AppendRequest, limits: EventLimits, { recor
   checkRecords(records, command.writes, limits)
   const key = idempotencyKey === undefined ? undefined : { key: checkKey(idempotencyKey, limits), digest: digest(command, records) }
   for (const record of records) {
+    // @fault retry-with-a-new-identity
     if (!hasId(record)) record.set(drawId(), recordIdOffset)
     stampRecord(record, recordedAt)
   }

@@ -55,8 +55,13 @@ export class ConditionLookup {
     const page = { backward: true, limit: 1, bytesMax: 1, scanMax: this.#parts.limits.scanEventsMax, signal }
     for (let from = found === undefined ? Math.max(after, condition.through) : after; ;) {
       const through = this.#parts.machine.position()
+      // @fault condition-after-one-late-range
       if (from < through) {
-        const { found: matches, next } = await this.#parts.reader.find(filter, { from: from + 1, to: through, ...page })
+        const { found: matches, next } = await this.#parts.reader.find(filter, {
+          from: /* @fault condition-first-position */ from + 1,
+          to: through,
+          ...page,
+        })
         const [match] = matches
         if (match !== undefined) {
           const { stream, revision, position } = match

@@ -117,6 +117,7 @@ export class ConditionWindow {
     if (this.#head - this.#first + 2 === this.#ends.length) this.#ends = doubled(this.#ends)
     this.#head++
     this.#ends[this.#head & (this.#ends.length - 1)] = this.#end
+    // @fault condition-window-one-too-short
     if (this.#head - this.#first === this.#positionsMax) this.#first++
   }
 

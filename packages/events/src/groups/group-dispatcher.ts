@@ -152,6 +152,7 @@ export class GroupDispatcher implements EventSource {
   }
 
   #take(consumer: LocalConsumer, generation: number, position: number): PartitionFeed | undefined {
+    // @fault stale-acknowledgement-taken-here
     return generation === this.#local?.generation ? consumer.answer(position) : undefined
   }
 
@@ -174,6 +175,7 @@ export class GroupDispatcher implements EventSource {
   }
 
   takeEvents(consumer: LocalConsumer, bytesMax: number): readonly GroupEvent[] {
+    // @fault deadline-runs-while-it-waits
     return this.#local?.takeEvents(consumer, bytesMax, this.#options.scheduler.now()) ?? []
   }
 
@@ -350,5 +352,6 @@ export class GroupDispatcher implements EventSource {
  */
 function failBegun({ inFlight }: LocalConsumer): void {
   for (const [position, { feed, begunAt }] of inFlight)
+    // @fault waiting-events-fail-with-their-consumer
     if (begunAt !== undefined) feed.reject(position, false, 'its consumer went away before it answered')
 }

@@ -183,7 +183,7 @@ export class GroupPart implements CommandPart<GroupCommand>, GroupsView {
    */
   #expire(instance: string, seen: number): GroupVerdict {
     const known = this.#instances.get(instance)
-    if (known === undefined || known.seen !== seen) return { result: 'stale', generation: 0 }
+    if (known === undefined || /* @fault expired-on-an-old-heartbeat */ known.seen !== seen) return { result: 'stale', generation: 0 }
     let count = 0
     for (const state of this.#groups.values()) {
       const ids = [...state.members.values()].filter((member) => member.instance === instance).map(({ id }) => id)
@@ -196,6 +196,7 @@ export class GroupPart implements CommandPart<GroupCommand>, GroupsView {
   }
 
   #settle(state: GroupState, { instance, generation, parts }: Extract<GroupCommand, { kind: 'settle' }>): GroupVerdict {
+    // @fault stale-acknowledgement-accepted
     if (generation !== state.generation) return { result: 'stale', generation: state.generation }
     const refused = state.settle(instance, parts)
     this.#done(state)

@@ -120,6 +120,7 @@ export class GroupScan {
     for (const feed of feeds) {
       const hidden = await this.#options.pages.hidden(feed.places())
       if (this.#options.feeds() !== set) return
+      // @fault hidden-event-holds-up-its-group
       for (const position of hidden) feed.settle(position)
       if (hidden.length > 0) settled.push(feed)
     }

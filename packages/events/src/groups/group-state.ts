@@ -133,7 +133,10 @@ export class GroupState implements GroupView {
     const { attemptsMax, parkedMax } = this.#definition
     const refused: number[] = []
     for (const part of parts) {
-      if (part.partition >= this.owners.length || this.owners[part.partition] !== memberId(instance, part.number)) {
+      if (
+        part.partition >= this.owners.length ||
+        /* @fault acknowledgement-of-another-member */ this.owners[part.partition] !== memberId(instance, part.number)
+      ) {
         refused.push(part.partition)
         continue
       }
@@ -170,6 +173,7 @@ export class GroupState implements GroupView {
     const owners = assign(this.owners, [...this.members.keys()])
     if (owners.every((owner, partition) => owner === this.owners[partition])) return
     this.owners = owners
+    // @fault generation-stays-when-a-partition-moves
     this.#newGeneration()
   }
 

@@ -169,7 +169,7 @@ export class LocalConsumer {
    * undefined if no answer was outstanding for the event.
    */
   answer(position: number): PartitionFeed | undefined {
-    const feed = this.inFlight.get(position)?.feed ?? this.late.get(position)
+    const feed = this.inFlight.get(position)?.feed ?? /* @fault late-acknowledgement-lost */ this.late.get(position)
     if (feed === undefined) return undefined
     this.inFlight.delete(position)
     this.late.delete(position)

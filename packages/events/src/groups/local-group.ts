@@ -102,6 +102,7 @@ export class LocalGroup implements FeedSet {
    * one of them, so that the status can say why the partition is stuck.
    */
   resumeStopped(): void {
+    // @fault raised-bound-starts-nothing
     const hasRoom = this.view.setAside < this.view.definition.parkedMax
     for (const feed of this.feeds.values()) {
       if (!feed.isStopped || (!hasRoom && feed.view.stoppedAt > 0)) continue

@@ -58,7 +58,7 @@ export class Parking {
    * were still parked.
    */
   follows({ event, key, reopened }: OpenEvent): boolean {
-    if (reopened === undefined) return this.hasKey(key)
+    if (reopened === undefined) return /* @fault parked-key-lets-later-pass */ this.hasKey(key)
     return (this.#parked.get(key) ?? []).some(([position, { generation }]) => position < event.position && generation >= reopened)
   }
 

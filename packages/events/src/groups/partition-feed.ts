@@ -142,7 +142,8 @@ export class PartitionFeed {
 
   /** Every event of the partition up to this position is settled, acknowledged or replayed. */
   get through(): number {
-    for (const [position, { reopened }] of this.#held) if (reopened === undefined) return position - 1
+    for (const [position, { reopened }] of /* @fault settled-skips-an-open-one */ this.#held)
+      if (reopened === undefined) return position - 1
     return this.next - 1
   }
 

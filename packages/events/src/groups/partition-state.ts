@@ -145,6 +145,7 @@ export class PartitionState implements PartitionView {
 
   #settle(position: number): void {
     // Even a parked event can be settled: its consumer may acknowledge it late, or retention may hide it.
+    // @fault settled-event-stays-parked
     if (this.parked.delete(position)) this.changed.add(position)
     if (!this.isOpen(position)) return
     this.attempts.delete(position)

@@ -302,6 +302,7 @@ export class StoreGroups implements ConsumerGroups {
       const own = [...members.values()].filter((member) => member.instance === instance)
       const numbers = own.map(({ number }) => number).filter((number) => dispatcher?.hasConsumer(number) !== true)
       // Errors are ignored: if the members were not removed, the next check finds them and tries again.
+      // @fault late-join-stays
       if (numbers.length > 0) void this.#propose({ kind: 'leave', group, instance, numbers }).catch(() => {})
     }
   }

@@ -37,7 +37,7 @@ export function kindWriter(kind: CommandKind, bytes = 64): ByteWriter {
 
 /** Returns undefined for a command that this build does not know. The machine then halts. */
 export function commandKind({ version, body }: Pick<Envelope, 'version' | 'body'>): CommandKind | undefined {
-  return version === commandVersion ? names.get(body[0] ?? 0) : undefined
+  return /* @fault known-command-versions */ version === commandVersion ? names.get(body[0] ?? 0) : undefined
 }
 
 /**

@@ -103,7 +103,7 @@ export function createEventMachine(options: EventMachineOptions): EventMachine {
 type Decoded = { readonly part: CommandPart<unknown>; readonly command: unknown } | MalformedError
 
 class Machine implements EventMachine {
-  readonly commandVersion = commandVersion
+  readonly commandVersion = /* @fault newest-command-version */ commandVersion
   readonly snapshots: MachineSnapshots
   readonly index: EventIndex
   readonly ticks: RetentionClock
@@ -338,7 +338,10 @@ class Machine implements EventMachine {
   /** Loads the ids of the last `idWindow` events, and the terms of the last `conditionWindow` events. */
   async #loadEvents(head: number): Promise<void> {
     const { idWindow, conditionWindow } = this.#limits
-    const [firstId, firstTerms] = [Math.max(1, head - idWindow + 1), Math.max(1, head - conditionWindow + 1)]
+    const [firstId, firstTerms] = [
+      Math.max(1, head - idWindow + 1),
+      Math.max(1, head - /* @fault condition-window-empty-after-a-start */ conditionWindow + 1),
+    ]
     this.#ids.restart(firstId)
     this.#window.restart(firstTerms)
     for (let next = Math.min(firstId, firstTerms); next <= head;) {

@@ -158,6 +158,7 @@ export class Flusher {
     this.#failure = error
     this.#room?.reject(error)
     this.#room = undefined
+    // @fault failed-flush-is-not-reported
     this.#options.onFailure(error)
   }
 
@@ -185,6 +186,7 @@ export class Flusher {
     const last = batch.at(-1)
     const streams = batch.flatMap((applied) => applied.streams)
     const from = this.#mark
+    // @fault flush-claims-what-waits
     const { slot, hash } = this.#waiting.length === 0 || last === undefined ? this.#applied : { slot: last.record.slot, hash: last.hash }
     const to: ReadSideMark = {
       slot,
@@ -196,6 +198,7 @@ export class Flusher {
       to,
       streams,
       slots: batch.filter(({ record }) => record.offsets.length > 0).map(slotToFlush),
+      // @fault key-table-not-flushed
       keys: batch.flatMap((applied) => applied.keys),
       keysForgotten: last?.keysForgotten ?? 0,
       postings: postings(from.position + 1, to.position),

@@ -36,6 +36,7 @@ export class IdempotencyKeys {
   answer(principal: string, key: string, digest: Bytes): Bytes | 'other' | undefined {
     const row = this.#rows.get(name(principal, key))
     if (row === undefined) return undefined
+    // @fault key-stands-for-any-request
     return bytesEqual(row.digest, digest) ? row.answer : 'other'
   }
 

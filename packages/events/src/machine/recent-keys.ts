@@ -77,6 +77,7 @@ export class RecentKeys {
    */
   add(bytes: Bytes, offset: number, streamNumber: number, revision: number): void {
     const position = this.#head + 1
+    // @fault id-window-one-too-long
     if (position - this.#first >= this.#window) this.#forget(this.#first++)
     if (position - this.#first >= this.#capacity) this.#grow()
     this.#put(position, bytes, offset, streamNumber, revision)
@@ -121,7 +122,11 @@ export class RecentKeys {
       const entry = index[at]!
       if (entry === 0) return at
       if (index[at + 1] !== hash) continue
-      if (equal(this.#keys, (entry - 1) * 4, words, from) && this.#streams[entry - 1] === stream) return at
+      if (
+        equal(this.#keys, (entry - 1) * 4, words, from) &&
+        /* @fault event-id-taken-in-every-stream */ this.#streams[entry - 1] === stream
+      )
+        return at
     }
   }
 
@@ -137,6 +142,7 @@ export class RecentKeys {
     let hole = this.#find(this.#hash(this.#keys, place * 4, stream), this.#keys, place * 4, stream)
     for (let at = (hole + 2) & mask; index[at] !== 0; at = (at + 2) & mask) {
       const home = this.#home(index[at + 1]!)
+      // @fault event-id-lost-in-a-collision
       if (((at - home) & mask) < ((at - hole) & mask)) continue
       index[hole] = index[at]!
       index[hole + 1] = index[at + 1]!
@@ -182,7 +188,7 @@ export class RecentKeys {
     const factors = this.#factors
     let hash = 0
     for (let at = 0; at < 5; at++) {
-      const word = at < 4 ? words[from + at]! : stream
+      const word = at < 4 ? words[from + at]! : /* @fault event-id-hashed-without-its-stream */ stream
       hash = (hash + Math.imul(word & 0xffff, factors[at]!) + Math.imul(word >>> 16, factors[at + 5]!)) | 0
     }
     hash = Math.imul(hash ^ (hash >>> 16), 0x85eb_ca6b)

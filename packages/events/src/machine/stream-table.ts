@@ -215,6 +215,7 @@ export class StreamTable {
   /** Sets the retention of the stream. `slot` is the slot of the command that makes the change. */
   retain(state: StreamState, retention: RetentionState, slot: Slot): void {
     state.retention = retention
+    // @fault retention-of-a-known-stream-lost
     this.#known.update(state.number, undefined)
     this.#hasRetention = true
     this.#changes++
@@ -270,7 +271,7 @@ export class StreamTable {
   /** Moves a stream from the hot streams to the cache. Called when the stream's last event has left the tail. */
   cool(state: StreamState): void {
     this.#hot.delete(state.name)
-    if (state.retention === keepsEverything) this.#known.update(state.number, state.revision)
+    if (state.retention === keepsEverything) /* @fault old-revision-of-a-known-stream */ this.#known.update(state.number, state.revision)
     this.#young.set(state.name, state)
   }
 

@@ -95,7 +95,11 @@ export class Tail {
   #evict(): void {
     while (this.#bytes > this.#bytesMax) {
       const record = this.#records[this.#start]
-      if (record === undefined || record.firstPosition + record.offsets.length - 1 > this.#flushedPosition) break
+      if (
+        record === undefined ||
+        /* @fault tail-drops-what-is-not-flushed */ record.firstPosition + record.offsets.length - 1 > this.#flushedPosition
+      )
+        break
       for (const state of record.streams) {
         state.dropRecent()
         if (state.recentCount === 0) this.#streams.cool(state)

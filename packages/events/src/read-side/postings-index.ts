@@ -135,6 +135,7 @@ export class PostingsIndex {
   /** Like the ReadSide's `postingsOf`, but covers all applied events, whether or not they are flushed. */
   async findAll(questions: readonly PostingsQuestion[]): Promise<readonly (readonly number[])[]> {
     const cut = this.#flushed
+    // @fault filtered-page-loses-what-is-flushed
     const above = questions.map(({ term, from, to, backward }) => {
       const recent = this.#recent.get(term)?.positions ?? none
       const found = recent.slice(countUpTo(recent, from - 1), countUpTo(recent, to))
@@ -144,7 +145,7 @@ export class PostingsIndex {
     const places = questions.map((question, at) => {
       const limit = question.backward ? question.limit - above[at]!.length : question.limit
       if (limit <= 0 || question.from > cut) return undefined
-      return asked.push({ ...question, to: Math.min(question.to, cut), limit }) - 1
+      return asked.push({ ...question, to: Math.min(question.to, /* @fault postings-skip-the-last-flushed */ cut), limit }) - 1
     })
     if (asked.length === 0) return above
     const below = await this.#ask(asked)

@@ -121,6 +121,7 @@ export class EventReader {
       const ascending = Array.isArray(range) ? range : await range
       next = backward ? (ascending[0]?.position ?? chunk.from) - 1 : (ascending.at(-1)?.position ?? chunk.to) + 1
       const visible = this.#index.visibility.hidesNothing ? ascending : await this.#visible(ascending)
+      // @fault stream-page
       const shown = backward ? visible.toReversed() : visible
       checkAborted(page)
       found = found.length === 0 ? shown : found.concat(shown)
@@ -209,7 +210,9 @@ export class EventReader {
     const { first } = this.#index.tail
     const upper = this.#fromTail(page, Math.max(from, first), (position) => position)
     if (from >= first || (backward && fills(upper, page))) return upper
-    return this.#positions(page, Math.min(to, first - 1)).then((lower) => (!backward && fills(lower, page) ? lower : lower.concat(upper)))
+    return this.#positions(page, Math.min(to, /* @fault hand-over */ first - 1)).then((lower) =>
+      !backward && fills(lower, page) ? lower : lower.concat(upper),
+    )
   }
 
   /**
@@ -220,7 +223,7 @@ export class EventReader {
     const { first: firstRecent } = this.#index.tail
     const upper: Found[] = positions.filter((position) => position >= firstRecent).map((position) => this.#index.tail.event(position))
     if (upper.length === positions.length) return upper
-    const below = positions.filter((position) => position < firstRecent)
+    const below = positions.filter((position) => /* @fault filtered-hand-over */ position < firstRecent)
     const ascending = backward ? below.toReversed() : below
     const lower: Found[] = []
     for (let at = 0; at < ascending.length; at += slotsAtMax) {

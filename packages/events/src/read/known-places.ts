@@ -101,11 +101,14 @@ export class KnownPlaces {
     const { scheduler } = this.#machine.index
     for (let lookAt = scheduler.now(); ;) {
       const mayLook = scheduler.now() >= lookAt
+      // @fault position-refused-without-a-look
       const hasLooked = mayLook && (await this.#look(ending))
       if (mayLook) lookAt = scheduler.now() + lookAgainMs
       const last = await place.last()
       if (last >= place.number) return
+      // @fault unknown-position-waited-for
       if (hasLooked) throw place.refusal(last)
+      // @fault waiting-read-goes-round
       if (ending.aborted) throw this.#ended(place, last)
       await this.#advance(lookAt, ending)
     }

@@ -169,6 +169,7 @@ export class StoreReads {
   /** Waits until everything that the read has to see is applied here. */
   async #reach({ consistency, atLeast = 0, signal }: StreamInfoOptions): Promise<void> {
     await linearize(this.#parts.log, consistency, signal)
+    // @fault at-least-does-not-wait
     await this.#parts.places.requirePosition(atLeast, signal)
   }
 

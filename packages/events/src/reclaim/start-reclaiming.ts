@@ -141,7 +141,11 @@ class Reclaimer implements Reclaiming {
   async #pass(): Promise<void> {
     const { log, machine } = this.#options
     if (machine.index.visibility.hidesNothing) return
-    const through = Math.min(machine.ticks.reclaimable(), log.space.reclaimableThrough(), machine.flushed())
+    const through = Math.min(
+      /* @fault reclaimed-before-every-voter-has-it */ machine.ticks.reclaimable(),
+      log.space.reclaimableThrough(),
+      machine.flushed(),
+    )
     this.#counters.reclaimBoundSlot = through
     for (let after = 0; ;) {
       // The pieces may have changed during the last check, so they are listed again.

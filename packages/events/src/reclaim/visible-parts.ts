@@ -90,6 +90,7 @@ function partsOfSlot(
   sum.events += count
   for (let event = 0; event < count; event++) {
     const [offset = 0, length = 0] = [offsets[event], lengths[event]]
+    // @fault reclaim-drops-what-is-visible
     if (!isShown(hidden.get(streamNumbers[event] ?? 0), revisions[event] ?? 0, firstPosition + event)) {
       sum.hiddenBytes += length
       continue

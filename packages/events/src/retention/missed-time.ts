@@ -108,7 +108,8 @@ export class MissedTime {
       this.#absence = { ...this.#absence, position: Math.min(this.#absence.position, before.position) }
     const seen = this.#missing(voters, now, () => 0)
     if (seen !== undefined) return seen
-    if (witness.aheadBefore === undefined && witness.time - now.time < missedMsMin) this.#endAbsence(0)
+    if (witness.aheadBefore === undefined && /* @fault corrected-clocks-taken-for-an-outage */ witness.time - now.time < missedMsMin)
+      this.#endAbsence(0)
     return this.#takeClaims(voters, now)
   }
 
@@ -143,7 +144,7 @@ export class MissedTime {
     const began = this.#absence.time
     // A voter's clock only counts if the voter has ticked again since the end of the trial period (`trialMs`).
     const hasRun = ({ aheadBefore, clock, firstClock, time }: Witness, ms: number): boolean =>
-      time >= began + ms && (aheadBefore === undefined || clock - firstClock >= ms)
+      time >= began + ms && (aheadBefore === undefined || /* @fault second-outage-shortens-the-trial */ clock - firstClock >= ms)
     const known = this.#witnessesOf(voters)
     const countAfter = (ms: number): number => known.filter((witness) => hasRun(witness, ms)).length
     if (countAfter(trialMs) < voters.length && countAfter(trialMs + lateMsMax) <= voters.length / 2) return undefined
@@ -214,5 +215,5 @@ function claimOf({ aheadMin, aheadBefore }: Witness): number {
  * than a correct value.
  */
 export function agreed(values: readonly number[]): number {
-  return values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) / 2)] ?? 0
+  return /* @fault one-clock-moves-retention-time */ values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) / 2)] ?? 0
 }

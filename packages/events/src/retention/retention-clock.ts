@@ -50,6 +50,7 @@ export class RetentionClock implements CommandPart<Tick>, RetentionProgress {
 
   /** Returns the position of the last event that is at least `ageMs` old in retention time, or 0 if there is none. */
   horizon(ageMs: number): number {
+    // @fault age-by-the-nodes-own-clock
     return ageMs > this.time ? 0 : this.#horizon.at(this.time - ageMs)
   }
 

@@ -131,7 +131,7 @@ export class RetentionJudge implements CommandPart<RetentionCommand>, Visibility
     const { retention } = state
     if (retention.isTombstoned) return refused('streamTombstoned')
     const hidden = this.hiddenIn(state)
-    return this.#change(state, { ...retention, ...hidden, metadata }, at)
+    return this.#change(state, { ...retention, /* @fault hidden-event-comes-back */ ...hidden, metadata }, at)
   }
 
   #delete(

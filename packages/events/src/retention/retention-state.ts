@@ -55,6 +55,7 @@ export function decodeRetentionState(stream: string, bytes: Bytes): RetentionSta
   return decodeCell(retentionCell(stream), bytes, (reader) => {
     const [version, belowRevision, throughPosition] = [reader.u53(), reader.u53(), reader.u53()]
     const deletedRevision = reader.u53() - 1
+    // @fault tombstone-forgotten-at-a-restart
     const isTombstoned = reader.bool()
     return { metadata: readMetadata(reader), version, belowRevision, throughPosition, deletedRevision, isTombstoned }
   })

@@ -102,6 +102,7 @@ class Ticker implements Ticking {
     const { log, machine, self, nonce, voters, now, scheduler } = this.#options
     const { flushedPosition } = machine.retention
     this.#lastAt = scheduler.now()
+    // @fault wall-clocks-move-retention-time
     const clock = Math.floor(this.#lastAt)
     const wall = Math.max(0, Math.floor(now()))
     const [time, position, flushed] = [machine.ticks.time, machine.position(), machine.flushed()]

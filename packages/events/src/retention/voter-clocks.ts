@@ -64,6 +64,7 @@ export class VoterClocks {
   apply(tick: Tick): Missed | undefined {
     const { node, voters, nonce, flushed, clock, position } = tick
     const before = this.#reports.get(node)
+    // @fault late-tick-begins-a-step
     const begins = tick.time === this.#now.time ? clock : undefined
     const from = before?.nonce === nonce ? (before.from ?? begins) : begins
     this.#reports = new Map(
@@ -113,7 +114,10 @@ export class VoterClocks {
     const counted = this.#voters.filter((voter) => this.#seen(voter) >= ms)
     const position = Math.min(...counted.map((voter) => this.#reports.get(voter)?.position ?? 0))
     for (const [voter, report] of this.#reports)
-      this.#reports.set(voter, { ...report, from: counted.includes(voter) ? report.clock : undefined })
+      this.#reports.set(voter, {
+        ...report,
+        from: counted.includes(voter) ? /* @fault time-counted-that-few-saw */ report.clock : undefined,
+      })
     this.#now = { time: this.#now.time + ms, position: Math.max(this.#now.position, position) }
   }
 

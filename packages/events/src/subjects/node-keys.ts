@@ -180,12 +180,14 @@ export class NodeKeys {
    * key on disk.
    */
   forget(subject: string, generation: number): void {
+    // @fault forgotten-key-stays-in-memory
     this.#cached.delete(subject)
     this.#onChanged(this.#trees.get(this.#used ?? '')?.forget(leafOf(subject, generation)))
   }
 
   #onChanged(parts: readonly number[] = []): void {
     for (const part of parts) this.#unsaved.add(part)
+    // @fault keys-saved
     if (parts.length > 0) this.#saving ??= this.#save()
   }
 

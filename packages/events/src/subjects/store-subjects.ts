@@ -57,7 +57,7 @@ export class StoreSubjects implements Subjects {
     checkPrincipal(options.principal ?? '')
     checkText('subject', subject, formatLimits.subjectBytesMax)
     if (subject === '') throw invalid('subject must not be empty')
-    return { subject, position: await this.#change({ op: 'forget', subject }, options) }
+    return { subject, position: /* @fault forget-only-answered */ await this.#change({ op: 'forget', subject }, options) }
   }
 
   /**

@@ -28,6 +28,7 @@ export class Fingerprints {
 
   /** Returns undefined for position 0, and if the node no longer has the event. */
   async at(position: number): Promise<string | undefined> {
+    // @fault fingerprint-of-an-earlier-event
     if (position !== this.#position) this.#fingerprint = await this.#reader.fingerprint(position)
     this.#position = position
     return this.#fingerprint
@@ -36,6 +37,7 @@ export class Fingerprints {
   /** Rejects with an EventStoreError `unknown_position` if the event at this position has a different fingerprint. */
   async require(position: number, saved: string): Promise<void> {
     const found = await this.at(position)
+    // @fault fingerprint-ignored
     if (found !== undefined && found !== saved) throw replacedEvent(position)
   }
 }

@@ -47,6 +47,7 @@ export class PageAhead {
    * since they were read.
    */
   take(next: number): Promise<Delivery | undefined> | undefined {
+    // @fault page-ahead-out-of-turn
     if (this.#reading?.from !== next) {
       this.drop()
       return undefined

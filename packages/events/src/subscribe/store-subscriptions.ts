@@ -99,7 +99,7 @@ export class StoreSubscriptions {
    */
   async #rangeOf({ stream, from = 0, after }: SubscribeOptions, signal: AbortSignal): Promise<SubscriptionRange> {
     if (stream === undefined) {
-      const first = after === undefined ? Math.max(1, from) : after.position + 1
+      const first = after === undefined ? Math.max(1, from) : /* @fault subscription-resumes-one-late */ after.position + 1
       await this.#places.requirePosition(first - 1, signal)
       return { stream, from: first, considered: first - 1 }
     }

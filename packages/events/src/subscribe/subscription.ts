@@ -213,6 +213,7 @@ export class Subscription implements Checkpointed {
   }
 
   get #mustChooseFirst(): boolean {
+    // @fault caught-up-with-a-lagging-node
     return this.#isCurrent && this.#target === Infinity
   }
 
@@ -229,7 +230,7 @@ export class Subscription implements Checkpointed {
     if (state !== undefined && this.#parts.index.visibility.isTombstoned(state)) throw tombstoned(state.name)
     const last = stream === undefined ? head : (state?.revision ?? -1)
     if (state !== undefined && !this.#parts.index.visibility.hidesNothing) await this.#passHidden(state, last)
-    this.#end = { last, head }
+    this.#end = { last, /* @fault subscription-claims-what-it-has-not-seen */ head }
     const waiting = last - this.#next + 1
     if (choosesFirst) this.#target = last
     else if (this.#target === undefined && waiting > this.#parts.limits.fellBehindEvents) {
@@ -369,6 +370,7 @@ export class Subscription implements Checkpointed {
     }
     if (this.#isIdle && this.#isCheckpointDue) {
       // The subscription can skip all events before the one that fired the ticket, because none of them is for it.
+      // @fault checkpoint-beyond-a-match
       const passed = this.#ticket?.position === undefined ? this.#parts.index.tail.head : this.#ticket.position - 1
       this.#considered = Math.max(this.#considered, passed)
       this.#reportCheckpoint()

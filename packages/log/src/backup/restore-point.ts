@@ -108,5 +108,7 @@ export async function pointBetween(folder: BackupFolder, earlier: Manifest, late
 /** Truncates an entry to its first `commands` commands. Their offsets in the entry do not change. */
 function shortened(entry: Bytes, commands: number): Bytes {
   const decoded = decodeEntry(entry)
-  return decoded.kind === 'commands' ? encodeEntry({ ...decoded, commands: decoded.commands.slice(0, commands) }) : entry
+  return decoded.kind === 'commands'
+    ? encodeEntry({ ...decoded, commands: /* @fault restored-with-the-rest-of-its-slot */ decoded.commands.slice(0, commands) })
+    : entry
 }

@@ -55,7 +55,7 @@ const saveBytesMax = 64 * 1024 * 1024
 export function recoverState(recovered: Recovered, flushed: Slot): LogState {
   const saved = logValue(recovered, stateKey)
   const state = saved && LogState.decode(saved)
-  return state !== undefined && state.slot <= flushed ? state : new LogState()
+  return state !== undefined && /* @fault saved-state-ahead-of-the-machine */ state.slot <= flushed ? state : new LogState()
 }
 
 function commandsOf(slots: readonly AppliedEntry[]): readonly Envelope[] {
@@ -106,6 +106,7 @@ export class Applier<O> {
       this.#advance(slot, bytes)
     }
     const { hash } = this.#state
+    // @fault state-of-another-log-accepted
     if (!bytesEqual(this.#machine.flushedHash?.() ?? hash, hash)) return 'foreign'
     onAdvance(flushed)
     return 'matching'
@@ -122,6 +123,7 @@ export class Applier<O> {
       const slots = batch.map(({ slot, entry: bytes }) => ({ slot, bytes, entry: decodeEntry(bytes) }))
       const wait = this.#machine.prefetch?.(commandsOf(slots))
       if (wait !== undefined) await wait
+      // @fault applied-out-of-order
       for (const decided of slots) this.#applySlot(decided)
       onAdvance(this.#state.slot)
       this.#saveWhenDue()
@@ -179,8 +181,10 @@ export class Applier<O> {
   #judge(slot: Slot, entry: Entry): boolean {
     const { epochs } = this.#options
     const { executed } = this.#state
+    // @fault slot-order-unchecked
     if (slot !== this.#state.slot + 1) throw new Error(`slot ${slot} came after slot ${this.#state.slot}`)
     if (entry.kind === 'commands') return executed.add(entry.id)
+    // @fault executed-entries-outlive-their-epoch
     if (entry.kind === 'seal' && epochs.chain.endOf(entry.next.epoch - 1) === slot) executed.clear()
     return false
   }
@@ -232,7 +236,7 @@ export class Applier<O> {
   async #save(slot: Slot, value: Bytes): Promise<void> {
     const { store, epochs } = this.#options
     const marks = slot === 0 ? [] : [{ op: 'decidedThrough', ...epochs.chain.place(slot) } as const]
-    await store.write([...marks, { op: 'meta', epoch: 0, key: stateKey, value }])
+    await store.write([/* @fault saved-slots-left-unmarked */ ...marks, { op: 'meta', epoch: 0, key: stateKey, value }])
     this.#savedSlot = Math.max(this.#savedSlot, slot)
   }
 }

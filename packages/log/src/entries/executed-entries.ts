@@ -39,7 +39,9 @@ export class ExecutedEntries {
    */
   add({ node, boot, number }: EntryId): boolean {
     let row = this.#rows.get(node)
-    if (row === undefined || boot > row.boot) this.#rows.set(node, (row = { boot, highest: 0, missing: [] }))
+    if (row === undefined || /* @fault later-boot-hidden-by-an-earlier-one */ boot > row.boot)
+      this.#rows.set(node, (row = { boot, highest: 0, missing: [] }))
+    // @fault entry-of-an-earlier-boot-executed
     if (boot < row.boot) return false
     if (number > row.highest) {
       for (let missing = Math.max(row.highest + 1, number - missingMax); missing < number; missing++) row.missing.push(missing)
@@ -49,6 +51,7 @@ export class ExecutedEntries {
     }
     const at = row.missing.indexOf(number)
     if (at >= 0) row.missing.splice(at, 1)
+    // @fault repetition-executed
     return at >= 0
   }
 

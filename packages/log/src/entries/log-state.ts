@@ -34,6 +34,7 @@ export class LogState {
       )
     state.slot = reader.u53()
     state.hash = reader.raw(chainStart.length)
+    // @fault executed-entries-not-saved
     state.executed.decode(reader)
     reader.end()
     return state

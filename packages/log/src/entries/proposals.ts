@@ -107,6 +107,7 @@ export class Proposals<O> {
    */
   onApplied({ node, boot, nonce, number }: EntryId, slot: Slot, outputs: readonly O[] | undefined): void {
     const proposer = this.#proposer
+    // @fault answer-of-another-node
     if (nonce !== proposer.nonce || node !== proposer.node || boot !== proposer.boot) return
     const batch = this.#batches.get(number)
     if (batch === undefined) return
@@ -122,6 +123,7 @@ export class Proposals<O> {
   onEpoch(): void {
     this.#generation++
     this.#offers = 0
+    // @fault void-command-not-offered-again
     this.#again = [...this.#batches.values()]
     this.#scheduleTurn()
   }
@@ -187,6 +189,7 @@ export class Proposals<O> {
   }
 
   #offerBatch(batch: Batch<O>): void {
+    // @fault offered-again-as-another-entry
     const { number, proposals } = batch
     const isFirst = batch.entry === undefined
     batch.entry ??= encodeEntry({ kind: 'commands', id: { ...this.#proposer, number }, commands: proposals.map(({ command }) => command) })
@@ -213,7 +216,12 @@ export class Proposals<O> {
   }
 
   #giveUp(proposal: Proposal<O>, why: 'timeout' | 'closed'): void {
-    this.#settle(proposal, proposal.batch?.entry === undefined ? { fate: 'never', why: 'notServing' } : { fate: 'unknown', why })
+    this.#settle(
+      proposal,
+      /* @fault never-said-of-what-was-sent */ proposal.batch?.entry === undefined
+        ? { fate: 'never', why: 'notServing' }
+        : { fate: 'unknown', why },
+    )
   }
 
   #settle(proposal: Proposal<O>, outcome: Outcome<O>): void {

@@ -58,7 +58,9 @@ export class Reads {
     for (;;) {
       const why = refusal()
       if (why !== undefined) throw new LogError('unavailable', why)
+      // @fault stale-read
       const place = await this.#nextBarrier(signal)
+      // @fault read-does-not-wait
       while (!this.#isVoid(place) && state.slot < place.slot) await waiters.reached(place.slot, signal)
       if (!this.#isVoid(place)) return place.slot
     }
@@ -74,7 +76,7 @@ export class Reads {
    */
   #isVoid({ epoch, slot }: Place): boolean {
     const end = this.#options.epochs.chain.endOf(epoch)
-    return end !== undefined && slot >= end
+    return end !== undefined && /* @fault barrier-after-the-seal */ slot >= end
   }
 
   async #nextBarrier(signal: AbortSignal | undefined): Promise<Place> {
@@ -109,6 +111,7 @@ export class Reads {
     let failed = false
     try {
       const place = await this.#barrier()
+      // @fault read-joins-an-older-barrier
       for (const read of reads) read.resolve(place)
     } catch (error) {
       failed = true

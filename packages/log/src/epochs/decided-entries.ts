@@ -93,6 +93,7 @@ export async function answerEntries(
     }
   } catch (error) {
     if (!isReclaimed(error)) throw error
+    // @fault reclaimed-slot-reported-empty
     if (entries.length === 0) return answers.encode({ kind: 'reclaimed' })
   }
   return answers.encode({ kind: 'entries', entries })

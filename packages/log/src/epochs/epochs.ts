@@ -214,13 +214,18 @@ export class Epochs {
       next += batch.length
     }
     // `fillUp` may have stopped reading right after a seal, before the next epoch was opened.
+    // @fault end-of-an-epoch-fetched-and-forgotten
     if (this.running.record !== this.#chain.current) await this.#openNext()
     while (!this.#closed) {
       const { record, loglet } = this.running
       const { base } = record
       for await (const batch of loglet.decided(next - base)) {
+        // @fault last-seal-counts
         const seal = batch.findIndex(({ entry }) => this.#successorIn(entry) !== undefined)
-        const slots = (seal < 0 ? batch : batch.slice(0, seal + 1)).map(({ index, entry }) => ({ slot: base + index, entry }))
+        const slots = (seal < 0 ? batch : batch.slice(0, /* @fault sealed-epoch-goes-on */ seal + 1)).map(({ index, entry }) => ({
+          slot: base + index,
+          entry,
+        }))
         if (seal >= 0) await this.#seal(base + batch[seal]!.index, this.#successorIn(batch[seal]!.entry)!)
         next += slots.length
         yield slots
@@ -279,7 +284,7 @@ export class Epochs {
     const { epoch } = configuration
     const index = slot - base
     const chain = this.#chain.sealed(slot, next, taken)
-    await this.#options.store.write([
+    await /* @fault seal-applied-before-its-chain-is-durable */ this.#options.store.write([
       { op: 'decidedThrough', epoch, index },
       { op: 'meta', epoch: 0, key: chainKey, value: chain.encode() },
       ...more,
@@ -312,6 +317,7 @@ export class Epochs {
     const digest = digests.get(self)
     if (digest === undefined || survivors === undefined) return false
     const members = voters.map(({ node }) => node)
+    // @fault voter-follows-though-it-has-voted-since
     return bytesEqual(digestVotes(await storedHeaders(store, epoch, from), survivors, members), digest)
   }
 
@@ -323,6 +329,7 @@ export class Epochs {
     const { record, loglet, isFollowed } = this.running
     await loglet.close()
     const taken = isFollowed || record !== this.#chain.current ? undefined : this.#shownEnd?.seal.next.taken
+    // @fault serving-quorum-follows-a-forced-end-shown
     if (taken !== undefined && !(await this.#isTakenOver(this.running, taken)))
       throw new LogError(
         'restart',
@@ -341,10 +348,12 @@ export class Epochs {
   async #load({ epoch, protocol, protocolOptions, voters }: Configuration): Promise<LogletFactory | string> {
     const { self, incarnation, setBack, halted, loadLoglet } = this.#options
     if (halted !== undefined) return halted
+    // @fault removed-node-counts-own-vote
     const own = voters.find(({ node }) => node === self)
     if (own === undefined) return `${self} is not a member of the cluster: add it with "synod members add", or stop it`
     if (own.incarnation !== incarnation && setBack !== undefined)
       return `the store of ${self} was set back (${setBack}): it is catching up with the other nodes, and will then get its vote back`
+    // @fault learner-votes
     if (own.incarnation !== incarnation)
       return `${self} has a new store and no vote: once it has caught up, "synod members replace ${self}" gives it its vote back`
     if (this.#isOver(epoch)) return `epoch ${epoch} is over, and ${self} is fetching the rest of it`
@@ -367,6 +376,7 @@ export class Epochs {
 
   #takePart(record: EpochRecord, factory: LogletFactory, recovered: RecoveredEpoch): RunningEpoch {
     const { self, incarnation, boot, nonce, store, router, scheduler, accepts, warn, onFailure } = this.#options
+    // @fault removed-node-counts-quorum
     const { configuration } = record
     const network = new PeerNetwork({
       transport: router.open(configuration.epoch, record.branch),

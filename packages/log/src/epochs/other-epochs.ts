@@ -139,6 +139,7 @@ export class OtherEpochs {
     // The transport may know nodes that are not peers of the log. The log cannot send anything to those nodes.
     if (!peers().includes(from)) return
     const current = chain().current.configuration.epoch
+    // @fault sleeper-goes-on-in-its-old-epoch
     if (epoch >= current) {
       if (!this.#apart.has(from)) this.#ask(from)
     } else if (epoch > 0 && scheduler.now() - (this.#hintedAt.get(from) ?? -Infinity) >= hintMs) {
@@ -158,7 +159,10 @@ export class OtherEpochs {
     const next = answer?.seal?.next
     let isOver: boolean
     try {
-      isOver = next !== undefined && chain().leadsTo(next.configuration) && (next.taken === undefined || (await isTakenOver(next.taken)))
+      isOver =
+        next !== undefined &&
+        chain().leadsTo(next.configuration) &&
+        /* @fault serving-quorum-follows-a-forced-end-asked */ (next.taken === undefined || (await isTakenOver(next.taken)))
     } catch (error) {
       // Ignore store errors. If the store has failed for good, its next write reports the error. If not, this node asks
       // again later.
@@ -174,6 +178,7 @@ export class OtherEpochs {
     // The seal may belong to another history, for example if the peer comes from a copy of the cluster.
     if (isOver && !accepts(peer)) return
     if (isOver) this.#over = current
+    // @fault epoch-left-on-hearsay
     if (isOver) onOver(peer, answer.seal!)
     else if (answer.isApart || next?.taken !== undefined) this.#setApart(peer, answer)
   }

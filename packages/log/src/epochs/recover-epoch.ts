@@ -12,6 +12,7 @@ export function storedEpoch({ epochs }: Recovered, epoch: Epoch): RecoveredEpoch
  * applied.
  */
 export async function recoverEpoch(store: LogStore, recovered: Recovered, epoch: Epoch, flushed: Index = 0): Promise<RecoveredEpoch> {
+  // @fault acceptor-state-of-a-former-epoch
   const found = storedEpoch(recovered, epoch)
   const decidedThrough = Math.max(found.decidedThrough, flushed)
   const window = found.window.filter(({ index }) => index > decidedThrough)

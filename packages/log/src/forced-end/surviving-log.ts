@@ -75,7 +75,7 @@ export async function readSurvivingLog(options: SurvivingLogOptions): Promise<Su
   const slots: SurvivingLog['slots'][number][] = []
   const hashes = new Map([[own.applied, own.hash]])
   let size = 0
-  for (const place of [...held, ...chosen]) {
+  for (const place of [...held, /* @fault forced-end-takes-what-is-known-to-be-decided */ ...chosen]) {
     const slot = own.applied + slots.length + 1
     const found = place && (await pages.read(place))
     // Replace a seal with a no-op if no survivor has applied it. Even if that seal was chosen, the forced end writes

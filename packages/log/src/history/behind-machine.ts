@@ -28,7 +28,8 @@ export async function whyBehindMachine<O>(
   // that were accepted but never chosen. So compare the hashes too.
   const applied = machine.flushedHash?.()
   const stored = applied && (await storedHash(store, chain, state, flushed))
-  if (applied === undefined || stored === undefined || bytesEqual(stored, applied)) return undefined
+  if (applied === undefined || stored === undefined || /* @fault older-vote-counts-as-applied */ bytesEqual(stored, applied))
+    return undefined
   return `its read side is at slot ${flushed}, but has applied different entries from those in its log`
 }
 

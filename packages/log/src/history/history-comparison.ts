@@ -296,7 +296,7 @@ export class HistoryComparison {
   #onCompared(member: Member, isSame: boolean, slot: Slot): void {
     const before = member.isSame
     // An answer about an earlier slot may arrive late. It does not undo a difference that was found in a later slot.
-    member.isSame = isSame && (before !== false || slot >= member.differsAt)
+    member.isSame = /* @fault histories-not-compared */ isSame && (before !== false || slot >= member.differsAt)
     if (isSame) member.sameThrough = Math.max(member.sameThrough, slot)
     else member.differsAt = Math.min(member.differsAt, slot, this.#options.state.slot)
     if (isSame || before === false) return
@@ -340,6 +340,7 @@ export class HistoryComparison {
   #isLaterThanOwn({ incarnation, boot, nonce }: Opening): boolean {
     const { opening } = this.#options
     if (!bytesEqual(incarnation, opening.incarnation)) return false
+    // @fault later-start-not-noticed
     return boot > opening.boot || (boot === opening.boot && nonce !== opening.nonce)
   }
 

@@ -49,6 +49,7 @@ export async function presentIncarnation(
     else await beginIncarnation(store, trusted, 'an operator has vouched for it')
     return { genesis: { ...genesis, incarnation: trusted } }
   }
+  // @fault set-back-store-votes-incarnation
   if (setBack !== undefined) {
     const incarnation = draw()
     await beginIncarnation(store, incarnation, setBack)

@@ -80,7 +80,10 @@ export class Reconfiguration {
       refuseAborted(signal)
       if (this.#options.hasEnded()) throw notDone()
       const { configuration } = epochs.running.record
-      if ((change.kind === 'add' || change.kind === 'replace') && !configuration.voters.some((voter) => isSame(voter, admitted))) {
+      if (
+        (change.kind === 'add' || change.kind === 'replace') &&
+        !configuration.voters.some((voter) => /* @fault vote-of-a-life-that-is-over-admitted */ isSame(voter, admitted))
+      ) {
         this.#admitting.push(change.node)
         try {
           admitted = await this.#admit(change, signal)
@@ -97,6 +100,7 @@ export class Reconfiguration {
         }
         // In the meantime, another node may have changed the configuration, and may even have made a later incarnation
         // of the new member a voter. If so, start over with the current configuration.
+        // @fault vote-of-a-life-that-is-over-changed
         if (epochs.running.record.configuration !== configuration) continue
       }
       const next = change.kind === 'raiseFormats' ? await this.#withCommonFormats(configuration) : wanted(configuration, change, admitted)
@@ -106,7 +110,7 @@ export class Reconfiguration {
       }
       if (configuration.voters.every(({ node }) => node !== self)) throw removed(self)
       if (change.kind === 'remove') await this.#requireQuorum(next, change.node)
-      await this.#seal({ ...next, epoch: configuration.epoch + 1 }, change)
+      await this.#seal({ /* @fault two-members-changed-at-once */ ...next, epoch: configuration.epoch + 1 }, change)
     }
   }
 
@@ -250,12 +254,14 @@ export class Reconfiguration {
         ])
         const learner = readAnswer(joinedShape, joined)
         const { formats = firstFormats } = epochs.running.record.configuration
+        // @fault older-build-joins
         if (!isKnown(formats, learner.formats))
           throw new LogError(
             'refused',
             `it runs an older version of Synod, which only knows the formats ${formatsText(learner.formats)}. The cluster uses ${formatsText(formats)}: upgrade ${node} first`,
           )
         const behind = applied() - learner.applied
+        // @fault learner-never-admitted
         if (behind > nearSlots) {
           said = `${node} is ${behind} slots behind`
           continue
@@ -288,6 +294,7 @@ export class Reconfiguration {
     const { epochs, exchange, agreesOnHistory } = this.#options
     const epoch = epochs.chain.lastForced - 1
     const [ended, next] = [epochs.chain.of(epoch), epochs.chain.of(epoch + 1)]
+    // @fault discarded-history-gets-a-vote
     if (ended === undefined || next === undefined) return true
     // Ask for the entry after the seal. Only a node that has stored the same seal answers that the epoch has ended.
     const from = next.base - ended.base + 1

@@ -242,12 +242,18 @@ export class MemoryDisk {
     let bytes = 0
     for (let at = firstAtLeast(records.indexes, from); at < records.indexes.length; at++) {
       const slot = records.slots.get(records.indexes[at] ?? 0)
-      if (slot === undefined || slot.index > to || (gone !== undefined && slot.index > gone)) break
+      if (
+        slot === undefined ||
+        slot.index > to ||
+        /* @fault reclaimed-slot-answered-as-empty-after-gap */ (gone !== undefined && slot.index > gone)
+      )
+        break
       bytes += slot.header.length + slot.entry.length
       if (found.length > 0 && bytes > bytesMax) break
       this.#refuseDamaged(epoch, slot.index)
       found.push(slot)
     }
+    // @fault reclaimed-slot-answered-as-empty
     if (found.length === 0 && gone !== undefined) throw reclaimedError(epoch, gone)
     return found
   }

@@ -108,6 +108,7 @@ export class MemoryPieces {
     const at = this.#pieces.findIndex((piece) => piece.from === from)
     const [piece, next] = [this.#pieces[at], this.#pieces[at + 1]]
     if (piece === undefined || next?.from !== to + 1) return false
+    // @fault reclaim-resurrects
     piece.kept = kept
     // Adjacent pieces with no kept parts are merged, so that the list of pieces stays short even in a long log.
     const before = this.#pieces[at - 1]

@@ -109,7 +109,7 @@ export class FrameRouter {
     }
     const epoch = isOurs ? u32At(frame, epochAt) : this.#current
     const listener = this.#listeners.get(epoch)
-    const isOfBranch = !isOurs || listener === undefined || hasAt(frame, branchAt, listener.branch)
+    const isOfBranch = !isOurs || listener === undefined || /* @fault branches-mix */ hasAt(frame, branchAt, listener.branch)
     if (listener !== undefined && isOfBranch) return listener.receive(from, frame)
     if (epoch > this.#current) this.#keepEarly({ epoch, from, frame })
     else if (isOfBranch) this.#listeners.get(this.#current)?.receive(from, frame)

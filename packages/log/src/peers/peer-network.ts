@@ -222,10 +222,12 @@ export class PeerNetwork {
       if (typeof header === 'string') return this.#drop(header)
       // The header must name the sender that the transport reported. So if the transport authenticates senders, no
       // member can impersonate another.
+      // @fault member-speaks-for-another
       if (header.from !== sender) return this.#drop('impostor')
       const peer = this.#peers.get(header.from)
       if (peer === undefined) return this.#drop('stranger')
       if (!this.#isCurrent(header, peer)) return
+      // @fault heard-before-it-was-compared
       if (this.#options.accepts?.(header.from, header) === false) return this.#drop('unmet')
       this.#onChannel(header.from, peer, reader)
     } catch (error) {
@@ -238,7 +240,9 @@ export class PeerNetwork {
     if (reader.u8() !== version) return 'version'
     if (reader.u16() !== group) return 'group'
     const identity = reader.raw(identityBytes)
+    // @fault cluster-unchecked
     if (!bytesEqual(identity, this.#options.identity ?? identity)) return 'cluster'
+    // @fault epoch-unchecked
     if (reader.u32() !== this.#options.configuration.epoch) return 'epoch'
     reader.skip(branchBytes)
     const from = reader.name(nodeIdBytesMax)
@@ -248,7 +252,11 @@ export class PeerNetwork {
     const nonce = reader.u53()
     reader.bytes(0)
     const peer = this.#peers.get(from)
-    if (peer === undefined || (peer.incarnation !== undefined && !bytesEqual(incarnation, peer.incarnation))) return 'stranger'
+    if (
+      peer === undefined ||
+      (peer.incarnation !== undefined && /* @fault incarnation-unchecked */ !bytesEqual(incarnation, peer.incarnation))
+    )
+      return 'stranger'
     if (this.#options.identity === undefined) peer.header.set(identity, identityAt)
     return { from, incarnation, boot, nonce }
   }
@@ -265,16 +273,18 @@ export class PeerNetwork {
       peer.boot = 0
     }
     const acceptsAll = this.#options.configuration.epoch === 0
+    // @fault boot-unchecked
     if (boot < peer.boot) {
       if (!acceptsAll) this.#drop('stale_boot')
       return acceptsAll
     }
+    // @fault other-boot-taken
     if (boot > peer.boot) {
       peer.boot = boot
       peer.nonce = nonce
       peer.assembly.clear()
       peer.assemblyBytes = 0
-    } else if (nonce !== peer.nonce) {
+    } else if (/* @fault doppelganger-unnoticed */ nonce !== peer.nonce) {
       if (!acceptsAll) this.#drop('doppelganger')
       this.#reportCopy(from, peer)
       return acceptsAll

@@ -47,7 +47,7 @@ export class Repairer {
         () => true,
         () => false,
       )
-      if (!isSound) await this.#replacePiece(epoch, piece, why)
+      if (!isSound) /* @fault damaged-remains-given-up */ await this.#replacePiece(epoch, piece, why)
     })
   }
 
@@ -95,6 +95,7 @@ export class Repairer {
       if (slot.index > decidedThrough(epoch) || (await this.#isSound(epoch, slot.index))) break
       slots.push(slot)
     }
+    // @fault damaged-slot-stays
     await store.repair(epoch, slots)
     for (const slot of slots) damage.onSlotRepaired(slotPart(epoch, slot.index))
     const range = describeRange(epoch, { from: index, to: slots.at(-1)!.index })

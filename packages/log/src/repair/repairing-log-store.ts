@@ -144,6 +144,7 @@ export class RepairingLogStore implements LogStore {
       }
       // Give up if this slot has just been repaired. A faulty disk may accept the write and still fail to read it back.
       if (repairedIndex === next) throw why
+      // @fault damaged-slot-given-up
       if (!(await onDamage(next, why))) return
       repairedIndex = next
       slotsMax = 1

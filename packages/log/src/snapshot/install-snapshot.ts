@@ -140,6 +140,7 @@ class Installation {
     this.#check(manifest)
     if (!this.hasBegun) {
       await this.#compareLog(peer, manifest)
+      // @fault half-a-snapshot-served
       await this.#writeMeta(new Map([[installingKey, this.#options.mark ?? Uint8Array.of(1)]]))
       this.hasBegun = true
     }
@@ -223,6 +224,7 @@ class Installation {
       const entries = page.entries.filter(({ index }) => index >= from)
       await store.writeKept(epoch, { from, to }, entries)
     } else {
+      // @fault snapshot-drops-its-last-entry
       const slots = page.slots.filter(({ index }) => index >= from)
       const operations = slots.map((slot): StoreOperation => ({ op: 'slot', epoch, ...slot }))
       await store.write([...operations, { op: 'decidedThrough', epoch, index: to }])

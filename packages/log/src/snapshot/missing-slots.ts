@@ -63,7 +63,12 @@ export function watchMissingSlots({ scheduler, exchange, peers, chain, progress,
       }),
     )
     const isAvailable = answers.some((answer) => answer !== undefined && typeof answer !== 'string' && answer.length > 0)
-    if (answers.includes('reclaimed') && !isAvailable && progress().applied === applied) onMissing()
+    if (
+      /* @fault silent-peer-keeps-a-node-from-its-snapshot */ answers.includes('reclaimed') &&
+      !isAvailable &&
+      progress().applied === applied
+    )
+      onMissing()
     return isAvailable ? Math.min(Math.max(checkMs, (scheduler.now() - askedAt) * pauseFactor), pauseMsMax) : checkMs
   })
 }

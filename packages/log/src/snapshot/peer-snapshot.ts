@@ -57,7 +57,7 @@ export class PeerSnapshot {
   /** Fetches one page of the snapshot. Rejects with a SnapshotError, for example if the page has the wrong hash. */
   async page(kind: SnapshotPart, place: number, { size, sha256 }: PageDigest): Promise<Bytes> {
     const bytes = await this.#part({ kind, name: this.name, place })
-    if (bytes.length !== size || !bytesEqual(digestOf(bytes).sha256, sha256)) throw wrong(kind, place)
+    if (bytes.length !== size || /* @fault snapshot-page-unchecked */ !bytesEqual(digestOf(bytes).sha256, sha256)) throw wrong(kind, place)
     return bytes
   }
 

@@ -259,7 +259,10 @@ export class SnapshotSource {
         cluster,
         slot: machine.slot,
         saved: { slot: saved?.slot ?? 0, hash: saved?.hash ?? chainStart },
-        meta: new Map([[chainKey, chain.encode()], ...(saved && state ? [[stateKey, state] as const] : [])]),
+        meta: new Map([
+          [chainKey, chain.encode()],
+          .../* @fault log-state-not-in-the-snapshot */ (saved && state ? [[stateKey, state] as const] : []),
+        ]),
         epochs,
         header: machine.header,
         logPages: pages.flat(),

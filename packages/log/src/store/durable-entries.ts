@@ -103,6 +103,7 @@ export class DurableEntries {
   /** Yields the released entries in this range, from memory if they are still there, otherwise from the store. */
   async *batches(from: Index, to: Index): AsyncIterable<readonly DecidedEntry[]> {
     let next = from
+    // @fault catch-up-serves-the-accepted
     const last = Math.min(to, this.#released)
     while (next <= last) {
       const recent = this.#recentFrom(next, last)
@@ -113,6 +114,7 @@ export class DurableEntries {
       }
       const oldest = this.#oldest
       const before = next
+      // @fault catch-up-serves-the-accepted-stored
       for await (const batch of this.#store.read(this.#epoch, next, Math.min(last, oldest - 1))) {
         for (const { index } of batch) {
           if (index !== next) throw missingSlot(this.#epoch, next)

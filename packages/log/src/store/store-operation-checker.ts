@@ -74,6 +74,7 @@ export class StoreOperationChecker {
       if (operation.op === 'truncateFrom' && operation.index <= decided) {
         throw new RangeError(`truncateFrom ${operation.index} in epoch ${operation.epoch}, which is decided up to ${decided}`)
       }
+      // @fault reclaimed-slot-written-again
       if (operation.op === 'slot' && operation.index <= (this.#reclaimed.get(operation.epoch) ?? 0)) {
         throw new RangeError(`slot ${operation.index} of epoch ${operation.epoch} may have been reclaimed, so it cannot be written again`)
       }

@@ -1,7 +1,7 @@
 import type { PlantedFault } from './planted-fault.ts'
 import { readFaults } from './read-faults.ts'
 
-/** The files in the folder `faults`, ordered by the layer of the product that they patch. */
+/** The files in the folder `faults`, ordered by the layer of the product that they change. */
 const files = [
   'paxos',
   'raft',
@@ -22,7 +22,7 @@ const files = [
   'doors',
 ]
 
-/** All faults in the product. The canaries and `without-end` are left out, because they test the harness. */
+/** All faults in the product. The canaries and the fixtures of single tests are left out. */
 export const faults = files.flatMap(readFaults)
 
 /**
@@ -31,7 +31,10 @@ export const faults = files.flatMap(readFaults)
  */
 export const canaries = readFaults('canaries')
 
-const byName = new Map([...faults, ...canaries, ...readFaults('without-end')].map((fault) => [fault.name, fault]))
+/** Everything that can be planted, including the canaries and the fixtures. */
+export const plantable = [...faults, ...canaries, ...readFaults('fixtures')]
+
+const byName = new Map(plantable.map((fault) => [fault.name, fault]))
 
 /** Returns the fault with this name. If there is none, throws a RangeError that lists all names. */
 export function faultNamed(name: string): PlantedFault {

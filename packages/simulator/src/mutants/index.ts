@@ -1,5 +1,5 @@
-export { canaries, faults } from './all-faults.ts'
+export { canaries, faults, plantable } from './all-faults.ts'
 export { faultsNotYet } from './faults-not-yet.ts'
 export { resultText } from './mutants-text.ts'
-export { PatchError, patchedText } from './patched-text.ts'
 export { isSound, runMutants, type Tried } from './run-mutants.ts'
+export { changedText, switchesIn, SwitchError } from './switches.ts'

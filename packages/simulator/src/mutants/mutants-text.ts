@@ -14,11 +14,11 @@ export function triedText({ fault, killer, seconds, trial, error }: Tried): stri
 export function resultText(result: MutantsResult, notYet: readonly FaultNotYet[]): string {
   const names = new Set(result.tried.map(({ fault }) => fault))
   const survivors = result.tried.filter(({ trial }) => trial?.isKilled !== true)
-  const alarms = result.unpatched.filter(({ trial }) => trial?.isKilled !== false)
+  const alarms = result.unchanged.filter(({ trial }) => trial?.isKilled !== false)
   return [
     ...[...names].flatMap((name) => linesOf(result.tried.filter(({ fault }) => fault === name))),
     '',
-    ...result.unpatched.map(triedText),
+    ...result.unchanged.map(triedText),
     '',
     'Not yet, and not counted:',
     ...notYet.map(({ name, breaks, needs }) => `${name.padEnd(nameWidth)} needs ${needs}: ${breaks}`),
@@ -32,7 +32,7 @@ export function resultText(result: MutantsResult, notYet: readonly FaultNotYet[]
 
 /**
  * True if the killer only ran out of time. That is the expected symptom of a liveness fault. For any other fault, it
- * may just mean that the machine was busy, or that the patch hangs.
+ * may just mean that the machine was busy, or that the fault makes the code hang.
  */
 function isOnlyLate({ trial }: Tried): boolean {
   return /^endless: |(?:Test|Hook) timed out in /.test(trial?.what ?? '')

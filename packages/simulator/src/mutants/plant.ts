@@ -1,15 +1,26 @@
-import { faultNamed } from './all-faults.ts'
-import { plantPatches } from './plant-patches.ts'
+import { registerHooks } from 'node:module'
+import { Planting } from './planting.ts'
 
 /**
- * Plants faults in this thread. Call the returned function when everything is loaded. That function throws an error if
- * a file did not get its patch, because the file was loaded before `plant` was called or has not been loaded at all.
- * `plant` itself throws a RangeError for an unknown name.
+ * Plants faults in every module that this thread loads from now on. Modules that are already loaded keep their code, so
+ * load the code under test afterwards, with `import()`. Other threads and processes are not affected.
+ *
+ * Call the returned function when everything is loaded. It throws an error if a fault could not be planted. `plant`
+ * itself throws a RangeError for an unknown name.
  */
 export function plant(names: readonly string[]): () => void {
-  const left = plantPatches(names.flatMap((name) => faultNamed(name).patches))
+  if (names.length === 0) return () => {}
+  const planting = new Planting(names)
+  registerHooks({
+    load(url, context, nextLoad) {
+      const loaded = nextLoad(url, context)
+      const { source } = loaded
+      if (!url.endsWith('.ts') || source === undefined) return loaded
+      return { ...loaded, source: planting.apply(typeof source === 'string' ? source : new TextDecoder().decode(source)) }
+    },
+  })
   return () => {
-    if (left.size > 0)
-      throw new Error(`${names.join(', ')} was not planted: ${[...left].join(', ')} was loaded earlier, or is never loaded`)
+    const missing = planting.missingSwitches.join(', ')
+    if (missing !== '') throw new Error(`${names.join(', ')} was not planted: no module that was loaded has the switch ${missing}`)
   }
 }

@@ -1,20 +1,19 @@
 /**
- * A planted fault consists of source code patches, and a list of killers: the ways in which the harness has to notice
- * the fault. The product's source contains no trace of the fault. The code is replaced as each module loads, and only
- * in a thread or process that asked for the fault by name (`plant.ts`).
+ * A planted fault consists of changes to the product, and a list of killers: the checks that have to notice the fault.
+ * The product's source contains only comments that mark the places (`switches.ts`). The code is changed as each module
+ * loads, and only in a thread or process that asked for the fault by name.
  */
 import type { Bounds } from '../explorer/bounds.ts'
 import type { Mode } from '../cores/index.ts'
 
-export interface Patch {
-  /** The path from the root of the repository. */
-  readonly file: string
+export interface Change {
+  readonly switchName: string
   /**
-   * The code to replace. It must occur in the file exactly once, ignoring formatting. Otherwise planting the fault
-   * fails, so an outdated patch cannot go unnoticed.
+   * The expression that replaces the marked one. In it, `$` stands for the marked expression, and `$1`, `$2` and so on
+   * stand for its operands or arguments. `$callee` is the function that it calls, and `$receiver` is the object whose
+   * method or property it uses.
    */
-  readonly find: string
-  readonly replace: string
+  readonly replacement: string
 }
 
 export type Killer =
@@ -32,7 +31,7 @@ export interface PlantedFault {
   readonly name: string
   /** The rule that the fault breaks, in plain words. */
   readonly breaks: string
-  readonly patches: readonly Patch[]
+  readonly changes: readonly Change[]
   /** The checks (seeds, explorations or tests) that must detect the fault. Every one of them has to detect it. */
   readonly killers: readonly Killer[]
 }

@@ -1,12 +1,10 @@
 /**
  * Reads the files in the folder `faults`. Empty lines separate the faults, and lines that begin with # are comments. A
- * fault consists of its name, the rule that it breaks, its patches, and its killers (`planted-fault.ts`):
+ * fault consists of its name, the rule that it breaks, its changes, and its killers (`planted-fault.ts`):
  *
  *     repetition-executed
  *     an entry is executed at most once (bug 16)
- *     packages/log/src/entries/executed-entries.ts
- *     - return at >= 0
- *     + return true
+ *     switch repetition-executed: true
  *     seeds basic 100
  *     explorer one leader change
  *     test packages/log executed-entries.test.ts: is executed at most once
@@ -14,7 +12,7 @@
 import { readFileSync } from 'node:fs'
 import type { Mode } from '../cores/index.ts'
 import { explorations } from './explorations.ts'
-import type { Killer, Patch, PlantedFault } from './planted-fault.ts'
+import type { Change, Killer, PlantedFault } from './planted-fault.ts'
 
 export function readFaults(file: string): readonly PlantedFault[] {
   const text = readFileSync(new URL(`faults/${file}.txt`, import.meta.url), 'utf8').replaceAll(/^#.*\n/gm, '')
@@ -24,21 +22,16 @@ export function readFaults(file: string): readonly PlantedFault[] {
 
 function toFault(text: string): PlantedFault {
   const [name = '', breaks = '', ...lines] = text.split('\n')
-  const patches: { file: string; find: string[]; replace: string[] }[] = []
+  const changes: Change[] = []
   const killers: Killer[] = []
   for (const line of lines) {
+    const [, switchName, replacement] = /^switch (\S+): (.+)$/.exec(line) ?? []
     const killer = toKiller(line)
-    if (killer !== undefined) killers.push(killer)
-    else if (/^- ?/.test(line)) patches.at(-1)?.find.push(line.slice(2))
-    else if (/^\+ ?/.test(line)) patches.at(-1)?.replace.push(line.slice(2))
-    else patches.push({ file: line, find: [], replace: [] })
+    if (switchName !== undefined) changes.push({ switchName, replacement: replacement! })
+    else if (killer !== undefined) killers.push(killer)
+    else throw new SyntaxError(`this line of the planted fault ${name} is neither a switch nor a killer: ${line}`)
   }
-  const toPatch = ({ file, find, replace }: (typeof patches)[number]): Patch => ({
-    file,
-    find: find.join('\n'),
-    replace: replace.join('\n'),
-  })
-  return { name, breaks, patches: patches.map(toPatch), killers }
+  return { name, breaks, changes, killers }
 }
 
 function toKiller(line: string): Killer | undefined {

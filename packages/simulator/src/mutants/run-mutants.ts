@@ -37,7 +37,7 @@ export interface MutantsResult {
    */
   readonly tried: readonly Tried[]
   /** The results for the unchanged product. No killer should report a problem here. */
-  readonly unpatched: readonly Tried[]
+  readonly unchanged: readonly Tried[]
   readonly seconds: number
 }
 
@@ -45,7 +45,7 @@ export interface MutantsResult {
  * On the unchanged product, the explorer stops after this many states to save time. It needs far fewer states to find
  * the planted faults.
  */
-const unpatchedStatesMax = 100_000
+const unchangedStatesMax = 100_000
 const seedsAtATime = 30
 
 interface Job {
@@ -60,19 +60,19 @@ export async function runMutants({ names, lanes, onTried = () => {} }: RunMutant
   let done = 0
   const killers = faults.flatMap(({ killers: of }) => of)
   const first = faults.flatMap((fault) => fault.killers.map((killer) => jobOf(fault, killer)))
-  const fixed = [...unpatchedTests(killers), ...unpatchedBounds(killers)]
+  const fixed = [...unchangedTests(killers), ...unchangedBounds(killers)]
   let of = first.length + fixed.length
   const tell = (tried: Tried): void => onTried(tried, ++done, of)
   const tried = await inLanes(first, lanes, tell)
-  const seeds = unpatchedSeeds(tried)
+  const seeds = unchangedSeeds(tried)
   of += seeds.length
-  const unpatched = await inLanes([...fixed, ...seeds], lanes, tell)
-  return { tried, unpatched, seconds: (performance.now() - began) / 1000 }
+  const unchanged = await inLanes([...fixed, ...seeds], lanes, tell)
+  return { tried, unchanged, seconds: (performance.now() - began) / 1000 }
 }
 
 /** True if every killer noticed its fault, and none reported a problem in the unchanged product. */
-export function isSound({ tried, unpatched }: MutantsResult): boolean {
-  return tried.every(({ trial }) => trial?.isKilled === true) && unpatched.every(({ trial }) => trial?.isKilled === false)
+export function isSound({ tried, unchanged }: MutantsResult): boolean {
+  return tried.every(({ trial }) => trial?.isKilled === true) && unchanged.every(({ trial }) => trial?.isKilled === false)
 }
 
 function killerText(killer: Killer): string {
@@ -95,7 +95,7 @@ function attempt(killer: Killer, faultsPlanted: readonly string[]): Promise<Tria
  * Returns jobs for the seeds that detected a fault. The jobs run these seeds again on the unchanged product, where they
  * must pass.
  */
-function unpatchedSeeds(tried: readonly Tried[]): Job[] {
+function unchangedSeeds(tried: readonly Tried[]): Job[] {
   const seeds = new Map<string, SeedToTry>()
   for (const { trial } of tried) if (trial?.seed !== undefined) seeds.set(`${trial.seed.mode} ${trial.seed.seed}`, trial.seed)
   const all = [...seeds.values()]
@@ -105,18 +105,18 @@ function unpatchedSeeds(tried: readonly Tried[]): Job[] {
   })
 }
 
-function unpatchedBounds(killers: readonly Killer[]): Job[] {
+function unchangedBounds(killers: readonly Killer[]): Job[] {
   const bounds = new Map<string, { readonly text: string; readonly bounds: Bounds }>()
   for (const killer of killers)
     if (killer.by === 'explorer') bounds.set(JSON.stringify(killer.bounds), { text: killerText(killer), bounds: killer.bounds })
   return [...bounds.values()].map(({ text, bounds: of }) => ({
     killer: text,
-    run: () => tryExplorer({ ...of, statesMax: unpatchedStatesMax }, []),
+    run: () => tryExplorer({ ...of, statesMax: unchangedStatesMax }, []),
   }))
 }
 
 /** Returns the jobs that run the killers' tests on the unchanged product, with one job for each test file. */
-function unpatchedTests(killers: readonly Killer[]): Job[] {
+function unchangedTests(killers: readonly Killer[]): Job[] {
   const files = new Map<string, { readonly folder: string; readonly file: string; readonly titles: Set<string> }>()
   for (const killer of killers) {
     if (killer.by !== 'test') continue

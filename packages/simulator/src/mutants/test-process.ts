@@ -2,11 +2,9 @@
  * A process that runs tests of one file with vitest. The given faults are planted in the modules that the tests load.
  */
 import { join } from 'node:path'
-import { pathToFileURL } from 'node:url'
+import { fileURLToPath } from 'node:url'
 import { createVitest, type TestCase } from 'vitest/node'
-import { faultNamed } from './all-faults.ts'
-import { patchedText } from './patched-text.ts'
-import { pathInRepository, repositoryFolder } from './repository.ts'
+import { Planting } from './planting.ts'
 import { firstLine } from './trial.ts'
 
 export interface TestTask {
@@ -25,12 +23,13 @@ export interface TestReport {
   /** Errors that occurred outside the tests while they ran. */
   readonly outside: readonly string[]
   /**
-   * The reasons why the result is not valid: the test file cannot be loaded, or it never imports a file that should be
-   * patched.
+   * The reasons why the result is not valid: the test file cannot be loaded, or it never imports a module that a fault
+   * changes.
    */
   readonly faults: readonly string[]
 }
 
+const repositoryFolder = fileURLToPath(new URL('../../../../', import.meta.url))
 const testMsMax = 60_000
 const pollMsMax = 10_000
 
@@ -47,18 +46,12 @@ process.once('message', (task: TestTask) => {
 })
 
 async function run({ folder, file, titles, faultsPlanted }: TestTask): Promise<TestReport> {
-  const patches = faultsPlanted.flatMap((name) => faultNamed(name).patches)
-  const left = new Set(patches.map((patch) => patch.file))
+  const planting = new Planting(faultsPlanted)
   const faults: string[] = []
   const plugin = {
     name: 'synod:planted-faults',
     enforce: 'pre' as const,
-    transform(code: string, id: string) {
-      const path = pathInRepository(pathToFileURL(id.split('?')[0] ?? id).href)
-      if (path === undefined || !patches.some((patch) => patch.file === path)) return undefined
-      left.delete(path)
-      return { code: patchedText(path, code, patches), map: null } // no source map, so line numbers may be wrong
-    },
+    transform: (code: string) => ({ code: planting.apply(code), map: null }), // no source map, so line numbers may be wrong
   }
   const root = join(repositoryFolder, folder)
   const vitest = await createVitest(
@@ -71,7 +64,7 @@ async function run({ folder, file, titles, faultsPlanted }: TestTask): Promise<T
       pool: 'threads',
       fileParallelism: false,
       reporters: [{}],
-      fsModuleCache: false, // with this cache, other runs would get the patched modules
+      fsModuleCache: false, // with this cache, other runs would get the changed modules
       testTimeout: testMsMax,
       hookTimeout: testMsMax,
       // With the default of one second, tests of correct code would fail on a busy machine.
@@ -88,7 +81,8 @@ async function run({ folder, file, titles, faultsPlanted }: TestTask): Promise<T
   const failed = tests
     .filter((test) => test.result().state === 'failed')
     .map((test) => ({ title: test.fullName, message: messageOf(test) }))
-  if (faults.length === 0 && left.size > 0) faults.push(`it does not load ${[...left].join(', ')}`)
+  const missing = planting.missingSwitches.join(', ')
+  if (faults.length === 0 && missing !== '') faults.push(`it loads no module with the switch ${missing}`)
   const passed = tests.filter((test) => test.result().state === 'passed').map((test) => test.fullName)
   await vitest.close()
   return { passed, failed, outside: unhandledErrors.map((error) => firstLine(messageIn(error))), faults }

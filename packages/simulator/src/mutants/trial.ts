@@ -16,8 +16,8 @@ export interface Trial {
 }
 
 /**
- * Thrown if a fault cannot be tried, for example because the patch is broken, the killer does not load the patched
- * file, or the named test does not exist. This does not mean that the fault survived.
+ * Thrown if a fault cannot be tried, for example because its replacement is broken, the killer does not load the
+ * switch, or the named test does not exist. This does not mean that the fault survived.
  */
 export class TrialError extends Error {
   readonly code = 'fault_not_tried'
@@ -25,13 +25,13 @@ export class TrialError extends Error {
 }
 
 /**
- * Throws a TrialError if the killer's finding looks like a programming error in the patch: an undefined or redeclared
+ * Throws a TrialError if the killer's finding looks like a programming error in the fault: an undefined or redeclared
  * name, a call of something that is not a function, or a property read on undefined or null. Without this check, a
- * broken patch would count as a detected fault.
+ * broken replacement would count as a detected fault.
  */
-export function requireSoundPatch(what: string): void {
+export function requireSoundFault(what: string): void {
   if (/is not defined|is not a function|Cannot read properties of|has already been declared/.test(what))
-    throw new TrialError(`the patch itself is broken: ${firstLine(what)}`)
+    throw new TrialError(`the fault itself is broken: ${firstLine(what)}`)
 }
 
 export function firstLine(text: string): string {

@@ -1,7 +1,7 @@
 import { Worker } from 'node:worker_threads'
 import type { Bounds } from '../explorer/bounds.ts'
 import type { ExplorerReport, ExplorerTask } from './explorer-worker.ts'
-import { firstLine, requireSoundPatch, TrialError, type Trial } from './trial.ts'
+import { firstLine, requireSoundFault, TrialError, type Trial } from './trial.ts'
 
 const exploreMsMax = 240_000
 
@@ -11,7 +11,7 @@ const exploreMsMax = 240_000
  */
 export async function tryExplorer(bounds: Bounds, faultsPlanted: readonly string[]): Promise<Trial> {
   const { states, violation } = await explored({ bounds, faultsPlanted })
-  if (violation !== undefined) requireSoundPatch(violation)
+  if (violation !== undefined) requireSoundFault(violation)
   return { isKilled: violation !== undefined, count: states, unit: 'states', what: firstLine(violation ?? '') }
 }
 

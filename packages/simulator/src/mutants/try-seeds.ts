@@ -1,7 +1,7 @@
 import { runPool } from '../command/seed-pool.ts'
 import type { SeedReport, SeedTask } from '../command/seed-task.ts'
 import type { Mode } from '../cores/index.ts'
-import { firstLine, requireSoundPatch, TrialError, type Trial } from './trial.ts'
+import { firstLine, requireSoundFault, TrialError, type Trial } from './trial.ts'
 
 export interface SeedToTry {
   readonly mode: Mode
@@ -9,8 +9,8 @@ export interface SeedToTry {
 }
 
 /**
- * Runs the seeds one after another until one ends with a violation. They run in a thread whose code is patched with the
- * faults in `faultsPlanted`.
+ * Runs the seeds one after another until one ends with a violation. They run in a separate thread, in which the faults
+ * in `faultsPlanted` are planted.
  */
 export async function trySeeds(seeds: Iterable<SeedToTry>, faultsPlanted: readonly string[]): Promise<Trial> {
   let count = 0
@@ -26,7 +26,7 @@ export async function trySeeds(seeds: Iterable<SeedToTry>, faultsPlanted: readon
   }
   const violation = found?.violations[0]
   if (found === undefined || violation === undefined) return { isKilled: false, count, unit: 'seeds', what: '' }
-  requireSoundPatch(violation.message)
+  requireSoundFault(violation.message)
   const { mode, seed } = found
   return { isKilled: true, count, unit: 'seeds', what: `${violation.kind}: ${firstLine(violation.message)}`, seed: { mode, seed } }
 }

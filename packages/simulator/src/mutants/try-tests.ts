@@ -1,5 +1,5 @@
 import { fork } from 'node:child_process'
-import { requireSoundPatch, TrialError, type Trial } from './trial.ts'
+import { requireSoundFault, TrialError, type Trial } from './trial.ts'
 import type { TestReport, TestTask } from './test-process.ts'
 
 const testsMsMax = 180_000
@@ -19,7 +19,7 @@ export async function tryTests(folder: string, file: string, titles: readonly st
       )
   const what =
     [...failed.map(({ title, message }) => `${title}: ${message}`), ...outside.map((message) => `outside of a test: ${message}`)][0] ?? ''
-  requireSoundPatch(what)
+  requireSoundFault(what)
   return { isKilled: what !== '', count: passed.length + failed.length, unit: 'tests', what }
 }
 

@@ -132,6 +132,7 @@ export class SimNode {
     this.crash('wiped')
     this.#isWiped = true
     this.disk.wipe()
+    // @fault wiped-node-votes
     this.readDisk.wipe()
   }
 

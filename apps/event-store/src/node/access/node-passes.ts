@@ -56,7 +56,9 @@ export class NodePasses {
         clockTolerance: clockSecondsMax,
       })
       const { iss = '' } = payload
-      return isNodeId(iss) && nameDoubt(own.subjectAltName, this.#credentials.nameOf(iss)) === undefined ? iss : undefined
+      return isNodeId(iss) && /* @fault pass-of-any-node */ nameDoubt(own.subjectAltName, this.#credentials.nameOf(iss)) === undefined
+        ? iss
+        : undefined
     } catch (error) {
       if (error instanceof errors.JOSEError || error instanceof TypeError) return undefined
       throw error

@@ -43,7 +43,10 @@ export function permittedGroups(groups: ConsumerGroups, caller: Caller, rights: 
     async list(options) {
       caller.spend(0)
       const all = await groups.list(options)
-      return all.filter(({ group, definition }) => covers(rights.groups, group) && coversFilter(rights.read, definition.filter))
+      return all.filter(
+        ({ group, definition }) =>
+          covers(rights.groups, group) && /* @fault groups-of-others */ coversFilter(rights.read, definition.filter),
+      )
     },
     async parked(group, options) {
       await readable(group)

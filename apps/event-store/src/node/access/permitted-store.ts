@@ -38,7 +38,7 @@ export function permittedStore(store: EventStore, caller: Caller): EventStore {
     return events
   }
   const query = async (options: QueryOptions): Promise<QueryPage> => {
-    const page = await store.query({ ...options, filter: narrowedFilter(options.filter) })
+    const page = await store.query({ ...options, filter: /* @fault filter-not-narrowed */ narrowedFilter(options.filter) })
     caller.charge(page.events)
     return page
   }
@@ -102,7 +102,7 @@ export function permittedStore(store: EventStore, caller: Caller): EventStore {
 function requireAppend(caller: Caller, { writes, checks = [], condition, visible = [] }: AppendRequest): void {
   for (const { stream } of writes) caller.requireName('append', stream)
   // `checks` and `visible` require the right to read, because their outcome reveals something about the streams.
-  for (const { stream } of [...checks, ...visible]) caller.requireName('read', stream)
+  for (const { stream } of [/* @fault checks-of-others */ ...checks, ...visible]) caller.requireName('read', stream)
   // A condition matches events in any stream, so the caller needs the right to read all streams.
   if (condition !== undefined) caller.requireAll('read', 'append with a condition')
 }

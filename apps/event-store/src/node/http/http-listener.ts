@@ -123,7 +123,9 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
   const answers = new UnreadAnswers(limits)
   let closing = false
   const refusalOf = (request: IncomingMessage): HttpError | undefined =>
-    generalRefusal(request, closing) ?? hostRefusal(request, hosts, node) ?? originRefusal(request, origins, node)
+    generalRefusal(request, closing) ??
+    /* @fault any-host-answered */ hostRefusal(request, hosts, node) ??
+    originRefusal(request, origins, node)
   const serverOptions = {
     connectionsCheckingInterval: connectionsCheckMilliseconds,
     headersTimeout: Math.min(headersMillisecondsMax, limits.requestMillisecondsMax),

@@ -1,0 +1,102 @@
+/**
+ * A switch is a comment that gives a name to the expression after it, like a failpoint of etcd's gofail. A planted
+ * fault replaces that expression while its module is loaded. docs/planted-faults.md describes the syntax.
+ */
+import { parseSync, type Node } from 'oxc-parser'
+import type { Change } from './planted-fault.ts'
+
+export class SwitchError extends Error {
+  readonly code = 'switch_does_not_fit'
+  override readonly name = 'SwitchError'
+}
+
+/** Captures the name of a switch, and the white space and comments between the switch and its code. */
+const switchPattern = /\/[/*] @fault ([a-z0-9-]+)(?: \*\/)?(?=((?:\s|\/\/.*|\/\*.*?\*\/)*))/g
+const decoratorsUrl = new URL('decorators.ts', import.meta.url).href
+
+/** Returns the switches in a source text. `offset` is the position of the code that follows the comment. */
+export function switchesIn(text: string): { readonly name: string; readonly offset: number }[] {
+  return [...text.matchAll(switchPattern)].map(({ 0: comment, 1: name = '', 2: gap = '', index }) => ({
+    name,
+    offset: index + comment.length + gap.length,
+  }))
+}
+
+/**
+ * Applies a change to a source text. Returns undefined if the text does not contain the change's switch. Throws a
+ * SwitchError if the replacement does not fit the marked expression.
+ */
+export function changedText(text: string, { switchName, replacement }: Change): string | undefined {
+  const found = switchesIn(text).find(({ name }) => name === switchName)
+  if (found === undefined) return undefined
+  const marked = outermostAt(parseSync('module.ts', text).program.body, found.offset)
+  const expression = marked && expressionOf(marked)
+  if (marked === undefined || expression === undefined) throw new SwitchError(`the switch ${switchName} is not followed by an expression`)
+  const parts = partsOf(expression)
+  // The first alternative skips string literals, because SQL has placeholders such as $1, too.
+  const filled = replacement.replaceAll(/'[^']*'|\$\w*/g, (word) => {
+    if (word.startsWith("'")) return word
+    const part = parts.get(word)
+    if (part === undefined) throw new SwitchError(`the expression at the switch ${switchName} has no ${word}`)
+    return `(${text.slice(part.start, part.end)})`
+  })
+  const imports = /\bdecorators\./.test(replacement) ? `\nimport * as decorators from '${decoratorsUrl}'\n` : ''
+  return `${text.slice(0, expression.start)}${prefixOf(marked, text)}(${filled})${text.slice(expression.end)}${imports}`
+}
+
+/** Returns the largest node that begins at `offset`. */
+function outermostAt(values: readonly unknown[], offset: number): Node | undefined {
+  const node = values
+    .flat()
+    .filter(isNode)
+    .find(({ start, end }) => start <= offset && offset < end)
+  return node === undefined || node.start === offset ? node : outermostAt(Object.values(node), offset)
+}
+
+function isNode(value: unknown): value is Node {
+  return typeof value === 'object' && value !== null && 'type' in value && 'start' in value
+}
+
+/** Returns the expression that a switch marks if the switch stands in front of `node`. */
+function expressionOf(node: Node): Node | undefined {
+  if (node.type === 'IfStatement' || node.type === 'WhileStatement' || node.type === 'ForStatement') return node.test ?? undefined
+  if (node.type === 'ForOfStatement') return node.right
+  if (node.type === 'ExpressionStatement') return node.expression
+  if (node.type === 'ReturnStatement' || node.type === 'SpreadElement') return node.argument ?? undefined
+  if (node.type === 'VariableDeclaration') return node.declarations[0]?.init ?? undefined
+  if (node.type === 'Property' || node.type === 'PropertyDefinition') return node.value ?? undefined
+  if (node.type === 'LogicalExpression') return expressionOf(node.left)
+  if (node.type === 'ConditionalExpression') return expressionOf(node.test)
+  return /Statement$|Declaration$|Definition$/.test(node.type) ? undefined : node
+}
+
+/** Returns the code that has to precede the replacement, so that the result is still valid. */
+function prefixOf(marked: Node, text: string): string {
+  if (marked.type === 'Property' && marked.shorthand) return `${text.slice(marked.start, marked.end)}: `
+  // Our source has no semicolons, so a statement that begins with a parenthesis would continue the previous line.
+  return marked.type === 'ExpressionStatement' ? 'void ' : ''
+}
+
+/** Returns the parts of an expression, keyed by the placeholders that a replacement can use. */
+function partsOf(expression: Node): Map<string, Node> {
+  const inner = unwrapped(expression)
+  const parts = new Map([['$', expression], ...operandsOf(inner).map((operand, at) => [`$${at + 1}`, operand] as const)])
+  if (inner.type === 'CallExpression') parts.set('$callee', inner.callee)
+  const member = inner.type === 'CallExpression' ? inner.callee : inner
+  if (member.type === 'MemberExpression') parts.set('$receiver', member.object)
+  return parts
+}
+
+/** Removes `!`, `await` and parentheses from around an expression. */
+function unwrapped(node: Node): Node {
+  if (node.type === 'AwaitExpression' || (node.type === 'UnaryExpression' && node.operator === '!')) return unwrapped(node.argument)
+  return node.type === 'ParenthesizedExpression' ? unwrapped(node.expression) : node
+}
+
+function operandsOf(node: Node): Node[] {
+  if (node.type === 'CallExpression') return node.arguments.map((one) => (one.type === 'SpreadElement' ? one.argument : one))
+  if (node.type === 'ConditionalExpression') return [node.test, node.consequent, node.alternate]
+  if (node.type === 'BinaryExpression' || node.type === 'AssignmentExpression') return [node.left, node.right]
+  if (node.type !== 'LogicalExpression') return []
+  return [...(node.left.type === 'LogicalExpression' ? operandsOf(node.left) : [node.left]), node.right]
+}
