@@ -107,6 +107,42 @@ test('a change during a lookup is not lost', async () => {
   expect([...(await table.findRetained(new Set(['s']))).keys()]).toEqual(['s'])
 })
 
+test.each([
+  ['findAll', (table: StreamTable) => table.findAll(['before', 'during'])],
+  ['findRetained', (table: StreamTable) => table.findRetained(new Set(['before', 'during']))],
+])('%s ends, and returns the newest states, even if the cache is replaced during every read', async (_, find) => {
+  const storage = memoryReadSideStorage()
+  const readSide = memoryReadSide({ storage })
+  await readSide.open('')
+  const table = new StreamTable(readSide, 1, 1)
+  let version = 0
+  const changeAndFlush = async (name: string): Promise<void> => {
+    await table.load([name])
+    const retention = { ...changed, version: ++version }
+    table.retain(table.get(name)!, retention, version)
+    storage.cells.set(retentionCell(name), { key: retentionCell(name), value: encodeRetentionState(retention) })
+    table.flushed({ slot: version, position: 0, streams: 0 })
+  }
+  await changeAndFlush('before')
+
+  // Each of the reader's queries is answered late. In the meantime, a stream is changed and then evicted.
+  const cellsNamed = readSide.cellsNamed.bind(readSide)
+  let isReaderWaiting = false
+  readSide.cellsNamed = async (keys) => {
+    const outdated = await cellsNamed(keys)
+    if (isReaderWaiting) return outdated
+    if (version > 10) throw new Error('the reader never stops reading')
+    isReaderWaiting = true
+    await changeAndFlush('during')
+    await crowd(table)
+    isReaderWaiting = false
+    return outdated
+  }
+  const found = await find(table)
+  expect([found.get('before')?.retention.version, found.get('during')?.retention.version]).toEqual([1, version])
+  expect((table.get('during')?.retention ?? { version }).version, 'an outdated state is not cached').toBe(version)
+})
+
 test('a damaged cell is reported with its name', async () => {
   const storage = memoryReadSideStorage()
   const readSide = memoryReadSide({ storage })

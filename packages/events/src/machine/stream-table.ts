@@ -20,6 +20,9 @@ const namesMax = 4096
 /** The maximum number of streams in a cluster. The read side stores a stream's number as a signed 32-bit integer. */
 export const streamsMax = 2 ** 31 - 1
 
+/** The streams that a reader is waiting for. A stream has a state here if the cache has evicted it in the meantime. */
+type Watch = Map<string, StreamState | undefined>
+
 export class StreamTable {
   readonly #readSide: ReadSide
   readonly #cacheMax: number
@@ -43,7 +46,7 @@ export class StreamTable {
    * has the same size limit as the cache, and is emptied when full.
    */
   #keepAll = new Set<string>()
-  #generation = 0
+  readonly #watches = new Set<Watch>()
   #count = 0
   #flushedCount = 0
   /** New streams that no flush has picked up yet. */
@@ -141,9 +144,9 @@ export class StreamTable {
 
   beginBatch(): void {
     if (this.#young.size < this.#cacheMax) return
+    for (const watch of this.#watches) for (const [name, evicted] of watch) watch.set(name, this.#old.get(name) ?? evicted)
     this.#old = this.#young
     this.#young = new Map()
-    this.#generation++
   }
 
   /**
@@ -177,39 +180,52 @@ export class StreamTable {
 
   /** Returns a state for each of the names. The states are current at the moment when the promise resolves. */
   async findAll(names: Iterable<string>): Promise<Map<string, StreamState>> {
-    const wanted = [...names]
-    for (;;) {
-      const missing = wanted.filter((name) => this.#inMemory(name) === undefined)
-      const generation = this.#generation
-      const read = missing.length === 0 ? [] : await this.#read(missing)
-      // A command may have changed a stream during the read. The cache then has the newer state, but may drop it after
-      // starting two new generations. If that many have started, read again.
-      if (this.#generation - generation > 1) continue
-      const found = new Map(read.map((state) => [state.name, this.#keep(state)]))
-      for (const name of wanted) {
-        const state = this.#inMemory(name)
-        if (state !== undefined) found.set(name, state)
-      }
-      // A stream that was in memory before the read may have been evicted in the meantime. If so, try again.
-      if (wanted.every((name) => found.has(name))) return found
+    const found = new Map<string, StreamState>()
+    const missing: string[] = []
+    for (const name of names) {
+      const state = this.#inMemory(name)
+      if (state === undefined) missing.push(name)
+      else found.set(name, state)
+    }
+    if (missing.length === 0) return found
+    const evicted = this.#watchEvictions([...found.keys(), ...missing])
+    try {
+      for (const state of await this.#read(missing)) found.set(state.name, this.#keep(evicted.get(state.name) ?? state))
+      for (const [name, state] of found) found.set(name, this.#inMemory(name) ?? evicted.get(name) ?? state)
+      return found
+    } finally {
+      this.#watches.delete(evicted)
     }
   }
 
   /** Looks up the named streams, and returns those whose retention has ever been changed. */
   async findRetained(names: ReadonlySet<string>): Promise<Map<string, StreamState>> {
     if (!this.#hasRetention) return new Map()
-    for (;;) {
-      const missing = [...names].filter((name) => !this.#keepAll.has(name) && this.get(name) === undefined)
-      const [generation, changes] = [this.#generation, this.#changes]
+    const missing = [...names].filter((name) => !this.#keepAll.has(name) && this.get(name) === undefined)
+    const changes = this.#changes
+    const evicted = this.#watchEvictions(names)
+    try {
       const cells = missing.length === 0 ? [] : await this.#readSide.cellsNamed(missing.map(retentionCell))
-      if (this.#generation - generation > 1) continue
       const keys = new Set(cells.map(({ key }) => key))
       // Only cache the result if retention was not changed during the read. Otherwise, the cells may be out of date.
       if (changes === this.#changes) this.#rememberKeepAll(missing.filter((name) => !keys.has(retentionCell(name))))
       const isRetained = (name: string): boolean =>
-        (this.get(name)?.retention ?? keepsEverything) !== keepsEverything || keys.has(retentionCell(name))
+        ((this.get(name) ?? evicted.get(name))?.retention ?? keepsEverything) !== keepsEverything || keys.has(retentionCell(name))
       return this.findAll([...names].filter(isRetained))
+    } finally {
+      this.#watches.delete(evicted)
     }
+  }
+
+  /**
+   * Returns a map that receives the state of each named stream when the cache evicts it. A reader needs this while it
+   * waits for the read side: a command may change a stream in the meantime, so that the answer is out of date. Remove
+   * the map from `#watches` afterwards.
+   */
+  #watchEvictions(names: Iterable<string>): Watch {
+    const watch: Watch = new Map([...names].map((name) => [name, undefined]))
+    this.#watches.add(watch)
+    return watch
   }
 
   /** Sets the retention of the stream. `slot` is the slot of the command that makes the change. */
