@@ -3,12 +3,11 @@ import { globSync, readFileSync } from 'node:fs'
 import { stripTypeScriptTypes } from 'node:module'
 import { join } from 'node:path'
 import { runInNewContext } from 'node:vm'
-import { canaries, changedText, faults, faultsNotYet, plantable, switchesIn, SwitchError } from '@synod/simulator/mutants'
-import { parseSync, Visitor } from 'oxc-parser'
+import { canaries, changedText, faults, faultsNotYet, plantable, switchesIn, SwitchError, toChange } from '@synod/simulator/mutants'
 import { describe, expect, test } from 'vitest'
+import { typeErrorsOf } from './replacement-types.ts'
 
 const root = join(import.meta.dirname, '../../..')
-const decoratorsFile = join(root, 'packages/simulator/src/mutants/decorators.ts')
 const textOf = (file: string): string => readFileSync(file, 'utf8')
 
 describe('the list of planted faults', () => {
@@ -41,16 +40,9 @@ describe('the list of planted faults', () => {
     expect(misfits).toEqual([])
   })
 
-  // Nobody checks the types of a replacement. Without this test, a renamed property would silently become undefined.
-  test('has replacements that use no name which the product no longer has', () => {
-    const stale = changes.flatMap(({ switchName, replacement }) => {
-      const file = replacement.startsWith('decorators.') ? decoratorsFile : fileOf.get(switchName)!
-      const { variables, properties } = productNamesIn(replacement)
-      // A variable has to be in the module itself. A property can also be declared in a module that it imports.
-      const missing = [...missingIn([file], variables), ...missingIn([file, ...importsOf(file)], properties)]
-      return missing.map((name) => `${switchName}: ${name}`)
-    })
-    expect(stale).toEqual([])
+  test('has replacements without type errors', async () => {
+    const files = Map.groupBy(changes, ({ switchName }) => fileOf.get(switchName)!)
+    expect(await typeErrorsOf([...files].map(([file, ofFile]) => ({ file, text: textOf(file), changes: ofFile })))).toEqual([])
   })
 
   test('is the same as the list in docs/planted-faults.md', () => {
@@ -60,46 +52,23 @@ describe('the list of planted faults', () => {
   })
 })
 
-/** Returns the names in some code. `properties` are the names after a dot, and `parameters` those of arrow functions. */
-function namesIn(code: string): Record<'all' | 'properties' | 'parameters', Set<string>> {
-  const names = { all: new Set<string>(), properties: new Set<string>(), parameters: new Set<string>() }
-  new Visitor({
-    Identifier: ({ name }) => void names.all.add(name),
-    PrivateIdentifier: ({ name }) => void names.all.add(`#${name}`),
-    MemberExpression({ computed, property }) {
-      if (!computed && property.type === 'Identifier') names.properties.add(property.name)
+test('the type check of replacements notices what a refactoring has broken', async () => {
+  const broken = { 'out-of-scope': 'other', 'renamed-like-a-built-in': 'now', 'renamed-property': 'ballot.round', constant: '(ballot = $)' }
+  const replacements = Object.entries({ ...broken, sound: 'ballot.number' })
+  const uses = replacements.map(([name]) => `// @fault ${name}\nconsole.log(ballot)\n`).join('')
+  const errors = await typeErrorsOf([
+    {
+      file: join(import.meta.dirname, 'refactored.ts'),
+      text: `export const f = (other: number) => other\nconst ballot = { number: 1 }\n${uses}`,
+      changes: replacements.map(([switchName, replacement]) => ({ switchName, replacement })),
     },
-    ArrowFunctionExpression({ params }) {
-      for (const param of params) {
-        const binding = param.type === 'RestElement' ? param.argument : param
-        if (binding.type === 'Identifier') names.parameters.add(binding.name)
-      }
-    },
-  }).visit(parseSync('code.ts', code).program)
-  return names
-}
-
-/** Returns the names in a replacement that belong neither to JavaScript nor to the replacement itself. */
-function productNamesIn(replacement: string): Record<'variables' | 'properties', string[]> {
-  const builtIns = [globalThis, Object, Math, Date, Map, Promise, Symbol, Reflect, Function.prototype, [], new Set(), Promise.resolve()]
-  const { all, properties, parameters } = namesIn(`(${replacement})`)
-  const names = [...all.difference(parameters)].filter(
-    (name) => !/^\$|^decorators$/.test(name) && !builtIns.some((object) => name in object),
-  )
-  return { variables: names.filter((name) => !properties.has(name)), properties: names.filter((name) => properties.has(name)) }
-}
-
-function missingIn(files: readonly string[], names: readonly string[]): string[] {
-  return names.filter((name) => !files.some((file) => namesIn(textOf(file)).all.has(name)))
-}
-
-function importsOf(file: string): string[] {
-  return [...textOf(file).matchAll(/ from '(\.[^']+)'/g)].map(([, path]) => join(file, '..', path!))
-}
+  ])
+  expect(errors.map((error) => error.split(':')[0])).toEqual(Object.keys(broken))
+})
 
 describe('a switch', () => {
   /** Returns the value of the last statement of `code`, after the switch `s` has been replaced. */
-  const run = (code: string, replacement: string): unknown => runInNewContext(changedText(code, { switchName: 's', replacement })!)
+  const run = (code: string, line: string): unknown => runInNewContext(changedText(code, toChange(`switch s: ${line}`)!)!)
 
   test.each([
     ['as it was written', 'const [a, b] = [1, 1]\n// @fault s\nif (a > b) "yes"; else "no"'],
@@ -111,19 +80,35 @@ describe('a switch', () => {
     ['merged into a larger condition', 'if (/* @fault s */ 1 > 1 && 2 > 1) "yes"; else "no"'],
   ])('has the same effect on a comparison %s', (_, code) => {
     expect(runInNewContext(code)).toBe('no')
-    expect(run(code, '$1 >= $2')).toBe('yes')
+    expect(run(code, '$1 > $2 becomes $1 >= $2')).toBe('yes')
   })
 
   test.each([
     ['keeps the precedence of the expression', '// @fault s\nconst x = 1 + 2\nx', '$ * 2', 6],
-    ['numbers all operands of a chain', '// @fault s\nconst x = 1 ?? 2 ?? 3\nx', '$3', 3],
-    ['looks through a negation', '// @fault s\nconst x = !isNaN(7)\nx', '$1', 7],
+    ['numbers all operands of a chain', '// @fault s\nconst x = 1 ?? 2 ?? 3\nx', '$1 ?? $2 ?? $3 becomes $3', 3],
+    ['looks through a negation', '// @fault s\nconst x = !isNaN(7)\nx', '!($callee($1)) becomes $1', 7],
     ['calls a method on its object', '// @fault s\nconst x = [4, 5].at(0)\nx', '$callee(1) + $receiver.length', 7],
     ['changes the value of a shorthand property', 'const a = 1\nconst x = { /* @fault s */ a }\nx.a', '$ + 1', 2],
-    ['does not join a statement to the line before it', 'let x = 1\n// @fault s\nx = 2\nx', '$1 = 3', 3],
+    ['does not join a statement to the line before it', 'let x = 1\n// @fault s\nx = 2\nx', '$1 = $2 becomes $1 = 3', 3],
     ['leaves placeholders in strings alone', '// @fault s\nconst x = 1\nx', "'$1'", '$1'],
   ])('%s', (_, code, replacement, value) => {
     expect(run(code, replacement)).toBe(value)
+  })
+
+  test.each([
+    ['inverted', 'a >= b', '$1 >= $2'],
+    ['negated', '!(a < b)', '!($1 < $2)'],
+    ['replaced by a helper', 'isBelow(a, b)', '$callee($1, $2)'],
+    ['given another condition', 'a < b && c', '$1 && $2'],
+  ])('refuses a comparison that was %s, because its operands now mean something else', (_, condition, form) => {
+    expect(() => run(`// @fault s\nif (${condition}) f()`, '$1 < $2 becomes $1 <= $2')).toThrow(
+      new SwitchError(`the expression at the switch s now has the form ${form}, but its fault was written for $1 < $2`),
+    )
+  })
+
+  test('can be decorated by two faults', () => {
+    const decorate = (text: string): string => changedText(text, { switchName: 's', replacement: 'decorators.f($)' })!
+    expect(decorate(decorate('// @fault s\nconst x = 1')).match(/^import/gm)).toHaveLength(1)
   })
 
   test('is found only by its whole name', () => {
@@ -132,6 +117,7 @@ describe('a switch', () => {
 
   test.each([
     ['// @fault s\nconst x = y', 'the expression at the switch s has no $1'],
+    ['// @fault s\nconst x = y + 1', 'a fault uses $1, so its line has to begin with "switch s: $1 + $2 becomes"'],
     ['// @fault s\nfunction f() {}', 'the switch s is not followed by an expression'],
     ['f()\n// @fault s\n', 'the switch s is not followed by an expression'],
   ])('that does not fit %j is an error', (code, message) => {

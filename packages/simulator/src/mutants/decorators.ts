@@ -1,9 +1,9 @@
 /** Faults that wrap the event store. A replacement calls them as `decorators.name($)`. */
 import { contentMatches, decodeRecordBody, streamMatches, type Expected } from '@synod/event-record'
-import { WrongExpectedRevisionError, type EventStore, type RecordedEvent } from '@synod/events'
+import { WrongExpectedRevisionError, type EventStore, type OpenedEventStore, type RecordedEvent } from '@synod/events'
 
 /** Appends the first write of a request, and then the other writes in a second command. */
-export function splitsWrites(store: EventStore): EventStore {
+export function splitsWrites(store: OpenedEventStore): OpenedEventStore {
   const append: EventStore['append'] = async (request, options) => {
     const [first, ...rest] = request.writes
     if (first === undefined || rest.length === 0) return store.append(request, options)
@@ -17,7 +17,7 @@ export function splitsWrites(store: EventStore): EventStore {
 }
 
 /** Appends each record of a write in its own command. */
-export function splitsRecords(store: EventStore): EventStore {
+export function splitsRecords(store: OpenedEventStore): OpenedEventStore {
   const append: EventStore['append'] = async (request, options) => {
     const [write, ...rest] = request.writes
     if (write === undefined || rest.length > 0 || write.records.length < 2 || request.idempotencyKey !== undefined)
@@ -29,7 +29,7 @@ export function splitsRecords(store: EventStore): EventStore {
 }
 
 /** Checks expected revisions against this node's state, before the append has its place in the log. */
-export function checksExpectedRevisionsFirst(store: EventStore): EventStore {
+export function checksExpectedRevisionsFirst(store: OpenedEventStore): OpenedEventStore {
   return {
     ...store,
     async append(request, options) {
@@ -43,7 +43,7 @@ export function checksExpectedRevisionsFirst(store: EventStore): EventStore {
 }
 
 /** Reads a full page first, and filters it afterwards. A page that is no longer full is taken for the last one. */
-export function filtersAfterLimit(store: EventStore): EventStore {
+export function filtersAfterLimit(store: OpenedEventStore): OpenedEventStore {
   return {
     ...store,
     async query({ filter, ...options }) {
@@ -57,7 +57,7 @@ export function filtersAfterLimit(store: EventStore): EventStore {
 }
 
 /** Shows the first event of an append to readers of the newest events, before the append is decided. */
-export function showsUndecidedEvent(store: EventStore): EventStore {
+export function showsUndecidedEvent(store: OpenedEventStore): OpenedEventStore {
   let undecided: RecordedEvent | undefined
   return {
     ...store,

@@ -1,5 +1,7 @@
 export { canaries, faults, plantable } from './all-faults.ts'
 export { faultsNotYet } from './faults-not-yet.ts'
 export { resultText } from './mutants-text.ts'
+export type { Change } from './planted-fault.ts'
+export { toChange } from './read-faults.ts'
 export { isSound, runMutants, type Tried } from './run-mutants.ts'
 export { changedText, switchesIn, SwitchError } from './switches.ts'

@@ -14,6 +14,11 @@ export interface Change {
    * method or property it uses.
    */
   readonly replacement: string
+  /**
+   * The form that the marked expression must have, such as `$1 < $2` or `$callee($1)`. It is required if the
+   * replacement uses `$1`, `$2` and so on, because these would mean something else in another form.
+   */
+  readonly form?: string
 }
 
 export type Killer =

@@ -25,13 +25,19 @@ function toFault(text: string): PlantedFault {
   const changes: Change[] = []
   const killers: Killer[] = []
   for (const line of lines) {
-    const [, switchName, replacement] = /^switch (\S+): (.+)$/.exec(line) ?? []
+    const change = toChange(line)
     const killer = toKiller(line)
-    if (switchName !== undefined) changes.push({ switchName, replacement: replacement! })
+    if (change !== undefined) changes.push(change)
     else if (killer !== undefined) killers.push(killer)
     else throw new SyntaxError(`this line of the planted fault ${name} is neither a switch nor a killer: ${line}`)
   }
   return { name, breaks, changes, killers }
+}
+
+/** Reads `switch <name>: <replacement>` or `switch <name>: <form> becomes <replacement>`. */
+export function toChange(line: string): Change | undefined {
+  const [, switchName, form, replacement] = /^switch (\S+): (?:(.+?) becomes )?(.+)$/.exec(line) ?? []
+  return switchName === undefined ? undefined : { switchName, replacement: replacement!, ...(form !== undefined && { form }) }
 }
 
 function toKiller(line: string): Killer | undefined {

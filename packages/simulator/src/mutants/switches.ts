@@ -12,7 +12,7 @@ export class SwitchError extends Error {
 
 /** Captures the name of a switch, and the white space and comments between the switch and its code. */
 const switchPattern = /\/[/*] @fault ([a-z0-9-]+)(?: \*\/)?(?=((?:\s|\/\/.*|\/\*.*?\*\/)*))/g
-const decoratorsUrl = new URL('decorators.ts', import.meta.url).href
+const decoratorsImport = `\nimport * as decorators from '${new URL('decorators.ts', import.meta.url).href}'\n`
 
 /** Returns the switches in a source text. `offset` is the position of the code that follows the comment. */
 export function switchesIn(text: string): { readonly name: string; readonly offset: number }[] {
@@ -26,21 +26,28 @@ export function switchesIn(text: string): { readonly name: string; readonly offs
  * Applies a change to a source text. Returns undefined if the text does not contain the change's switch. Throws a
  * SwitchError if the replacement does not fit the marked expression.
  */
-export function changedText(text: string, { switchName, replacement }: Change): string | undefined {
+export function changedText(text: string, { switchName, replacement, form }: Change): string | undefined {
   const found = switchesIn(text).find(({ name }) => name === switchName)
   if (found === undefined) return undefined
   const marked = outermostAt(parseSync('module.ts', text).program.body, found.offset)
   const expression = marked && expressionOf(marked)
   if (marked === undefined || expression === undefined) throw new SwitchError(`the switch ${switchName} is not followed by an expression`)
+  const actualForm = formOf(expression)
+  if (form !== undefined && form !== actualForm)
+    throw new SwitchError(
+      `the expression at the switch ${switchName} now has the form ${actualForm}, but its fault was written for ${form}`,
+    )
   const parts = partsOf(expression)
   // The first alternative skips string literals, because SQL has placeholders such as $1, too.
   const filled = replacement.replaceAll(/'[^']*'|\$\w*/g, (word) => {
     if (word.startsWith("'")) return word
     const part = parts.get(word)
     if (part === undefined) throw new SwitchError(`the expression at the switch ${switchName} has no ${word}`)
+    if (form === undefined && /\d/.test(word))
+      throw new SwitchError(`a fault uses ${word}, so its line has to begin with "switch ${switchName}: ${actualForm} becomes"`)
     return `(${text.slice(part.start, part.end)})`
   })
-  const imports = /\bdecorators\./.test(replacement) ? `\nimport * as decorators from '${decoratorsUrl}'\n` : ''
+  const imports = /\bdecorators\./.test(replacement) && !text.includes(decoratorsImport) ? decoratorsImport : ''
   return `${text.slice(0, expression.start)}${prefixOf(marked, text)}(${filled})${text.slice(expression.end)}${imports}`
 }
 
@@ -98,5 +105,17 @@ function operandsOf(node: Node): Node[] {
   if (node.type === 'ConditionalExpression') return [node.test, node.consequent, node.alternate]
   if (node.type === 'BinaryExpression' || node.type === 'AssignmentExpression') return [node.left, node.right]
   if (node.type !== 'LogicalExpression') return []
-  return [...(node.left.type === 'LogicalExpression' ? operandsOf(node.left) : [node.left]), node.right]
+  const isChain = node.left.type === 'LogicalExpression' && node.left.operator === node.operator
+  return [...(isChain ? operandsOf(node.left) : [node.left]), node.right]
+}
+
+/** Returns the expression with placeholders instead of its operands, such as `$1 < $2`. */
+function formOf(node: Node): string {
+  const operands = operandsOf(node).map((_, at) => `$${at + 1}`)
+  if (node.type === 'UnaryExpression' && node.operator === '!') return `!(${formOf(node.argument)})`
+  if (node.type === 'AwaitExpression') return formOf(node.argument)
+  if (node.type === 'ParenthesizedExpression') return formOf(node.expression)
+  if (node.type === 'CallExpression') return `$callee(${operands.join(', ')})`
+  if (node.type === 'ConditionalExpression') return '$1 ? $2 : $3'
+  return 'operator' in node && operands.length > 0 ? operands.join(` ${node.operator} `) : '$'
 }

@@ -85,13 +85,16 @@ async function run({ folder, file, titles, faultsPlanted }: TestTask): Promise<T
   if (faults.length === 0 && missing !== '') faults.push(`it loads no module with the switch ${missing}`)
   const passed = tests.filter((test) => test.result().state === 'passed').map((test) => test.fullName)
   await vitest.close()
-  return { passed, failed, outside: unhandledErrors.map((error) => firstLine(messageIn(error))), faults }
+  return { passed, failed, outside: unhandledErrors.map(messageIn), faults }
 }
 
 function messageOf(test: TestCase): string {
-  return firstLine(test.result().errors?.[0]?.message ?? '')
+  return messageIn(test.result().errors?.[0] ?? '')
 }
 
+/** Returns the first line of an error and of each of its causes. A failed property test has its reason only there. */
 function messageIn(error: unknown): string {
-  return typeof error === 'object' && error !== null && 'message' in error ? String(error.message) : String(error)
+  if (typeof error !== 'object' || error === null || !('message' in error)) return firstLine(String(error))
+  const message = firstLine(String(error.message))
+  return 'cause' in error && error.cause !== undefined ? `${message}: ${messageIn(error.cause)}` : message
 }

@@ -25,12 +25,12 @@ export class TrialError extends Error {
 }
 
 /**
- * Throws a TrialError if the killer's finding looks like a programming error in the fault: an undefined or redeclared
- * name, a call of something that is not a function, or a property read on undefined or null. Without this check, a
- * broken replacement would count as a detected fault.
+ * Throws a TrialError if the killer's finding looks like a programming error in the fault: an undefined name, a
+ * call of something that is not a function, and the like. Without this check, a broken replacement would count as a
+ * detected fault. The product may catch such an error, so `switches.test.ts` also checks the types of all replacements.
  */
 export function requireSoundFault(what: string): void {
-  if (/is not defined|is not a function|Cannot read properties of|has already been declared/.test(what))
+  if (/is not defined|is not a function|Cannot read properties of|has already been declared|Assignment to constant/.test(what))
     throw new TrialError(`the fault itself is broken: ${firstLine(what)}`)
 }
 

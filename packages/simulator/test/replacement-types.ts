@@ -1,0 +1,61 @@
+/** Runs the TypeScript compiler on the replacements of planted faults, each in the scope of its switch. */
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { changedText, switchesIn, type Change } from '@synod/simulator/mutants'
+import { API } from 'typescript/unstable/async'
+
+interface Module {
+  readonly file: string
+  readonly text: string
+  readonly changes: readonly Change[]
+}
+
+const root = join(import.meta.dirname, '../../..')
+const decorators = join(root, 'packages/simulator/src/mutants/decorators.ts')
+const config = join(import.meta.dirname, 'tsconfig.replacements.json')
+
+/** Returns the errors as `<switch>: <message>`. The changed modules and the config exist only in memory. */
+export async function typeErrorsOf(modules: readonly Module[]): Promise<string[]> {
+  const texts = new Map(modules.map((module) => [module.file, withAllReplacements(module)]))
+  const compilerOptions = { rootDir: root, paths: { [pathToFileURL(decorators).href]: [decorators] } }
+  const configText = JSON.stringify({ extends: '@synod/tsconfig/test.json', files: [...texts.keys()], include: [], compilerOptions })
+  const readFile = (file: string): string | undefined => (file === config ? configText : texts.get(file))
+  const api = new API({ cwd: root, fs: { readFile, fileExists: (file) => readFile(file) !== undefined || undefined } })
+  try {
+    const { program } = (await api.updateSnapshot({ openProjects: [config] })).getProject(config)!
+    const errors: string[] = []
+    for (const [file, text] of texts)
+      for (const { pos, text: message } of await program.getSemanticDiagnostics(file)) {
+        // Errors outside a replacement do not count. They arise because the added code prevents a type's narrowing.
+        const name = switchAt(text, pos)
+        if (name !== undefined) errors.push(`${name}: ${message}`)
+      }
+    return errors
+  } finally {
+    await api.close()
+  }
+}
+
+/**
+ * Puts each replacement in front of its marked expression, between `<name>` and `</>`. The marked expression stays, so
+ * that one fault does not change the types that another one sees.
+ */
+function withAllReplacements({ text, changes }: Module): string {
+  // Inner switches come first, because a replacement may copy the switches inside its expression.
+  return switchesIn(text).reduceRight((changed, { name }) => {
+    const ofSwitch = changes.filter(({ switchName }) => switchName === name)
+    const tries = ofSwitch.map(({ replacement }) => `Math.random() > 1 && void (/*<${name}>*/ ${replacement} /*</>*/), `)
+    const formed = ofSwitch.find(({ form }) => form !== undefined)
+    return changedText(changed, { ...formed, switchName: name, replacement: `${tries.join('')}$` })!
+  }, text)
+}
+
+/** Returns the name of the innermost switch whose replacement contains the offset. */
+function switchAt(text: string, offset: number): string | undefined {
+  const open: string[] = []
+  for (const [, name] of text.slice(0, offset).matchAll(/\/\*<([\w/-]+)>\*\//g)) {
+    if (name === '/') open.pop()
+    else open.push(name!)
+  }
+  return open.at(-1)
+}
