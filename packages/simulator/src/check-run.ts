@@ -34,7 +34,10 @@ export async function checkRun(run: Run): Promise<void> {
   check(run)
     .catch((error: unknown) => (failure = error instanceof Error ? error : new Error(String(error))))
     .finally(() => (isDone = true))
-  if (!(await world.runUntil(() => isDone, checkMsMax)))
+  // Reading a long log from a slow disk can take minutes. It may even never end, because `readAlike` starts over after
+  // each heartbeat of a consumer group. So the disks become fast when half of the time is up.
+  if (!(await world.runUntil(() => isDone, checkMsMax / 2))) for (const { disk } of run.nodes) disk.readsInstantly = true
+  if (!(await world.runUntil(() => isDone, checkMsMax / 2)))
     onViolation({ kind: 'liveness', message: `the final reads did not end within ${checkMsMax} ms` })
   if (failure !== undefined) throw failure
 }

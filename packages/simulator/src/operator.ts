@@ -64,7 +64,8 @@ export function admit(run: Run, dice: Dice, node: SimNode): Change {
  */
 export async function demand(run: Run, dice: Dice, change: Change): Promise<void> {
   const { world, asked, reconfigurer, tally, onViolation } = run
-  const until = world.now + changeMsMax
+  const msMax = changeMsMax + copyMs(run, change)
+  const until = world.now + msMax
   let isDone = false
   const ask = async (): Promise<void> => {
     while (!isDone && world.now < until) {
@@ -75,10 +76,18 @@ export async function demand(run: Run, dice: Dice, change: Change): Promise<void
   }
   void ask()
   tally.add('changes after the healing')
-  if (await world.runUntil(() => isDone || run.violations.length > 0, changeMsMax)) return
+  if (await world.runUntil(() => isDone || run.violations.length > 0, msMax)) return
   const { epoch, voters } = run.latest.configuration
   const members = voters.map(({ node }) => node).join(' ')
-  onViolation({ kind: 'liveness', message: `${changeText(change)} did not succeed within ${changeMsMax} ms: epoch ${epoch}, ${members}` })
+  onViolation({ kind: 'liveness', message: `${changeText(change)} did not succeed within ${msMax} ms: epoch ${epoch}, ${members}` })
+}
+
+/**
+ * Returns how long a slow disk may need to read the log for a node that joins. The sender reads each page of a snapshot
+ * twice: first to hash it, and then to send it. In the worst case, a page contains only one slot.
+ */
+function copyMs({ plan, agreement }: Run, { kind }: Change): number {
+  return kind === 'add' || kind === 'replace' ? Math.round(2 * agreement.slots * plan.disk.readMsMean) : 0
 }
 
 /**

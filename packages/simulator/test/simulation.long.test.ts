@@ -121,6 +121,7 @@ describe('simulation', () => {
     ['basic', 61906, 'a read does not spin between the seal of an epoch and the start of the next one'],
     ['raft', 73041, 'the operator adds a node whose late removal has overtaken its replacement'],
     ['basic', 74916, 'the final checks end although the log grows while a slow disk is read'],
+    ['basic', 50687, 'a node has enough time to join although a slow disk has to read a long log for it'],
   ] as const)('%s %i: %s', async (mode, seed, _why) => {
     expect((await runSeed({ mode, seed, isShort: true })).violations).toEqual([])
   })
