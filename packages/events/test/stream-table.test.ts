@@ -124,6 +124,10 @@ test.each([
     table.flushed({ slot: version, position: 0, streams: 0 })
   }
   await changeAndFlush('before')
+  // A reader only caches streams that exist.
+  vi.spyOn(readSide, 'streamsNamed').mockImplementation(async (names) =>
+    names.includes('during') ? [{ number: 1, name: 'during', revision: 0 }] : [],
+  )
 
   // Each of the reader's queries is answered late. In the meantime, a stream is changed and then evicted.
   const cellsNamed = readSide.cellsNamed.bind(readSide)
@@ -135,12 +139,13 @@ test.each([
     isReaderWaiting = true
     await changeAndFlush('during')
     await crowd(table)
+    table.beginBatch() // this leaves room in the cache for the reader
     isReaderWaiting = false
     return outdated
   }
   const found = await find(table)
   expect([found.get('before')?.retention.version, found.get('during')?.retention.version]).toEqual([1, version])
-  expect((table.get('during')?.retention ?? { version }).version, 'an outdated state is not cached').toBe(version)
+  expect(table.get('during')?.retention.version, 'the cache has the newest state').toBe(version)
 })
 
 test('a damaged cell is reported with its name', async () => {

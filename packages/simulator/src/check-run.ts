@@ -34,9 +34,12 @@ export async function checkRun(run: Run): Promise<void> {
   check(run)
     .catch((error: unknown) => (failure = error instanceof Error ? error : new Error(String(error))))
     .finally(() => (isDone = true))
-  // Reading a long log from a slow disk can take minutes. It may even never end, because `readAlike` starts over after
-  // each heartbeat of a consumer group. So the disks become fast when half of the time is up.
-  if (!(await world.runUntil(() => isDone, checkMsMax / 2))) for (const { disk } of run.nodes) disk.readsInstantly = true
+  // Reading a long log from a slow disk can take minutes, and `readAlike` starts over whenever the log grows, for
+  // example by a heartbeat of a consumer group. So after half of the time limit, reads stop taking time.
+  if (!(await world.runUntil(() => isDone, checkMsMax / 2))) {
+    run.tally.add('final checks that needed faster disks')
+    for (const { disk } of run.nodes) disk.readsInstantly = true
+  }
   if (!(await world.runUntil(() => isDone, checkMsMax / 2)))
     onViolation({ kind: 'liveness', message: `the final reads did not end within ${checkMsMax} ms` })
   if (failure !== undefined) throw failure

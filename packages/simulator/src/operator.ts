@@ -84,7 +84,7 @@ export async function demand(run: Run, dice: Dice, change: Change): Promise<void
 
 /**
  * Returns how long a slow disk may need to read the log for a node that joins. The sender reads each page of a snapshot
- * twice: first to hash it, and then to send it. In the worst case, a page contains only one slot.
+ * twice: first to hash it, and then to send it. With tiny pieces, a page contains only one or two slots.
  */
 function copyMs({ plan, agreement }: Run, { kind }: Change): number {
   return kind === 'add' || kind === 'replace' ? Math.round(2 * agreement.slots * plan.disk.readMsMean) : 0

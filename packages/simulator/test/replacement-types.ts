@@ -12,6 +12,7 @@ interface Module {
 
 const root = join(import.meta.dirname, '../../..')
 const decorators = join(root, 'packages/simulator/src/mutants/decorators.ts')
+const cannotFindModule = 2307
 const config = join(import.meta.dirname, 'tsconfig.replacements.json')
 
 /** Returns the errors as `<switch>: <message>`. The changed modules and the config exist only in memory. */
@@ -25,9 +26,10 @@ export async function typeErrorsOf(modules: readonly Module[]): Promise<string[]
     const { program } = (await api.updateSnapshot({ openProjects: [config] })).getProject(config)!
     const errors: string[] = []
     for (const [file, text] of texts)
-      for (const { pos, text: message } of await program.getSemanticDiagnostics(file)) {
+      for (const { pos, code, text: message } of await program.getSemanticDiagnostics(file)) {
         // Errors outside a replacement do not count. They arise because the added code prevents a type's narrowing.
-        const name = switchAt(text, pos)
+        // The exception is a missing module, because all its names would have the type `any`.
+        const name = code === cannotFindModule ? file : switchAt(text, pos)
         if (name !== undefined) errors.push(`${name}: ${message}`)
       }
     return errors
@@ -42,12 +44,21 @@ export async function typeErrorsOf(modules: readonly Module[]): Promise<string[]
  */
 function withAllReplacements({ text, changes }: Module): string {
   // Inner switches come first, because a replacement may copy the switches inside its expression.
-  return switchesIn(text).reduceRight((changed, { name }) => {
+  const changedModule = switchesIn(text).reduceRight((changed, { name }) => {
     const ofSwitch = changes.filter(({ switchName }) => switchName === name)
-    const tries = ofSwitch.map(({ replacement }) => `Math.random() > 1 && void (/*<${name}>*/ ${replacement} /*</>*/), `)
+    const tries = ofSwitch.map(({ replacement }) => `Math.random() > 1 && void (/*<${name}>*/ ${compared(replacement)} /*</>*/), `)
     const formed = ofSwitch.find(({ form }) => form !== undefined)
     return changedText(changed, { ...formed, switchName: name, replacement: `${tries.join('')}$` })!
   }, text)
+  return `${changedModule}\ndeclare function isLike<T>(marked: T, replacement: Partial<NoInfer<T>>): void\n`
+}
+
+/**
+ * Makes the compiler compare the properties of an object literal with those of the marked expression. Other
+ * replacements are not compared, because many of them rightly have another type, for example in a condition.
+ */
+function compared(replacement: string): string {
+  return replacement.startsWith('{') ? `isLike($, ${replacement})` : replacement
 }
 
 /** Returns the name of the innermost switch whose replacement contains the offset. */

@@ -53,17 +53,24 @@ describe('the list of planted faults', () => {
 })
 
 test('the type check of replacements notices what a refactoring has broken', async () => {
-  const broken = { 'out-of-scope': 'other', 'renamed-like-a-built-in': 'now', 'renamed-property': 'ballot.round', constant: '(ballot = $)' }
-  const replacements = Object.entries({ ...broken, sound: 'ballot.number' })
-  const uses = replacements.map(([name]) => `// @fault ${name}\nconsole.log(ballot)\n`).join('')
+  const broken = {
+    'out-of-scope': 'other',
+    'renamed-like-a-built-in': 'now',
+    'renamed-property': 'ballot.round',
+    literal: '{ round: 2 }',
+    constant: '(ballot = $)',
+  }
+  const replacements = Object.entries({ ...broken, sound: '{ number: ballot.number + 1 }' })
+  const uses = replacements.map(([name]) => `console.log(/* @fault ${name} */ ballot)\n`).join('')
+  const file = join(import.meta.dirname, 'refactored.ts')
   const errors = await typeErrorsOf([
     {
-      file: join(import.meta.dirname, 'refactored.ts'),
-      text: `export const f = (other: number) => other\nconst ballot = { number: 1 }\n${uses}`,
+      file,
+      text: `import { x } from './moved.ts'\nexport const f = (other: number) => other\nconst ballot = { number: 1 }\n${uses}`,
       changes: replacements.map(([switchName, replacement]) => ({ switchName, replacement })),
     },
   ])
-  expect(errors.map((error) => error.split(':')[0])).toEqual(Object.keys(broken))
+  expect(errors.map((error) => error.split(':')[0])).toEqual([file, ...Object.keys(broken)])
 })
 
 describe('a switch', () => {
@@ -104,6 +111,10 @@ describe('a switch', () => {
     expect(() => run(`// @fault s\nif (${condition}) f()`, '$1 < $2 becomes $1 <= $2')).toThrow(
       new SwitchError(`the expression at the switch s now has the form ${form}, but its fault was written for $1 < $2`),
     )
+  })
+
+  test('marks the value of an exported constant', () => {
+    expect(changedText('// @fault s\nexport const x = 1', { switchName: 's', replacement: '2' })).toContain('export const x = (2)')
   })
 
   test('can be decorated by two faults', () => {

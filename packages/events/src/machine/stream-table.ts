@@ -20,7 +20,7 @@ const namesMax = 4096
 /** The maximum number of streams in a cluster. The read side stores a stream's number as a signed 32-bit integer. */
 export const streamsMax = 2 ** 31 - 1
 
-/** The streams that a reader is waiting for. A stream has a state here if the cache has evicted it in the meantime. */
+/** Maps the name of each watched stream to its state once the cache has evicted it, and to undefined until then. */
 type Watch = Map<string, StreamState | undefined>
 
 export class StreamTable {
@@ -190,7 +190,8 @@ export class StreamTable {
     if (missing.length === 0) return found
     const evicted = this.#watchEvictions([...found.keys(), ...missing])
     try {
-      for (const state of await this.#read(missing)) found.set(state.name, this.#keep(evicted.get(state.name) ?? state))
+      for (const state of await this.#read(missing))
+        found.set(state.name, this.#keep(/* @fault reader-caches-an-outdated-stream */ evicted.get(state.name) ?? state))
       for (const [name, state] of found) found.set(name, this.#inMemory(name) ?? evicted.get(name) ?? state)
       return found
     } finally {

@@ -70,6 +70,7 @@ function expressionOf(node: Node): Node | undefined {
   if (node.type === 'ForOfStatement') return node.right
   if (node.type === 'ExpressionStatement') return node.expression
   if (node.type === 'ReturnStatement' || node.type === 'SpreadElement') return node.argument ?? undefined
+  if (node.type === 'ExportNamedDeclaration') return node.declaration === null ? undefined : expressionOf(node.declaration)
   if (node.type === 'VariableDeclaration') return node.declarations[0]?.init ?? undefined
   if (node.type === 'Property' || node.type === 'PropertyDefinition') return node.value ?? undefined
   if (node.type === 'LogicalExpression') return expressionOf(node.left)

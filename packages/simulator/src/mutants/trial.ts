@@ -27,7 +27,7 @@ export class TrialError extends Error {
 /**
  * Throws a TrialError if the killer's finding looks like a programming error in the fault: an undefined name, a
  * call of something that is not a function, and the like. Without this check, a broken replacement would count as a
- * detected fault. The product may catch such an error, so `switches.test.ts` also checks the types of all replacements.
+ * detected fault. The product may swallow the error, so `switches.test.ts` also type-checks all replacements.
  */
 export function requireSoundFault(what: string): void {
   if (/is not defined|is not a function|Cannot read properties of|has already been declared|Assignment to constant/.test(what))
