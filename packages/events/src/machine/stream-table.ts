@@ -203,16 +203,15 @@ export class StreamTable {
   async findRetained(names: ReadonlySet<string>): Promise<Map<string, StreamState>> {
     if (!this.#hasRetention) return new Map()
     const missing = [...names].filter((name) => !this.#keepAll.has(name) && this.get(name) === undefined)
+    if (missing.length === 0) return this.findAll([...names].filter((name) => isRetained(this.get(name))))
     const changes = this.#changes
     const evicted = this.#watchEvictions(names)
     try {
-      const cells = missing.length === 0 ? [] : await this.#readSide.cellsNamed(missing.map(retentionCell))
+      const cells = await this.#readSide.cellsNamed(missing.map(retentionCell))
       const keys = new Set(cells.map(({ key }) => key))
       // Only cache the result if retention was not changed during the read. Otherwise, the cells may be out of date.
       if (changes === this.#changes) this.#rememberKeepAll(missing.filter((name) => !keys.has(retentionCell(name))))
-      const isRetained = (name: string): boolean =>
-        ((this.get(name) ?? evicted.get(name))?.retention ?? keepsEverything) !== keepsEverything || keys.has(retentionCell(name))
-      return this.findAll([...names].filter(isRetained))
+      return this.findAll([...names].filter((name) => isRetained(this.get(name) ?? evicted.get(name)) || keys.has(retentionCell(name))))
     } finally {
       this.#watches.delete(evicted)
     }
@@ -347,4 +346,8 @@ export class StreamTable {
     if (state.revision >= 0 && this.#young.size < this.#cacheMax) this.#young.set(state.name, state)
     return state
   }
+}
+
+function isRetained(state: StreamState | undefined): boolean {
+  return state !== undefined && state.retention !== keepsEverything
 }
