@@ -2,7 +2,7 @@
  * The checks at the end of a run. They read the log from one node, and compare it with all nodes and their disks, with
  * a sequential model, and with what the clients saw.
  */
-import type { RecordedEvent } from '@synod/events'
+import { commandKind, type RecordedEvent } from '@synod/events'
 import { decodeEntry, StoreError, type Entry } from '@synod/log'
 import { checkAges } from './checkers/ages.ts'
 import { checkHistory } from './checkers/check-history.ts'
@@ -14,11 +14,12 @@ import { LogModel, type ModelEvent } from './checkers/log-model.ts'
 import { passes } from './checkers/matching.ts'
 import type { StreamChange } from './checkers/retention-model.ts'
 import { checkRetention } from './checkers/retention.ts'
-import type { Run } from './run.ts'
+import { logReadMs, type Run } from './run.ts'
 import { keyOf } from './workload/group-consumer.ts'
 import { seen } from './workload/sim-event.ts'
 import type { Archive } from './world/archive.ts'
 import { hasLostKeys } from './liveness.ts'
+import { presentForm } from './world/next-build.ts'
 import type { Serving, SimNode } from './world/sim-node.ts'
 
 const pageEvents = 4096
@@ -34,14 +35,10 @@ export async function checkRun(run: Run): Promise<void> {
   check(run)
     .catch((error: unknown) => (failure = error instanceof Error ? error : new Error(String(error))))
     .finally(() => (isDone = true))
-  // Reading a long log from a slow disk can take minutes, and `readAlike` starts over whenever the log grows, for
-  // example by a heartbeat of a consumer group. So after half of the time limit, reads stop taking time.
-  if (!(await world.runUntil(() => isDone, checkMsMax / 2))) {
-    run.tally.add('final checks that needed faster disks')
-    for (const { disk } of run.nodes) disk.readsInstantly = true
-  }
-  if (!(await world.runUntil(() => isDone, checkMsMax / 2)))
-    onViolation({ kind: 'liveness', message: `the final reads did not end within ${checkMsMax} ms` })
+  // The checks read the log twice: once as events, and once as slots.
+  const msMax = checkMsMax + 2 * logReadMs(run)
+  if (!(await world.runUntil(() => isDone, msMax)))
+    onViolation({ kind: 'liveness', message: `the final reads did not end within ${msMax} ms` })
   if (failure !== undefined) throw failure
 }
 
@@ -97,8 +94,11 @@ function hiddenAs({ stream, hiddenAfter, hiddenIn = 0, isReborn }: ModelEvent, {
   return { hiddenAfter, hiddenSince: agreement.appliedAt(hiddenIn) ?? -Infinity, isReborn, isTombstoned }
 }
 
-/** Reads all visible events from each node, at a moment when all nodes have applied the same slots. */
-async function readAlike({ world }: Run, servings: readonly Serving[]): Promise<{ applied: number; pages: RecordedEvent[][] }> {
+/**
+ * Reads from each node all events that are visible after the slot `applied`. It waits until all nodes have applied the
+ * same slots, and starts over if a later slot may have changed the events during the read.
+ */
+async function readAlike({ world, archive }: Run, servings: readonly Serving[]): Promise<{ applied: number; pages: RecordedEvent[][] }> {
   const applied = (): number | undefined => {
     const [first, ...others] = servings.map(({ log }) => log.status().applied)
     return others.every((other) => other === first) ? first : undefined
@@ -107,10 +107,16 @@ async function readAlike({ world }: Run, servings: readonly Serving[]): Promise<
     const before = applied()
     if (before !== undefined) {
       const pages = await Promise.all(servings.map(readAll))
-      if (applied() === before) return { applied: before, pages }
+      const later = await Promise.all(servings.map((serving) => readLog(serving, archive, before + 1)))
+      if (!later.flat().some(mayChangeEvents)) return { applied: before, pages }
     }
     await world.sleep(50)
   }
+}
+
+/** The commands of consumer groups do not change events, and their heartbeats keep coming during the checks. */
+function mayChangeEvents({ entry }: LogSlot): boolean {
+  return entry.kind === 'commands' && entry.commands.some((command) => commandKind(presentForm(command)) !== 'group')
 }
 
 interface SeenGroupEnd extends Omit<GroupEnd, 'wanted'> {

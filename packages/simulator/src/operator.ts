@@ -6,7 +6,7 @@
 import type { Change } from '@synod/log'
 import { cores } from './cores/index.ts'
 import { demandServing, isMember, mend } from './liveness.ts'
-import type { Run } from './run.ts'
+import { logReadMs, type Run } from './run.ts'
 import type { Dice } from './world/dice.ts'
 import { changeText } from './world/reconfigurer.ts'
 import type { SimNode } from './world/sim-node.ts'
@@ -86,8 +86,8 @@ export async function demand(run: Run, dice: Dice, change: Change): Promise<void
  * Returns how long a slow disk may need to read the log for a node that joins. The sender reads each page of a snapshot
  * twice: first to hash it, and then to send it. With tiny pieces, a page contains only one or two slots.
  */
-function copyMs({ plan, agreement }: Run, { kind }: Change): number {
-  return kind === 'add' || kind === 'replace' ? Math.round(2 * agreement.slots * plan.disk.readMsMean) : 0
+function copyMs(run: Run, { kind }: Change): number {
+  return kind === 'add' || kind === 'replace' ? 2 * logReadMs(run) : 0
 }
 
 /**

@@ -37,3 +37,8 @@ export interface Run extends Surroundings {
   readonly asked: { nodes: readonly SimNode[] }
   readonly violations: Violation[]
 }
+
+/** Returns the average time that a disk of this run needs to read the whole log, if it reads one slot at a time. */
+export function logReadMs({ plan, agreement }: Run): number {
+  return Math.round(agreement.slots * plan.disk.readMsMean)
+}

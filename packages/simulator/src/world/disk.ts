@@ -67,8 +67,6 @@ export class Disk {
   #cancelSync: () => void = () => {}
   /** If set, the next sync fails in this way. */
   failsNext: 'disk_full' | 'unavailable' | undefined
-  /** If true, reads take no time, whatever the seed's rates say. */
-  readsInstantly = false
   /** Called after a sync has failed. */
   onFailed: () => void = () => {}
   /** No sync ends before this time. */
@@ -232,6 +230,6 @@ export class Disk {
   }
 
   #readMs(): number {
-    return this.readsInstantly || this.#rates.readMsMean === 0 ? 0 : this.#dice.exponential(this.#rates.readMsMean)
+    return this.#rates.readMsMean === 0 ? 0 : this.#dice.exponential(this.#rates.readMsMean)
   }
 }
