@@ -4,7 +4,7 @@
  * repeats these steps if the connection is lost. It also checks the stream every second, to notice if the stream has
  * lost its leader. Reading alone would not reveal this, because the connection stays open.
  */
-import type { Scheduler } from '@synod/scheduler'
+import { pause, type Scheduler } from '@synod/scheduler'
 import { MismatchError, type EntryOrder, type Taken } from './entry-order.ts'
 import { SequencerError, type SequencedMessage, type Sequencer } from './sequencer.ts'
 
@@ -70,7 +70,7 @@ class Mismatches {
 export class StreamFollower {
   readonly #options: StreamFollowerOptions
   readonly #running: Promise<unknown>
-  readonly #pauses = new Set<() => void>()
+  readonly #closing = new AbortController()
   readonly #mismatches = new Mismatches()
   #isReading = false
   /** When this reader began to wait for messages. Undefined while it is processing messages. */
@@ -85,7 +85,6 @@ export class StreamFollower {
    * to restart.
    */
   #isDoubted = false
-  #closed = false
 
   constructor(options: StreamFollowerOptions) {
     this.#options = options
@@ -108,13 +107,12 @@ export class StreamFollower {
   }
 
   stop(): void {
-    this.#closed = true
+    this.#closing.abort()
     this.#reading.abort()
-    for (const cancel of this.#pauses) cancel()
   }
 
   async #followAll(): Promise<void> {
-    while (!this.#closed) {
+    while (!this.#closing.signal.aborted) {
       try {
         await this.#look()
         if (this.#shortSince === undefined) await this.#read()
@@ -124,7 +122,7 @@ export class StreamFollower {
       }
       this.#isReading = false
       this.#options.onChange()
-      await this.#pause(againMs)
+      await pause(this.#options.scheduler, againMs, this.#closing.signal)
     }
   }
 
@@ -135,7 +133,7 @@ export class StreamFollower {
     this.#waitingSince = scheduler.now()
     this.#reading = new AbortController()
     for await (const messages of sequencer.read(from, this.#reading.signal)) {
-      if (this.#closed || this.#isDoubted) return
+      if (this.#closing.signal.aborted || this.#isDoubted) return
       const wasConfirmed = this.#isReading && order.isConfirmed
       this.#isReading = true
       const { taken, isIntact } = this.#take(messages)
@@ -169,10 +167,10 @@ export class StreamFollower {
   }
 
   async #lookAll(): Promise<void> {
-    while (!this.#closed) {
+    while (!this.#closing.signal.aborted) {
       await this.#look().catch((error: unknown) => this.#onError(error))
       this.#options.onChange()
-      await this.#pause(this.#failures > 0 ? againMs : lookMs)
+      await pause(this.#options.scheduler, this.#failures > 0 ? againMs : lookMs, this.#closing.signal)
     }
   }
 
@@ -203,13 +201,13 @@ export class StreamFollower {
   }
 
   #break(): void {
-    if (this.#closed) return
+    if (this.#closing.signal.aborted) return
     this.stop()
     this.#options.onBroken(this.#why)
   }
 
   #onError(error: unknown): void {
-    if (this.#closed) return
+    if (this.#closing.signal.aborted) return
     if (error instanceof SequencerError) {
       this.#why = error.message
       // After an outage, restart the count of how long the stream has been too short. This gives the stream's new
@@ -219,19 +217,5 @@ export class StreamFollower {
       this.stop()
       this.#options.onFailure(error)
     }
-  }
-
-  async #pause(forMs: number): Promise<void> {
-    if (this.#closed) return
-    const { scheduler } = this.#options
-    await new Promise<void>((resolve) => {
-      const cancel = scheduler.at(scheduler.now() + forMs, () => end())
-      const end = (): void => {
-        cancel()
-        this.#pauses.delete(end)
-        resolve()
-      }
-      this.#pauses.add(end)
-    })
   }
 }

@@ -1,5 +1,18 @@
 import type { Scheduler } from './scheduler.ts'
 
-export function pause(scheduler: Scheduler, ms: number): Promise<void> {
-  return new Promise((resolve) => void scheduler.at(scheduler.now() + ms, resolve))
+/**
+ * Resolves after this many milliseconds, or as soon as the signal aborts. It does not reject, so the caller has to check
+ * the signal.
+ */
+export function pause(scheduler: Scheduler, ms: number, signal?: AbortSignal): Promise<void> {
+  if (signal?.aborted) return Promise.resolve()
+  return new Promise((resolve) => {
+    const cancel = scheduler.at(scheduler.now() + ms, () => end())
+    const end = (): void => {
+      cancel()
+      signal?.removeEventListener('abort', end)
+      resolve()
+    }
+    signal?.addEventListener('abort', end)
+  })
 }

@@ -8,6 +8,7 @@ import { z } from 'zod'
 import { ConfigError } from './config-error.ts'
 import { nearestName } from './nearest-name.ts'
 import { nodeConfigSchema, type NodeConfig } from './node-config.ts'
+import { parseJson } from './parse-json.ts'
 
 /**
  * The environment variables that override the file, with the key that each one sets. Variables whose name ends in
@@ -80,12 +81,7 @@ function parseFile(path: string): Tree {
     const why = (cause as NodeJS.ErrnoException).code ?? String(cause)
     throw new ConfigError('config_unreadable', `${path} cannot be read (${why}): give the path of a JSON file with --config`, { cause })
   }
-  let value: unknown
-  try {
-    value = JSON.parse(text)
-  } catch (cause) {
-    throw new ConfigError('config_invalid', `${path} is not JSON: ${(cause as Error).message}`, { cause })
-  }
+  const value = parseJson(path, text)
   if (!isTree(value)) throw new ConfigError('config_invalid', `${path} must contain one JSON object`)
   return value
 }
@@ -93,12 +89,7 @@ function parseFile(path: string): Tree {
 function fromVariable(variable: string, key: readonly string[], value: string): unknown {
   if (key.at(-1) === 'port') return /^\d{1,5}$/.test(value) ? Number(value) : value
   if (key.at(-1) === 'insecure') return /^(true|false)$/.test(value) ? value === 'true' : value
-  if (key.at(-1) !== 'options') return value
-  try {
-    return JSON.parse(value)
-  } catch (cause) {
-    throw new ConfigError('config_invalid', `${variable} is not JSON: ${(cause as Error).message}`, { cause })
-  }
+  return key.at(-1) === 'options' ? parseJson(variable, value) : value
 }
 
 /**

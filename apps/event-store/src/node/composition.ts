@@ -7,6 +7,7 @@
 import { LogError } from '@synod/log'
 import type { OpenNode } from './open-node.ts'
 import { pause } from '../pause.ts'
+import { atMost } from './at-most.ts'
 
 export interface CompositionOptions {
   /** Opens the node. The signal aborts if the composition is closed before the node is open. */
@@ -92,12 +93,7 @@ export class Composition {
 }
 
 async function closeInTime(node: OpenNode): Promise<void> {
-  let timer: NodeJS.Timeout | undefined
-  const late = new Promise<never>((_, reject) => {
-    timer = setTimeout(
-      () => reject(new LogError('unavailable', 'the node cannot be reopened, because closing it timed out: restart the process')),
-      closeMillisecondsMax,
-    )
-  })
-  await Promise.race([node.close(), late]).finally(() => clearTimeout(timer))
+  const closed = node.close().then(() => true)
+  if (!(await atMost(closeMillisecondsMax, closed)))
+    throw new LogError('unavailable', 'the node cannot be reopened, because closing it timed out: restart the process')
 }

@@ -35,6 +35,7 @@ import { StatusWatch } from './status-watch.ts'
 import type { Tracing } from './tracing/open-tracing.ts'
 import { tuneGarbageCollector } from './tune-garbage-collector.ts'
 import { version } from '../version.ts'
+import { atMost } from './at-most.ts'
 
 export interface RunNodeOptions {
   readonly configFile: string
@@ -309,7 +310,7 @@ async function stop(
 async function handOver(life: NodeLife, composition: Composition, log: NodeLog, elapsed: () => number): Promise<void> {
   log.event('steppingDown', {}, 'asking another node to lead')
   const stepped = composition.stepDown().catch((error: Error) => log.logger.warn({ err: error }, 'stepping down failed'))
-  await Promise.race([stepped, new Promise((resolve) => setTimeout(resolve, stepDownMillisecondsMax).unref())])
+  await atMost(stepDownMillisecondsMax, stepped)
   const { leader } = life.status()
   const milliseconds = elapsed()
   if (leader === null || leader === life.id)

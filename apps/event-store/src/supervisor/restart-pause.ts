@@ -4,29 +4,27 @@
  */
 import { pause } from '../pause.ts'
 
-export interface RestartPauseOptions {
-  readonly millisecondsMin: number
-  readonly millisecondsMax: number
-  /** Ends the pause early. */
-  readonly signal: AbortSignal
-}
+const millisecondsMax = 10_000
 
 export class RestartPause {
-  readonly #options: RestartPauseOptions
+  readonly #millisecondsMin: number
+  readonly #signal: AbortSignal
   #milliseconds = 0
 
-  constructor(options: RestartPauseOptions) {
-    this.#options = options
+  /** The signal ends a pause early. */
+  constructor(millisecondsMin: number, signal: AbortSignal) {
+    this.#millisecondsMin = millisecondsMin
+    this.#signal = signal
   }
 
   /** Sets the length of the next pause, and returns it in milliseconds. Call this once before each `wait`. */
   next(hasFailedSoon: boolean): number {
-    const { millisecondsMin, millisecondsMax } = this.#options
-    this.#milliseconds = hasFailedSoon ? Math.min(Math.max(this.#milliseconds * 2, millisecondsMin), millisecondsMax) : millisecondsMin
+    const doubled = Math.min(this.#milliseconds * 2, millisecondsMax)
+    this.#milliseconds = Math.max(hasFailedSoon ? doubled : 0, this.#millisecondsMin)
     return this.#milliseconds
   }
 
   wait(): Promise<void> {
-    return pause(this.#milliseconds, this.#options.signal)
+    return pause(this.#milliseconds, this.#signal)
   }
 }

@@ -22,8 +22,6 @@ export interface SupervisedNatsOptions {
 }
 
 const restartMilliseconds = 200
-/** The longest pause before a restart. The pause grows if the server keeps exiting soon after it starts. */
-const restartMillisecondsMax = 10_000
 const endedSoonMilliseconds = 5_000
 
 export class SupervisedNats {
@@ -54,11 +52,7 @@ export class SupervisedNats {
   async #keepRunning(first: NatsServer): Promise<void> {
     const { jetstream, restarts, report } = this.#options
     const loss = jetstream === true ? 'a cluster that uses JetStream cannot append events' : 'the nodes cannot reach each other'
-    const restart = new RestartPause({
-      millisecondsMin: restartMilliseconds,
-      millisecondsMax: restartMillisecondsMax,
-      signal: this.#stopping.signal,
-    })
+    const restart = new RestartPause(restartMilliseconds, this.#stopping.signal)
     for (let server: NatsServer | undefined = first; ;) {
       const startedAt = performance.now()
       await server?.exited

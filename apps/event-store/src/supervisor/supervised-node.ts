@@ -38,8 +38,6 @@ export interface SupervisedNodeOptions {
 }
 
 const restartMilliseconds = 1000
-/** The longest pause before a restart. The pause grows if the node keeps failing soon after it starts. */
-const restartMillisecondsMax = 10_000
 const failedSoonMilliseconds = 5000
 const stopMillisecondsMax = 12_000
 const logBytesMax = 16 * 1024 * 1024
@@ -137,11 +135,7 @@ export class SupervisedNode {
   }
 
   async #keepRunning(): Promise<void> {
-    const restart = new RestartPause({
-      millisecondsMin: restartMilliseconds,
-      millisecondsMax: restartMillisecondsMax,
-      signal: this.#stopping.signal,
-    })
+    const restart = new RestartPause(restartMilliseconds, this.#stopping.signal)
     while (!this.#stopping.signal.aborted) {
       const startedAt = performance.now()
       const ended = await this.#runOnce()

@@ -5,7 +5,7 @@
  */
 import { type Bytes, type NodeId, seededRandom } from '@synod/codec'
 import type { Capabilities, LogletFactory } from '@synod/log'
-import type { Scheduler } from '@synod/scheduler'
+import { pause, type Scheduler } from '@synod/scheduler'
 import { sequencedLoglet } from '../sequenced-factory.ts'
 import { SequencerError, type SequencedMessage, type Sequencer, type SequencerOptions } from '../sequencer.ts'
 
@@ -201,7 +201,7 @@ class SimulatedSequencer implements Sequencer {
       else {
         await this.#stream.change()
         // Simulates the network delay from the stream to this node.
-        await new Promise<void>((resolve) => this.#scheduler.at(this.#scheduler.now() + this.#stream.delay(), resolve))
+        await pause(this.#scheduler, this.#stream.delay())
       }
     }
     throw unavailable()

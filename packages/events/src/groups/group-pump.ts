@@ -1,5 +1,5 @@
 /** Proposes a group's commands one at a time. If the outcome of a command is unknown, pauses before the next one. */
-import type { Scheduler } from '@synod/scheduler'
+import { pause, type Scheduler } from '@synod/scheduler'
 import { EventStoreError } from '../event-store-error.ts'
 import type { GroupCommand, GroupVerdict } from './group-command.ts'
 
@@ -32,8 +32,7 @@ export function groupPump({ scheduler, propose, next, onUnknown }: GroupPumpOpti
       if (outcome instanceof EventStoreError) {
         step.onUnknown?.()
         onUnknown(outcome)
-        const resumeAt = scheduler.now() + ms
-        await new Promise<void>((resolve) => scheduler.at(resumeAt, resolve))
+        await pause(scheduler, ms)
         ms = Math.min(restMs.most, ms * 2)
       } else {
         step.onVerdict(outcome)

@@ -2,7 +2,7 @@
  * The API of consumer groups. It validates the caller's request and proposes it. For each group with consumers on this
  * node, it runs a dispatcher.
  */
-import type { Scheduler } from '@synod/scheduler'
+import { type Scheduler, within } from '@synod/scheduler'
 import { checkInteger, checkPrincipal, checkReadLimit, checkText, invalid } from '../check-arguments.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
 import type { Consistency, EventPlace } from '../event-store.ts'
@@ -364,17 +364,13 @@ export class StoreGroups implements ConsumerGroups {
   }
 
   async #within<T>(ask: (signal: AbortSignal) => Promise<T>): Promise<T> {
-    const timeout = new AbortController()
-    const cancel = this.#scheduler.at(this.#scheduler.now() + answerMs, () => timeout.abort())
     try {
-      return await ask(timeout.signal)
+      return await within(this.#scheduler, answerMs, ask)
     } catch (error) {
       if (!(error instanceof EventStoreError) || error.code !== 'aborted') throw error
       throw new EventStoreError('unavailable', `no quorum has answered within ${answerMs} ms: try again, here or at another node`, {
         cause: error,
       })
-    } finally {
-      cancel()
     }
   }
 }

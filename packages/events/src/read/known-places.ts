@@ -78,7 +78,7 @@ export class KnownPlaces {
     const { scheduler } = this.#machine.index
     // A node that is far behind refuses linearizable reads until it has caught up.
     while (!(await this.#look(ending)) && !ending.aborted && this.#log.status().state === 'catchingUp')
-      await untilAborted(ending, () => pause(scheduler, lookAgainMs), undefined)
+      await pause(scheduler, lookAgainMs, ending)
   }
 
   async #require(place: Place, signal: AbortSignal | undefined): Promise<void> {

@@ -13,7 +13,7 @@
  * that does not change is looked at less and less often.
  */
 import { StoreError, type OrderedLog, type Piece, type Slot } from '@synod/log'
-import { type Scheduler, systemScheduler } from '@synod/scheduler'
+import { pause, type Scheduler, systemScheduler } from '@synod/scheduler'
 import type { EventMachine } from '../machine/event-machine.ts'
 import { visibleParts, type VisibleSlots } from './visible-parts.ts'
 
@@ -80,8 +80,7 @@ class Reclaimer implements Reclaiming {
     reclaimBoundSlot: 0,
   }
   readonly #running: Promise<void>
-  #isStopped = false
-  #wake = (): void => {}
+  readonly #stopping = new AbortController()
 
   constructor(options: ReclaimingOptions) {
     this.#options = {
@@ -100,13 +99,12 @@ class Reclaimer implements Reclaiming {
   }
 
   stop(): Promise<void> {
-    this.#isStopped = true
-    this.#wake()
+    this.#stopping.abort()
     return this.#running
   }
 
   async #run(): Promise<void> {
-    while (!this.#isStopped) {
+    while (!this.#stopping.signal.aborted) {
       try {
         await this.#pause(this.#options.passMs)
         await this.#pass()
@@ -208,16 +206,9 @@ class Reclaimer implements Reclaiming {
   }
 
   async #pause(ms: number): Promise<void> {
-    const { scheduler } = this.#options
-    await new Promise<void>((resolve) => {
-      const cancel = scheduler.at(scheduler.now() + Math.min(ms, Math.max(pauseMsMax, this.#options.passMs)), resolve)
-      this.#wake = () => {
-        cancel()
-        resolve()
-      }
-      if (this.#isStopped) this.#wake()
-    })
-    if (this.#isStopped) throw new Stopped('stopped')
+    const { scheduler, passMs } = this.#options
+    await pause(scheduler, Math.min(ms, Math.max(pauseMsMax, passMs)), this.#stopping.signal)
+    if (this.#stopping.signal.aborted) throw new Stopped('stopped')
   }
 }
 

@@ -9,6 +9,7 @@
 import { createCipheriv, createDecipheriv } from 'node:crypto'
 import type { Bytes } from '@synod/codec'
 import { hasSubject, openData, recordIdOffset, recordTagsAt, sealData, sealedData, subjectOf } from '@synod/event-record'
+import { within } from '@synod/scheduler'
 import { checkPrincipal, checkText, invalid } from '../check-arguments.ts'
 import type { RecordedEvent } from '../event-store.ts'
 import { EventStoreError } from '../event-store-error.ts'
@@ -109,9 +110,7 @@ export class StoreSubjects implements Subjects {
     const configuration = log.configuration()
     if (configuration === undefined) throw new EventStoreError('unavailable', 'this node does not know its cluster yet: ask another one')
     const tree = await keys.offer(configuration.voters.map(({ node }) => node))
-    const timeout = new AbortController()
-    const cancel = scheduler.at(scheduler.now() + answerMs, () => timeout.abort())
-    await this.#change({ op: 'use', tree }, { signal: timeout.signal }).finally(cancel)
+    await within(scheduler, answerMs, (signal) => this.#change({ op: 'use', tree }, { signal }))
   }
 
   async #seal(record: Bytes, options: ChangeOptions): Promise<Bytes> {

@@ -12,7 +12,7 @@ import type { LogStore, StoredSlot } from '../log-store.ts'
 import type { DecidedEntry, Loglet, LogletFactory } from '../loglet.ts'
 import { MemoryDisk } from '../memory/memory-disk.ts'
 import { memoryLogStore } from '../memory/memory-log-store.ts'
-import { pacedLogStore } from '../store/paced-log-store.ts'
+import { pacedLogStore } from './paced-log-store.ts'
 import { PeerNetwork } from '../peers/peer-network.ts'
 import { recoverEpoch } from '../epochs/recover-epoch.ts'
 

@@ -4,7 +4,7 @@
  * way if it has no vote yet, if it missed the end of the epoch, or if it cannot load the consensus package.
  */
 import { type NodeId, unlessMalformed } from '@synod/codec'
-import type { Scheduler } from '@synod/scheduler'
+import { pause, type Scheduler } from '@synod/scheduler'
 import { decodeEntriesAnswer, encodeEntriesQuestion, type AskedEpoch } from './decided-entries.ts'
 import { answerMs, SlowPeerError, type LogExchange } from '../peers/log-exchange.ts'
 import type { LogStore, StoreOperation } from '../log-store.ts'
@@ -34,12 +34,11 @@ const sourceSilentMs = 1500
 
 export class FollowedLoglet implements Loglet {
   readonly #options: FollowedLogletOptions
+  readonly #closing = new AbortController()
   #decidedHigh: Index = 0
   #fetched = 0
   #peer = 0
   #sourceHeardAt: number
-  #closed = false
-  #wake = (): void => {}
 
   constructor(options: FollowedLogletOptions) {
     this.#options = options
@@ -55,10 +54,10 @@ export class FollowedLoglet implements Loglet {
   }
 
   async *decided(from: Index): AsyncIterable<readonly DecidedEntry[]> {
-    for (let next = from; !this.#closed;) {
+    for (let next = from; !this.#closing.signal.aborted;) {
       const entries = await this.#fetch(next)
       if (entries.length === 0) {
-        await this.#pause()
+        await pause(this.#options.scheduler, pauseMs, this.#closing.signal)
         continue
       }
       await this.#store(entries)
@@ -84,8 +83,7 @@ export class FollowedLoglet implements Loglet {
   }
 
   close(): Promise<void> {
-    this.#closed = true
-    this.#wake()
+    this.#closing.abort()
     return Promise.resolve()
   }
 
@@ -106,7 +104,7 @@ export class FollowedLoglet implements Loglet {
     this.#checkSource(peer, answer instanceof Uint8Array || answer instanceof SlowPeerError)
     const entries = answer instanceof Uint8Array ? unlessMalformed(() => decodeEntriesAnswer(answer, from)) : undefined
     if (entries !== undefined && typeof entries !== 'string' && entries.length > 0) return entries
-    if (entries === 'ended' && !this.#closed) onGivenUp()
+    if (entries === 'ended' && !this.#closing.signal.aborted) onGivenUp()
     this.#peer++
     // The entry is decided, but this peer has reclaimed it. missing-slots.ts finds out whether all peers have reclaimed
     // it.
@@ -116,7 +114,7 @@ export class FollowedLoglet implements Loglet {
 
   #checkSource(peer: NodeId, isHeard: boolean): void {
     const { source, scheduler } = this.#options
-    if (this.#closed || peer !== source?.peer) return
+    if (this.#closing.signal.aborted || peer !== source?.peer) return
     if (isHeard) this.#sourceHeardAt = scheduler.now()
     else if (scheduler.now() - this.#sourceHeardAt >= sourceSilentMs) source.onSilent()
   }
@@ -125,17 +123,5 @@ export class FollowedLoglet implements Loglet {
     const { store, epoch } = this.#options
     const slots = entries.map((slot): StoreOperation => ({ op: 'slot', epoch, ...slot }))
     await store.write([...slots, { op: 'decidedThrough', epoch, index: entries.at(-1)!.index }])
-  }
-
-  #pause(): Promise<void> {
-    if (this.#closed) return Promise.resolve()
-    const { scheduler } = this.#options
-    return new Promise((resolve) => {
-      const cancel = scheduler.at(scheduler.now() + pauseMs, resolve)
-      this.#wake = () => {
-        cancel()
-        resolve()
-      }
-    })
   }
 }

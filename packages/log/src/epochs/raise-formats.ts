@@ -1,11 +1,11 @@
 import type { NodeId } from '@synod/codec'
-import type { Scheduler } from '@synod/scheduler'
+import { type Scheduler, within } from '@synod/scheduler'
 import type { Change } from '../members/change.ts'
 import type { Configuration } from '../members/configuration.ts'
 import type { Epochs } from './epochs.ts'
 import { firstFormats, isKnown, type Formats } from '../formats.ts'
 import { LogError } from '../ordered-log.ts'
-import { repeat, within } from '../waiting.ts'
+import { repeat } from '../waiting.ts'
 
 interface RaiseFormatsOptions {
   readonly self: NodeId

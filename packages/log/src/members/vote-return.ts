@@ -1,10 +1,10 @@
 import type { NodeId } from '@synod/codec'
-import type { Scheduler } from '@synod/scheduler'
+import { type Scheduler, within } from '@synod/scheduler'
 import type { Change } from './change.ts'
 import type { Configuration } from './configuration.ts'
 import type { Epochs } from '../epochs/epochs.ts'
 import type { LogExchange } from '../peers/log-exchange.ts'
-import { repeat, within } from '../waiting.ts'
+import { repeat } from '../waiting.ts'
 
 interface VoteReturnOptions {
   readonly self: NodeId

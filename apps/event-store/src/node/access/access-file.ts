@@ -20,6 +20,7 @@ import { IdentityProvider, providerShape, type ProviderSettings } from './identi
 import type { NodePasses } from './node-passes.ts'
 import { rightsShape } from './rights.ts'
 import { hashOfToken } from './token.ts'
+import { parseJson } from '../../config/parse-json.ts'
 
 const readMilliseconds = 1_000
 /**
@@ -210,13 +211,7 @@ function read(path: string): string {
 }
 
 function parse(path: string, text: string): Contents {
-  let value: unknown
-  try {
-    value = JSON.parse(text)
-  } catch (cause) {
-    throw new ConfigError('config_invalid', `${path} is not JSON: ${(cause as Error).message}`, { cause })
-  }
-  const parsed = fileShape.safeParse(value)
+  const parsed = fileShape.safeParse(parseJson(path, text))
   if (!parsed.success) throw new ConfigError('config_invalid', `${path}: ${z.prettifyError(parsed.error)}`)
   const owners = new Map<string, string>()
   for (const [name, { tokens }] of Object.entries(parsed.data.names))

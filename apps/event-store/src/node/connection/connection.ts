@@ -25,6 +25,7 @@ import { Reads } from './reads.ts'
 import { refusalOf } from './refusal.ts'
 import type { SendBudget } from './send-budget.ts'
 import { Subscriptions } from './subscriptions.ts'
+import { atMost } from '../at-most.ts'
 
 /** Why the node ended a connection. */
 export type EndKind = 'malformed' | 'violation' | 'silent' | 'stalled' | 'overloaded' | 'slowFrame' | 'unauthenticated'
@@ -185,12 +186,7 @@ export class Connection {
    * client accepts no data.
    */
   async #answered(): Promise<void> {
-    let cut: NodeJS.Timeout | undefined
-    const late = new Promise<void>((resolve) => {
-      cut = setTimeout(resolve, this.#options.shared.limits.answerMillisecondsMax + answerGraceMilliseconds)
-    })
-    await Promise.race([this.#requests.empty(), late])
-    clearTimeout(cut)
+    await atMost(this.#options.shared.limits.answerMillisecondsMax + answerGraceMilliseconds, this.#requests.empty())
   }
 
   #onFrame(frame: Bytes, isBinary: boolean): void {

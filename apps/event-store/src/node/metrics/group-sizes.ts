@@ -1,5 +1,6 @@
 /** Reads the sizes of consumer groups for a scrape. The store may be slow, but a scrape must not be. */
 import type { EventStore } from '@synod/events'
+import { atMost } from '../at-most.ts'
 
 export interface GroupSize {
   readonly group: string
@@ -20,18 +21,10 @@ const groupsMillisecondsMax = 500
  * answer in time.
  */
 export async function groupSizes(store: () => EventStore): Promise<readonly GroupSize[]> {
-  let timer: NodeJS.Timeout | undefined
   try {
-    const late = new Promise<undefined>((resolve) => (timer = setTimeout(() => resolve(undefined), groupsMillisecondsMax)))
-    const groups = await Promise.race([store().groups.list({ consistency: 'local' }), late])
-    if (groups === undefined) return []
-    return groups
-      .toSorted((a, b) => (a.group < b.group ? -1 : 1))
-      .slice(0, groupsShownMax)
-      .map(({ group, lag, parked, consumers }) => ({ group, lag, parked, consumers: consumers.length }))
+    const groups = (await atMost(groupsMillisecondsMax, store().groups.list({ consistency: 'local' }))) ?? []
+    return groups.slice(0, groupsShownMax).map(({ group, lag, parked, consumers }) => ({ group, lag, parked, consumers: consumers.length }))
   } catch {
     return [] // a node that is starting, wiped or stopping has no groups to report; other metrics show its state
-  } finally {
-    clearTimeout(timer)
   }
 }

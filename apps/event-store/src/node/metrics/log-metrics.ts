@@ -1,5 +1,5 @@
 /** Metrics of the log and of consensus. */
-import { counter, entries, gauge, gaugeOf, unlabelled, type SampledMetric } from './sampled-metric.ts'
+import { counter, gauge, gaugeOf, unlabelled, type SampledMetric } from './sampled-metric.ts'
 
 export const logMetrics: readonly SampledMetric[] = [
   gauge('synod_decided_slot', 'The highest slot that is known to be decided.', [], ({ status }) => unlabelled(status.decidedSlot)),
@@ -47,7 +47,7 @@ export const logMetrics: readonly SampledMetric[] = [
     type: 'counter',
     labels: ['event'],
     read: ({ counters: { log } }) =>
-      entries(log)
+      Object.entries(log)
         .filter(([name]) => name.startsWith('core_'))
         .map(([name, value]) => [{ event: name.slice('core_'.length) }, value]),
     shows: [],

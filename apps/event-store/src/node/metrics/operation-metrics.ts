@@ -1,5 +1,5 @@
 /** Metrics of what this node does for clients and consumer groups. */
-import { counter, entries, gauge, gaugeOf, type SampledMetric } from './sampled-metric.ts'
+import { counter, gauge, gaugeOf, type SampledMetric } from './sampled-metric.ts'
 
 export const operationMetrics: readonly SampledMetric[] = [
   gaugeOf('synod_groups', 'Consumer groups in the cluster.', 'events', 'groups'),
@@ -25,7 +25,7 @@ export const operationMetrics: readonly SampledMetric[] = [
     type: 'counter',
     labels: ['why'],
     read: ({ counters: { clients } }) =>
-      entries(clients)
+      Object.entries(clients)
         .filter(([name]) => name.endsWith('Ended'))
         .map(([name, value]) => [{ why: name.slice(0, -'Ended'.length) }, value]),
     shows: [],

@@ -39,7 +39,3 @@ export function gaugeOf(name: string, help: string, from: Counting, counted: str
 export function unlabelled(value: number): [Labels, number][] {
   return [[{}, value]]
 }
-
-export function entries(counters: Readonly<Record<string, number>>): [string, number][] {
-  return Object.entries(counters)
-}

@@ -9,7 +9,7 @@ import { heldMetrics } from './held-metrics.ts'
 import { logMetrics } from './log-metrics.ts'
 import type { Counting } from './metrics-source.ts'
 import { operationMetrics } from './operation-metrics.ts'
-import { entries, gauge, type SampledMetric } from './sampled-metric.ts'
+import { gauge, type SampledMetric } from './sampled-metric.ts'
 import { storeMetrics } from './store-metrics.ts'
 import { transportMetrics } from './transport-metrics.ts'
 
@@ -32,7 +32,7 @@ export const sampledMetrics: readonly SampledMetric[] = [
     ['package', 'name'],
     ({ counters }) =>
       (['log', 'store', 'transport', 'machine', 'events', 'http', 'clients'] as const).flatMap((from) =>
-        entries(counters[from])
+        Object.entries(counters[from])
           .filter(([name]) => !isShown(from, name))
           .map(([name, value]) => [{ package: from, name }, value] as const),
       ),

@@ -1,6 +1,6 @@
 /** Metrics of what the nodes send to each other. */
 import type { NodeCounters } from '../open-node.ts'
-import { entries, gauge, type Labels, type SampledMetric } from './sampled-metric.ts'
+import { gauge, type Labels, type SampledMetric } from './sampled-metric.ts'
 
 export const transportMetrics: readonly SampledMetric[] = [
   gauge('synod_transport_linked', '1 if this node believes that it can send to the peer.', ['peer'], ofPeers('linked')),
@@ -35,7 +35,7 @@ export const transportMetrics: readonly SampledMetric[] = [
     type: 'counter',
     labels: ['reason'],
     read: ({ counters: { log } }) =>
-      entries(log)
+      Object.entries(log)
         .filter(([name]) => name.startsWith('dropped_'))
         .map(([name, value]) => [{ reason: name.slice('dropped_'.length) }, value]),
     shows: [],
@@ -63,7 +63,7 @@ function byPeer(name: string, help: string, counted: string): SampledMetric {
  */
 function droppedFrames(transport: NodeCounters['transport'], peers: NodeCounters['peers']): [Labels, number][] {
   const found: [Labels, number][] = []
-  for (const [name, all] of entries(transport)) {
+  for (const [name, all] of Object.entries(transport)) {
     if (!name.startsWith('dropped')) continue
     const reason = name.charAt('dropped'.length).toLowerCase() + name.slice('dropped'.length + 1)
     let hasPeer = false

@@ -1,5 +1,4 @@
 /** Sends the spans of a node to a collector. Nodes load this file only if they are configured to trace appends. */
-import { setTimeout as sleep } from 'node:timers/promises'
 import { diag, DiagLogLevel } from '@opentelemetry/api'
 import { OTLPTraceExporter } from '@opentelemetry/exporter-trace-otlp-http'
 import { defaultResource, resourceFromAttributes } from '@opentelemetry/resources'
@@ -8,6 +7,7 @@ import type { EventStore } from '@synod/events'
 import { version } from '../../version.ts'
 import type { NodeLife } from '../node-life.ts'
 import { tracedStore } from './traced-store.ts'
+import { atMost } from '../at-most.ts'
 
 export interface Tracing {
   trace(store: EventStore): EventStore
@@ -30,6 +30,6 @@ export function openTracing(url: string, node: Pick<NodeLife, 'id' | 'status'>, 
   const onUnsent = (error: Error): void => warn(`the last spans were not sent: ${error.message}`)
   return {
     trace: (store) => tracedStore(store, tracer, node),
-    close: () => Promise.race([provider.shutdown().catch(onUnsent), sleep(closeMillisecondsMax, undefined, { ref: false })]),
+    close: () => atMost(closeMillisecondsMax, provider.shutdown().catch(onUnsent)),
   }
 }

@@ -20,6 +20,7 @@ import { filterParameters, fromPosition, fromRevision, streamPath, toFilter } fr
 import { piecesOf } from '../pieces-of.ts'
 import { requireLog, subscribedStore } from './serving.ts'
 import { toHttpError } from '../to-http-error.ts'
+import { atMost } from '../../at-most.ts'
 
 /**
  * A keep-alive comment is sent after this long without a message. This way, the client receives at least one line every
@@ -61,7 +62,7 @@ export function subscriptionRoutes(app: App, node: NodeView, limits: HttpLimits,
     const messages = store.subscribe({ ...options, signal: controller.signal })[Symbol.asyncIterator]()
     try {
       const first = messages.next()
-      await waitForRefusal(first)
+      await atMost(refusalMilliseconds, first)
       reply.hijack()
       await write(reply.raw, { messages, first, log: node.log }, controller, limits.subscriberStallMillisecondsMax)
     } catch (error) {
@@ -123,16 +124,6 @@ function resumption({ headers }: FastifyRequest, log: string): Checkpoint | unde
     throw invalidArgument('Last-Event-ID must be the id of a message, or a position from 0 to 2^53 - 1', { parameter: 'Last-Event-ID' })
   requireLog(checkpoint.log, log)
   return checkpoint
-}
-
-async function waitForRefusal(first: Promise<unknown>): Promise<void> {
-  let timer: NodeJS.Timeout | undefined
-  const patience = new Promise((resolve) => (timer = setTimeout(resolve, refusalMilliseconds)))
-  try {
-    await Promise.race([first, patience])
-  } finally {
-    clearTimeout(timer)
-  }
 }
 
 interface Feed {

@@ -1,0 +1,31 @@
+import { getEventListeners } from 'node:events'
+import { pause, within } from '@synod/scheduler'
+import { VirtualScheduler } from '@synod/scheduler/virtual'
+import { expect, test } from 'vitest'
+
+test.each([
+  [undefined, 100],
+  [30, 30],
+])('a pause of 100 ms whose signal aborts after %s ms ends after %i ms, and leaves no listener', async (abortAt, expected) => {
+  const scheduler = new VirtualScheduler()
+  const ending = new AbortController()
+  if (abortAt !== undefined) scheduler.at(abortAt, () => ending.abort())
+  const endedAt = pause(scheduler, 100, ending.signal).then(() => scheduler.now())
+  await scheduler.run(1000)
+  expect(await endedAt).toBe(expected)
+  expect(getEventListeners(ending.signal, 'abort')).toEqual([])
+})
+
+test('a pause whose signal has already aborted does not wait for the clock', async () => {
+  await expect(pause(new VirtualScheduler(), 100, AbortSignal.abort())).resolves.toBeUndefined()
+})
+
+test.each([
+  [10, false],
+  [100, true],
+])('within 50 ms, the signal of work that takes %i ms aborts: %s', async (workMs, expected) => {
+  const scheduler = new VirtualScheduler()
+  const given = within(scheduler, 50, (signal) => pause(scheduler, workMs).then(() => signal))
+  await scheduler.run(1000)
+  expect((await given).aborted).toBe(expected)
+})
