@@ -12,6 +12,14 @@ export function plainBytes({ buffer, byteOffset, length }: Bytes): Bytes {
   return new Uint8Array(buffer, byteOffset, length)
 }
 
+/**
+ * Returns the same bytes in a form that is safe to pass to native code. Node 22 passes a null pointer for an array whose
+ * buffer is empty. `crc32` then discards its running checksum, and SQLite stores NULL.
+ */
+export function nativeBytes(bytes: Bytes): Bytes {
+  return bytes.length > 0 ? bytes : new Uint8Array(new ArrayBuffer(1), 0, 0)
+}
+
 export function bytesEqual(left: Bytes, right: Bytes): boolean {
   if (left === right) return true
   if (left.length !== right.length) return false

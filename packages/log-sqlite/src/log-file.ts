@@ -8,7 +8,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { DatabaseSync, type StatementSync } from 'node:sqlite'
 import { crc32 } from 'node:zlib'
-import type { Bytes, NodeId } from '@synod/codec'
+import { nativeBytes, type Bytes, type NodeId } from '@synod/codec'
 import {
   reclaimedError,
   requireOwner,
@@ -133,8 +133,8 @@ export class LogFile {
     this.#sql('INSERT OR REPLACE INTO slot VALUES (?, ?, ?, ?, ?)').run(
       epoch,
       index,
-      header,
-      entry,
+      nativeBytes(header),
+      nativeBytes(entry),
       checksumOf([epoch, index], header, entry),
     )
   }
@@ -194,7 +194,13 @@ export class LogFile {
     for (const table of ['slot', 'part']) this.#sql(`DELETE FROM ${table} WHERE epoch = ? AND slot BETWEEN ? AND ?`).run(epoch, from, to)
     for (const { index, parts } of entries)
       for (const { offset, bytes } of parts)
-        this.#sql('INSERT INTO part VALUES (?, ?, ?, ?, ?)').run(epoch, index, offset, bytes, checksumOf([epoch, index, offset], bytes))
+        this.#sql('INSERT INTO part VALUES (?, ?, ?, ?, ?)').run(
+          epoch,
+          index,
+          offset,
+          nativeBytes(bytes),
+          checksumOf([epoch, index, offset], bytes),
+        )
   }
 
   /** Throws a StoreError `damaged` if the index has a wrong checksum. */
@@ -229,7 +235,7 @@ export class LogFile {
     const { epoch } = operation
     if (operation.op === 'meta') {
       const { key, value } = operation
-      this.#sql('INSERT OR REPLACE INTO value VALUES (?, ?, ?, ?)').run(epoch, key, value, checksumOf([epoch, key], value))
+      this.#sql('INSERT OR REPLACE INTO value VALUES (?, ?, ?, ?)').run(epoch, key, nativeBytes(value), checksumOf([epoch, key], value))
     } else if (operation.op === 'slot') {
       this.pieces.onWrite(epoch, operation.index, operation.header.length + operation.entry.length)
       this.writeSlot(epoch, operation)
@@ -254,7 +260,7 @@ export class LogFile {
 
 /** The checksum also covers the row's key (`place`), so that a row with a wrong epoch or index counts as damaged. */
 function checksumOf(place: readonly (number | string)[], ...contents: readonly Bytes[]): number {
-  return contents.reduce((sum, bytes) => crc32(bytes, sum), crc32(`${place.join('/')}/`))
+  return contents.reduce((sum, bytes) => crc32(nativeBytes(bytes), sum), crc32(`${place.join('/')}/`))
 }
 
 function isSound(epoch: Epoch, { slot, header, entry, checksum }: SlotRow): boolean {

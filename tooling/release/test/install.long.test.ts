@@ -7,7 +7,7 @@ import { stripTypeScriptTypes } from 'node:module'
 import { availableParallelism, loadavg, tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { isAlive } from '@synod/local-servers'
+import { isAlive, testDatabase } from '@synod/local-servers'
 import { publint } from 'publint'
 import { rolldown } from 'rolldown'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -138,6 +138,26 @@ test('a server is installed without development tools and without the data of th
 
 test('all packages can be installed together', { timeout: 120_000 }, async () => {
   await user.run('npm', 'install', ...published)
+})
+
+// On Node 22, native code gets a null pointer for some empty arrays. Newer versions do not show that.
+test('on the oldest Node, the stores read back empty byte arrays', { timeout: 120_000 }, async () => {
+  await using database = await testDatabase()
+  const code = `
+    import { postgresLogStore } from '@synod/log-postgres'
+    import { sqliteLogStore } from '@synod/log-sqlite'
+    const empty = new Uint8Array(new ArrayBuffer(0))
+    for (const create of [() => sqliteLogStore({ file: 'log.db' }), () => postgresLogStore({ connectionString: process.argv[1] })]) {
+      const [first, second] = [create(), create()]
+      await first.open('n1')
+      await first.write([{ op: 'meta', epoch: 1, key: 'k', value: empty }, { op: 'slot', epoch: 1, index: 1, header: empty, entry: empty }])
+      await first.close()
+      const { setBack, epochs: [{ meta, window }] } = await second.open('n1')
+      console.log(setBack, meta.size, window.length)
+      await second.close()
+    }`
+  const { stdout } = await user.run('node', '--input-type=module', '--eval', code, database.connectionString)
+  expect(stdout).toBe('undefined 1 1\n'.repeat(2))
 })
 
 test.each(libraries)('%s has correct entry points, and source maps that lead to its sources', async (name) => {
