@@ -39,15 +39,17 @@ const sync = promisify(fdatasync)
  * opened in that mode. Otherwise, each write is followed by a sync.
  */
 export function openSegment(path: string): SegmentFile {
-  const { O_RDWR, O_DSYNC } = constants as typeof constants & { readonly O_DSYNC?: number }
-  const file = openSync(path, O_RDWR | (O_DSYNC ?? 0))
+  const flags = constants as typeof constants & { readonly O_DSYNC?: number }
+  // On macOS, O_DSYNC leaves the bytes in the cache of the drive. Node's `fdatasync` flushes that cache (F_FULLFSYNC).
+  const durable = process.platform === 'darwin' ? undefined : flags.O_DSYNC
+  const file = openSync(path, flags.O_RDWR | (durable ?? 0))
   return {
     async write(bytes, at) {
       for (let done = 0; done < bytes.length;) {
         const { bytesWritten } = await writeFrom(file, bytes, done, bytes.length - done, at + done)
         done += bytesWritten
       }
-      if (O_DSYNC === undefined) await sync(file)
+      if (durable === undefined) await sync(file)
     },
     close: () => closeSync(file),
   }

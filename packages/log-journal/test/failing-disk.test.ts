@@ -183,3 +183,11 @@ it('releases segments above its limit, and counts the failures, if the database 
   await writeUntilReleased(store)
   expect(store.counters()['journal_release_failures']).toBeGreaterThan(0)
 })
+
+it('syncs after each write on macOS, where O_DSYNC leaves the bytes in the cache of the drive', async () => {
+  const platform = vi.spyOn(process, 'platform', 'get').mockReturnValue('darwin')
+  // The null device accepts every write, but refuses to sync.
+  const segment = openSegment('/dev/null')
+  platform.mockRestore()
+  await expect(segment.write(Uint8Array.of(1), 0).finally(() => segment.close())).rejects.toMatchObject({ syscall: 'fdatasync' })
+})
