@@ -8,7 +8,7 @@
  * reclaimed for the first time: if the previous piece is reclaimed and still small, the parts are copied into the
  * previous piece's table. If this copy is interrupted, it leaves extra rows in that table, with indexes past the end of
  * the previous piece. These rows are never read, and are deleted before the next copy. Tables that do not belong to any
- * piece are dropped by the next reclaim, or the next time the store is opened.
+ * piece are dropped by the next reclaim. After a failed commit, they stay until the store is opened again.
  */
 import { checkKept, fencedError, reclaimedError, StoreError, type Epoch, type KeptSlot, type Piece } from '@synod/log'
 import type { Bytes } from '@synod/codec'
@@ -36,7 +36,7 @@ export class PieceReclaimer {
   readonly #boot: number
   readonly #directory: PieceDirectory
   /** The tables that belong to no piece, but could not be dropped yet. The newest one comes first. */
-  readonly #unused: string[]
+  #unused: string[]
   /** Brings the directory up to date after a commit that was not answered. */
   readonly #reloadPieces: () => Promise<void>
   #running: Promise<void> = Promise.resolve()
@@ -136,6 +136,8 @@ export class PieceReclaimer {
     const former = joined === undefined ? [piece] : [joined, piece]
     await beginOwned(client, schema, this.#boot, 'key share')
     await replacePieces(client, schema, former, [now])
+    // From here on, a new table must not be dropped, because the commit may take effect without being answered.
+    this.#unused = this.#unused.filter((table) => table !== `kept_${kept}`)
     return { former, now }
   }
 
@@ -159,28 +161,24 @@ export class PieceReclaimer {
       await client.query(`delete from "${schema}".kept_${shared.kept} where index > $1::bigint`, [shared.to])
       await client.query('commit')
     }
-    try {
-      for await (const batch of keep) {
-        this.#refuseClosed()
-        last = checkKept(piece, batch, last)
-        for (const parts of chunks(batch)) {
-          if (table === undefined) {
-            table = await nextNumber(client, schema)
-            await client.query(createKeptTable(schema, table))
-          }
-          if (shared !== undefined) await this.#beginCopy(client, shared)
-          const given = parts.flatMap(({ index, offset, bytes: own }) => (own === undefined ? [] : [{ index, offset, bytes: own }]))
-          if (given.length > 0) await insertParts(client, `"${schema}".kept_${table}`, given)
-          const own = given.length === 0 ? parts : parts.filter((part) => part.bytes === undefined)
-          if (own.length > 0) await this.#copyParts(client, piece, table, own)
-          if (shared !== undefined) await client.query('commit')
-          this.#counters.parts_kept += parts.length
-          bytes += parts.reduce((sum, { length }) => sum + length, 0)
+    for await (const batch of keep) {
+      this.#refuseClosed()
+      last = checkKept(piece, batch, last)
+      for (const parts of chunks(batch)) {
+        if (table === undefined) {
+          table = await nextNumber(client, schema)
+          this.#unused.unshift(`kept_${table}`)
+          await client.query(createKeptTable(schema, table))
         }
+        if (shared !== undefined) await this.#beginCopy(client, shared)
+        const given = parts.flatMap(({ index, offset, bytes: own }) => (own === undefined ? [] : [{ index, offset, bytes: own }]))
+        if (given.length > 0) await insertParts(client, `"${schema}".kept_${table}`, given)
+        const own = given.length === 0 ? parts : parts.filter((part) => part.bytes === undefined)
+        if (own.length > 0) await this.#copyParts(client, piece, table, own)
+        if (shared !== undefined) await client.query('commit')
+        this.#counters.parts_kept += parts.length
+        bytes += parts.reduce((sum, { length }) => sum + length, 0)
       }
-    } catch (error) {
-      if (shared === undefined && table !== undefined) this.#unused.unshift(`kept_${table}`)
-      throw error
     }
     this.#counters.bytes_kept += bytes
     return { table, bytes }

@@ -238,6 +238,29 @@ describe('an interrupted reclaim', () => {
     expect(await run(connectionString, `select from pg_tables where tablename like 'kept_%'`)).toHaveLength(1)
   })
 
+  it('also leaves its copy only until the next attempt if it loses its connection after the copy', async () => {
+    await using database = await testDatabase()
+    const { connectionString } = database
+    const store = postgresLogStore({ connectionString, pieceBytes: 1 })
+    await store.open('n1')
+    await fill(store, 2)
+    const [piece] = store.pieces(epoch, 1)
+    async function* cutOff(): AsyncIterable<readonly KeptSlot[]> {
+      yield* keep(piece!, () => true)
+      const copying = `datname = current_database() and query like 'insert into%kept_%'`
+      await run(connectionString, `select pg_terminate_backend(pid, 30000) from pg_stat_activity where ${copying}`)
+    }
+    for (let attempt = 0; attempt < 2; attempt++) await expect(store.reclaim(epoch, piece!, cutOff())).rejects.toThrow(StoreError)
+    await store.reclaim(
+      epoch,
+      piece!,
+      keep(piece!, () => true),
+    )
+    await expectKept(store, 1, () => true)
+    await store.close()
+    expect(await run(connectionString, `select from pg_tables where tablename like 'kept_%'`)).toHaveLength(1)
+  })
+
   it('does not keep the store from opening while a dump holds the table that it has left', async () => {
     await using database = await testDatabase()
     const { connectionString } = database
