@@ -70,8 +70,8 @@ export class PageRequest extends PendingRequest<Page> {
   #pageOf(answer: AnswerMessage): Page | undefined {
     if (answer.kind === 'refused') {
       // Treat a refusal that says how far the node got as an empty page, so that the read continues from there. A plain
-      // retry would stop at the same position again. Such refusals occur if the client may read only some streams: the
-      // node has to skip the events of all other streams, and may run out of time.
+      // retry would stop at the same position again. Such refusals occur if the node runs out of time while it skips
+      // hidden events, or the events of streams that the client may not read.
       const found = /"considered":(\d+)/.exec(answer.details)
       return found ? { events: [], considered: Number(found[1]), isEnd: false } : undefined
     }

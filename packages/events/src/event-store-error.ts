@@ -52,6 +52,21 @@ export class ConditionFailedError extends EventStoreError {
   }
 }
 
+/** A read of all streams was aborted before it found an event. It can be continued where it stopped. */
+export class UnfinishedReadError extends EventStoreError {
+  /** The last position that was searched, in the direction of the read. */
+  readonly considered: number
+  constructor(considered: number, isBackward: boolean) {
+    const [side, from] = isBackward ? ['down', considered - 1] : ['up', considered + 1]
+    super(
+      'aborted',
+      `the read found no event ${side} to position ${considered}, and had no time to look further: continue with from=${from}`,
+    )
+    this.name = 'UnfinishedReadError'
+    this.considered = considered
+  }
+}
+
 const elsewhere =
   'it was saved from another log, perhaps before this cluster was re-created or restored from a backup: start again from the beginning, and rebuild whatever was built from the events'
 

@@ -169,6 +169,10 @@ export interface SubscribeOptions {
 export interface EventStore {
   append(request: AppendRequest, options?: { readonly signal?: AbortSignal }): Promise<Appended>
   readStream(stream: string, options: ReadOptions): Promise<readonly RecordedEvent[]>
+  /**
+   * Returns an empty page only at the end. If the signal aborts during a long search through hidden events, this rejects
+   * with an UnfinishedReadError.
+   */
   readAll(options: ReadOptions): Promise<readonly RecordedEvent[]>
   /**
    * Reads the events that pass the filter, across all streams. `limit` counts only the events that pass. A page may be

@@ -2,7 +2,7 @@ export { readAppendCommand, type AppendCommand } from './append/append-command.t
 export { requestedActions, requestedChanges, type RequestedChange } from './audit/requested-changes.ts'
 export { commandKind, kindReader } from './machine/command-kinds.ts'
 export type * from './event-store.ts'
-export { ConditionFailedError, EventStoreError, WrongExpectedRevisionError } from './event-store-error.ts'
+export { ConditionFailedError, EventStoreError, UnfinishedReadError, WrongExpectedRevisionError } from './event-store-error.ts'
 export { createEventMachine, type EventMachine } from './machine/event-machine.ts'
 export type { EventMachineLimits } from './machine/event-machine-limits.ts'
 export { openEventStore, type OpenedEventStore } from './open-event-store.ts'

@@ -382,6 +382,31 @@ describe('hidden events', () => {
     expect(places(await it.node.store.readAll(options))).toEqual(way === 'forward' ? [1, 5002] : [5002, 1])
     expect(places(await it.node.store.readAll({ ...options, from: 2500, limit: 1 }))).toEqual(way === 'forward' ? [5002] : [1])
   })
+
+  test.each(['forward', 'backward'] as const)('readAll says how far it got if it is aborted among hidden events (%s)', async (way) => {
+    const it = await world({ limits: { scanEventsMax: 10 } })
+    const streams = ['a-1', ...Array.from({ length: 100 }, () => 'b'), 'a-1']
+    await it.append(streams.map((stream) => ({ stream, type: 'one', tags: [] })))
+    it.hiding.hide('b', { belowRevision: 100 })
+    const { visibility } = it.node.machine.index
+    const hiddenInNamed = visibility.hiddenInNamed.bind(visibility)
+    const step = way === 'forward' ? 1 : -1
+    /** Reads with a deadline that passes during the third lookup of hidden events. */
+    const read = (from: number): Promise<readonly RecordedEvent[]> => {
+      const deadline = new AbortController()
+      let lookups = 0
+      visibility.hiddenInNamed = (names) => {
+        if (++lookups === 3) deadline.abort()
+        return hiddenInNamed(names)
+      }
+      return it.node.store.readAll({ from, direction: way, limit: 5, consistency: local, signal: deadline.signal })
+    }
+    const [first, last] = way === 'forward' ? [1, 102] : [102, 1]
+    expect(places(await read(first))).toEqual([first])
+    for (let done = 0; done < 100; done += 20)
+      await expect(read(first + step * (done + 1))).rejects.toMatchObject({ code: 'aborted', considered: first + step * (done + 20) })
+    expect(places(await read(first + step * 101))).toEqual([last])
+  })
 })
 
 describe('events that retention hides', () => {

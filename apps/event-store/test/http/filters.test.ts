@@ -1,7 +1,7 @@
 /** Tests filters and `atLeast` over HTTP. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
-import { EventStoreError, type QueryOptions, type QueryPage } from '@synod/events'
+import { EventStoreError, UnfinishedReadError, type QueryOptions, type QueryPage } from '@synod/events'
 import { Caller } from '../../src/node/access/caller.ts'
 import { permittedStore } from '../../src/node/access/permitted-store.ts'
 import { everything } from '../../src/node/access/rights.ts'
@@ -168,6 +168,14 @@ describe('a filtered page', () => {
     const restricted = permittedStore(store, new Caller({ name: 'orders', rights: { ...everything, read: ['order-'] } }))
     vi.spyOn(served.store, 'readAll').mockImplementationOnce((options) => restricted.readAll(options))
     expect(await ask(`${served.url}/events`)).toMatchObject({ status: 503, body: { code: 'unavailable', considered: 20 } })
+  })
+
+  test('says where to continue if a read without a filter runs out of time among hidden events', async () => {
+    vi.spyOn(served.store, 'readAll').mockRejectedValueOnce(new UnfinishedReadError(20, false))
+    expect(await ask(`${served.url}/events`)).toMatchObject({
+      status: 503,
+      body: { code: 'unavailable', considered: 20, message: expect.stringContaining('continue with from=21') },
+    })
   })
 
   test('is refused with the error of the store', async () => {

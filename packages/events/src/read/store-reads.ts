@@ -17,7 +17,7 @@ import type {
   StreamInfoOptions,
   StreamPage,
 } from '../event-store.ts'
-import { EventStoreError, tombstoned } from '../event-store-error.ts'
+import { EventStoreError, tombstoned, UnfinishedReadError } from '../event-store-error.ts'
 import { formatLimits } from '../limits/event-limits.ts'
 import { linearize } from './linearize.ts'
 import { ReadSideError } from '../read-side/read-side.ts'
@@ -58,16 +58,23 @@ export class StoreReads {
     const backward = this.#checkRead(options)
     await this.#reachAll(options)
     let range = allRange(this.#parts.machine.position(), backward, options)
-    return this.#reading(async () => {
+    const page = { ...this.#page(backward, options), scanMax: Math.max(options.limit, this.#parts.limits.scanEventsMax) }
+    let considered: number | undefined
+    try {
       while (range.from <= range.to) {
-        const { events, next } = await this.#parts.reader.all({ ...range, ...this.#page(backward, options), scanMax: Infinity })
-        // Return the page unless it is empty. An empty page does not mean that the read is finished: its events were
-        // reclaimed before their records could be read, and more events may follow.
+        const { events, next } = await this.#parts.reader.all({ ...range, ...page })
+        // An empty page does not mean that the read is finished: its events are hidden, and more events may follow.
         if (events.length > 0) return events
         range = backward ? { ...range, to: next } : { ...range, from: next }
+        considered = backward ? next + 1 : next - 1
       }
       return []
-    })
+    } catch (error) {
+      // Say how far the read got. A plain retry would run out of time at the same position again.
+      throw considered !== undefined && options.signal?.aborted === true
+        ? new UnfinishedReadError(considered, backward)
+        : readFailure(error)
+    }
   }
 
   async query(options: QueryOptions): Promise<QueryPage> {

@@ -1,4 +1,4 @@
-import { ConditionFailedError, EventStoreError, WrongExpectedRevisionError } from '@synod/events'
+import { ConditionFailedError, EventStoreError, UnfinishedReadError, WrongExpectedRevisionError } from '@synod/events'
 import { StoreError } from '@synod/log'
 import { HttpError, invalidArgument, tooLarge, unavailable } from './http-error.ts'
 
@@ -31,6 +31,7 @@ export function toHttpError(error: unknown): HttpError | undefined {
   if (error instanceof HttpError) return error
   if (error instanceof WrongExpectedRevisionError || error instanceof ConditionFailedError)
     return new HttpError(409, error.code, error.message, { violations: error.violations })
+  if (error instanceof UnfinishedReadError) return new HttpError(503, 'unavailable', error.message, { considered: error.considered })
   if (error instanceof EventStoreError) {
     // An operation is aborted if the client is gone or the deadline has passed. In both cases, this node has no answer.
     const code = error.code === 'aborted' ? 'unavailable' : error.code

@@ -1,12 +1,12 @@
-import type { EventStore, QueryOptions, QueryPage } from '@synod/events'
+import { UnfinishedReadError, type EventStore, type QueryOptions, type QueryPage } from '@synod/events'
 import { HttpError } from '../http-error.ts'
 
 /**
  * Reads a page of filtered events. Clients treat an empty page as the end, so this function returns one only at the
  * end. The store searches in steps of limited length, and a step may find nothing if matching events are rare. This
- * function then continues with the next step. If it has found nothing by the deadline, it throws a 503 that says how
+ * function then continues with the next step. If it has found nothing by the deadline, it throws an error that says how
  * far the search got and where to continue.
- * @throws HttpError 503 `unavailable` or `busy` with `considered`, and whatever the store throws
+ * @throws UnfinishedReadError, HttpError 503 `busy` with `considered`, and whatever the store throws
  */
 export async function filteredPage(store: Pick<EventStore, 'query'>, options: QueryOptions): Promise<QueryPage> {
   const isBackward = options.direction === 'backward'
@@ -18,7 +18,7 @@ export async function filteredPage(store: Pick<EventStore, 'query'>, options: Qu
       page = await store.query(asked)
     } catch (error) {
       if (considered === undefined) throw error
-      if (isLate()) throw continueFrom(considered, isBackward)
+      if (isLate()) throw new UnfinishedReadError(considered, isBackward)
       // Tell the client how far the search got, so that it can continue from there. Each step counts against the
       // caller's rate limit, so a search that started over would hit the limit at the same position again.
       if (error instanceof HttpError && error.code === 'busy') throw new HttpError(503, 'busy', error.message, { considered })
@@ -26,19 +26,9 @@ export async function filteredPage(store: Pick<EventStore, 'query'>, options: Qu
     }
     if (page.events.length > 0 || page.isEnd) return page
     ;({ considered } = page)
-    if (isLate()) throw continueFrom(considered, isBackward)
+    if (isLate()) throw new UnfinishedReadError(considered, isBackward)
     // The first step made sure that this node has applied every event that a linearizable read must see. So the
     // remaining steps can read locally.
     asked = { ...asked, from: isBackward ? considered - 1 : considered + 1, consistency: 'local' }
   }
-}
-
-function continueFrom(considered: number, isBackward: boolean): HttpError {
-  const [side, from] = isBackward ? ['above', considered - 1] : ['below', considered + 1]
-  return new HttpError(
-    503,
-    'unavailable',
-    `no event at or ${side} position ${considered} passes the filter, and there was no time to look further: continue with from=${from}`,
-    { considered },
-  )
 }
