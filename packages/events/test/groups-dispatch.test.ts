@@ -273,6 +273,19 @@ test('every node reports a stuck partition, and the node of its consumer says wh
   end()
 })
 
+test('the time in which a partition had nothing to do does not make it look stuck', async () => {
+  const world = await World.open(9)
+  const [home, node] = [world.node(), world.node()]
+  await world.ask(home.store.groups.put('g', { partitions: 1 }))
+  const end = node.consume('g', () => 'silence', 0)
+  await world.scheduler.run(60_000)
+  await append(world, home, 1, 1)
+  expect((await world.ask(statusOf(home, 'g'))).why).toBeUndefined()
+  await world.scheduler.run(15_000)
+  expect((await world.ask(statusOf(home, 'g'))).why).toMatch(/^no progress for 1[0-9] s/)
+  end()
+})
+
 test('a restarted node removes its former consumers at once', async () => {
   const world = await World.open(11)
   const [home, node] = [world.node(), world.node()]

@@ -136,3 +136,18 @@ test('an event that was waiting for room to follow a parked event is delivered i
   expect(told).toEqual(['a@0', 'a@1', 'a@2'])
   end()
 })
+
+test('events that became hidden after they were read are neither retried nor delivered', async () => {
+  const { store } = await openNode({ limits: { groupProgressMs: 1_000_000 } })
+  await store.groups.put('g', { partitions: 1 })
+  await append(store, 'gone', 'gone', 'gone')
+  const { consumer, told, end } = consume(store, ({ stream }) => (stream === 'gone' ? undefined : 'acknowledge'))
+  await expect.poll(() => told).toEqual(['gone@0'])
+  await store.retention.delete('gone', { isHard: true })
+  consumer.reject((await store.groups.get('g')).generation, 1, 'retry')
+  await expect.poll(() => store.groups.get('g')).toMatchObject({ partitions: [{ inFlight: 0 }] })
+  await append(store, 'last')
+  await expect.poll(() => store.groups.get('g')).toMatchObject({ lag: 0, parked: 0 })
+  expect(told).toEqual(['gone@0', 'last@0'])
+  end()
+})

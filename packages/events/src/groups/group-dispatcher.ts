@@ -176,7 +176,7 @@ export class GroupDispatcher implements EventSource {
 
   takeEvents(consumer: LocalConsumer, bytesMax: number): readonly GroupEvent[] {
     // @fault deadline-runs-while-it-waits
-    return this.#local?.takeEvents(consumer, bytesMax, this.#options.scheduler.now()) ?? []
+    return this.#local?.takeEvents(consumer, bytesMax, this.#options.scheduler.now(), this.#options.pages) ?? []
   }
 
   /**

@@ -11,11 +11,11 @@ import { readFailure } from '../read/store-reads.ts'
 import { isShown } from '../machine/visibility.ts'
 
 export class GroupPages {
-  readonly #index: Pick<EventIndex, 'tail' | 'advance' | 'visibility'>
+  readonly #index: Pick<EventIndex, 'tail' | 'advance' | 'streams' | 'visibility'>
   readonly #reader: EventReader
   readonly #limits: EventLimits
 
-  constructor(index: Pick<EventIndex, 'tail' | 'advance' | 'visibility'>, reader: EventReader, limits: EventLimits) {
+  constructor(index: Pick<EventIndex, 'tail' | 'advance' | 'streams' | 'visibility'>, reader: EventReader, limits: EventLimits) {
     this.#index = index
     this.#reader = reader
     this.#limits = limits
@@ -51,6 +51,16 @@ export class GroupPages {
     const all = [...places]
     const hidden = await visibility.hiddenInNamed(new Set(all.map(({ stream }) => stream)))
     return all.filter(({ stream, revision, position }) => !isShown(hidden.get(stream), revision, position)).map(({ position }) => position)
+  }
+
+  /**
+   * Like `hidden`, but without waiting. It returns false if the stream is not in memory. A stream is in memory for a
+   * while after an append or a change of its retention.
+   */
+  isKnownHidden({ stream, revision, position }: EventPlace): boolean {
+    const { streams, visibility } = this.#index
+    const state = visibility.hidesNothing ? undefined : streams.get(stream)
+    return state !== undefined && !isShown(visibility.hiddenIn(state), revision, position)
   }
 
   head(): number {

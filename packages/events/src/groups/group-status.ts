@@ -4,6 +4,7 @@ import type { GroupDispatcher } from './group-dispatcher.ts'
 import type { GroupInstance } from './group-part.ts'
 import type { GroupView } from './group-state.ts'
 import type { DeliveredEvent } from './local-consumer.ts'
+import type { PartitionView } from './partition-state.ts'
 
 export interface StatusAt {
   /** The position of the last applied event. */
@@ -82,12 +83,13 @@ function whyStuck(
   known: ReturnType<GroupDispatcher['localPartition']>,
   at: StatusAt,
 ): string | undefined {
-  const { settled, stoppedAt, reopened } = view.partition(partition)
+  const state = view.partition(partition)
+  const { stoppedAt } = state
   if (stoppedAt > 0) {
     const { parkedMax } = view.definition
     return `position ${stoppedAt} has to be parked, but parkedMax is reached (${view.setAside} of ${parkedMax}): replay parked events, or raise parkedMax`
   }
-  if (settled >= at.head && reopened.size === 0) return undefined
+  if (isCaughtUp(state, at.head)) return undefined
   if (view.owners[partition] === undefined) return noConsumer
   if (known === undefined) return whyStuckElsewhere(view, partition, at)
   const { oldest } = known.feed
@@ -113,6 +115,10 @@ function whyStuckElsewhere(view: GroupView, partition: number, { progress, now, 
   return `no progress for ${Math.round((now - since) / 1000)} s: its consumer is on node ${node}, so ask that node for the reason`
 }
 
+function isCaughtUp({ settled, reopened }: PartitionView, head: number): boolean {
+  return settled >= head && reopened.size === 0
+}
+
 function slowest(partitions: readonly PartitionStatus[]): PartitionStatus | undefined {
   return partitions.filter(({ why }) => why !== undefined).toSorted((a, b) => a.settled - b.settled)[0]
 }
@@ -125,7 +131,7 @@ function least(positions: Iterable<number>): number | undefined {
 
 interface Seen {
   readonly settled: number
-  /** When this value of `settled` was first seen. */
+  /** When this value of `settled` was first seen, or when the partition was last seen with nothing to do. */
   readonly since: number
 }
 
@@ -137,7 +143,7 @@ interface Seen {
 export class ProgressWatch {
   #groups = new Map<string, readonly Seen[]>()
 
-  observe(groups: Iterable<GroupView>, now: number): void {
+  observe(groups: Iterable<GroupView>, head: number, now: number): void {
     const before = this.#groups
     this.#groups = new Map()
     for (const view of groups) {
@@ -145,17 +151,18 @@ export class ProgressWatch {
       this.#groups.set(
         view.name,
         view.owners.map((_owner, partition) => {
-          const { settled } = view.partition(partition)
+          const state = view.partition(partition)
+          const { settled } = state
           const known = seen?.[partition]
-          return known?.settled === settled ? known : { settled, since: now }
+          return known?.settled === settled && !isCaughtUp(state, head) ? known : { settled, since: now }
         }),
       )
     }
   }
 
   /**
-   * Returns when `observe` first saw the partition with this value of `settled`. Returns undefined if the last call of
-   * `observe` saw a different value, or did not see the partition.
+   * Returns since when the partition has had work to do without getting past `settled`. Returns undefined if the last
+   * call of `observe` saw a different value, or did not see the partition.
    */
   since(group: string, partition: number, settled: number): number | undefined {
     const seen = this.#groups.get(group)?.[partition]

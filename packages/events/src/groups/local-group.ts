@@ -3,6 +3,7 @@
  * deliver to those consumers.
  */
 import type { GroupEvent } from './consumer-groups.ts'
+import type { GroupPages } from './group-pages.ts'
 import type { FeedSet } from './group-scan.ts'
 import { memberId, type GroupView } from './group-state.ts'
 import type { DeliveredEvent, LocalConsumer } from './local-consumer.ts'
@@ -123,9 +124,10 @@ export class LocalGroup implements FeedSet {
 
   /**
    * Takes the next events for the consumer, up to a total of `bytesMax` bytes. The first event is exempt from this
-   * limit, so it is taken regardless of its size.
+   * limit, so it is taken regardless of its size. Events that have become hidden since they were read are settled
+   * instead.
    */
-  takeEvents(consumer: LocalConsumer, bytesMax: number, now: number): readonly GroupEvent[] {
+  takeEvents(consumer: LocalConsumer, bytesMax: number, now: number, pages: Pick<GroupPages, 'isKnownHidden'>): readonly GroupEvent[] {
     const feeds = this.feedsOf(consumer).filter((feed) => feed.hasReady)
     const events: GroupEvent[] = []
     // Begin with a different partition each time.
@@ -135,6 +137,10 @@ export class LocalGroup implements FeedSet {
       const feed = feeds[(first + place) % feeds.length]!
       for (let next = feed.peek(); next !== undefined && consumer.mayGet(feed); next = feed.peek()) {
         const { event, attempts } = next
+        if (pages.isKnownHidden(event)) {
+          feed.settle(event.position)
+          continue
+        }
         bytes += event.record.length
         if (events.length > 0 && bytes > bytesMax) return events
         feed.deliver(next)

@@ -91,7 +91,7 @@ export class StoreGroups implements ConsumerGroups {
       limits,
       propose: (command) => this.#propose(command),
       onLook: (now) => {
-        this.#progress.observe(groups.all(), now)
+        this.#progress.observe(groups.all(), options.machine.position(), now)
         this.#removeStrays()
       },
       onSilent: () => this.#end('this node has been cut off from the others for too long: consume at another one'),
