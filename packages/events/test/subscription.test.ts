@@ -37,10 +37,10 @@ describe('a subscription', () => {
     expect(positionsOf(await messages)).toEqual([1, 2, 3, 4, 5])
   })
 
-  test('does not say that it has caught up while its node is far behind', async () => {
+  test.each(['catchingUp', 'recovering'])('does not say that it has caught up while its node is %s', async (state) => {
     const node = await openNode()
     await append(node, 'a', 2)
-    Object.assign(node.log, { isolated: true, state: 'catchingUp' })
+    Object.assign(node.log, { isolated: true, state })
     const messages = take(node.store.subscribe({}), isCaughtUp)
     await turns()
     await append(node, 'a', 3)

@@ -76,9 +76,9 @@ export class KnownPlaces {
   async isCurrent(signal: AbortSignal): Promise<void> {
     const ending = AbortSignal.any([this.#closing.signal, signal])
     const { scheduler } = this.#machine.index
-    // A node that is far behind refuses linearizable reads until it has caught up.
-    while (!(await this.#look(ending)) && !ending.aborted && this.#log.status().state === 'catchingUp')
-      await pause(scheduler, lookAgainMs, ending)
+    // A node refuses linearizable reads while it is far behind, and while it recovers what its store has lost.
+    const isBehind = (): boolean => ['catchingUp', 'recovering'].includes(this.#log.status().state)
+    while (!(await this.#look(ending)) && !ending.aborted && isBehind()) await pause(scheduler, lookAgainMs, ending)
   }
 
   async #require(place: Place, signal: AbortSignal | undefined): Promise<void> {
