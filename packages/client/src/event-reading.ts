@@ -44,6 +44,8 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
   /** The last revision or position that the received pages cover. Undefined before the first page. */
   #reached: number | undefined
   #considered: number | undefined
+  /** The position that a node must have applied to answer the next page. A node that lags could otherwise leave a gap. */
+  #atLeast: number | undefined
   /** Whether the node said that there are no more events. */
   #isAtEnd = false
   /** The page that was requested and has not been received yet. */
@@ -64,6 +66,7 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
     this.#codec = codec
     this.#ask = ask
     this.#left = range.limit
+    this.#atLeast = range.atLeast
     this.#place = range.stream === undefined ? ({ position }) => position : ({ revision }) => revision
   }
 
@@ -127,7 +130,7 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
     // If many events are being skipped, request larger pages, so that each page still yields enough events.
     const limit = Math.min(Math.max(this.#left, this.#leftOut), reached === undefined ? firstPageEvents : pageEventsMax)
     this.#requestedMax = limit
-    this.#requested = this.#ask({ ...this.#range, from, limit })
+    this.#requested = this.#ask({ ...this.#range, from, limit, atLeast: this.#atLeast })
     // Prevent an unhandled rejection. The reader still gets the error when it needs this page. If it stops reading
     // before then, the error does not matter.
     this.#requested.promise.catch(() => undefined)
@@ -167,6 +170,7 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
     }
     this.#last = stored
     this.#reached = place
+    this.#atLeast = Math.max(this.#atLeast ?? 0, stored.position)
   }
 
   /** Notes where the page ends, so that the next one begins there. */

@@ -32,7 +32,7 @@ type Handler = (event: RecordedEvent, delivery: GroupDelivery) => Promise<Reject
  */
 const inHandMax = 512
 /**
- * The maximum number of positions in `#unsettled`. A position is removed when its event is redelivered to this
+ * The maximum number of events in `#unsettled`. An event is removed when it is redelivered to this
  * consumer. But most of these events are redelivered to other consumers, so without a limit the set would keep growing.
  */
 const unsettledMax = 1024
@@ -51,9 +51,9 @@ export class GroupHandling {
   readonly #running = new Set<number>()
   #inHand = 0
   /** The retry timers of failed events that are waiting for their next attempt, by position. */
-  readonly #delays = new Map<bigint, ReturnType<typeof setTimeout>>()
+  readonly #delays = new Map<string, ReturnType<typeof setTimeout>>()
   /** Positions of events that were handled but whose acknowledgement had no effect. */
-  readonly #unsettled = new Set<bigint>()
+  readonly #unsettled = new Set<string>()
   #end: { readonly error: unknown } | undefined
   readonly #ended = Promise.withResolvers<void>()
   /** Resolves when a handler has finished, or when the consumer has to stop. */
@@ -132,12 +132,12 @@ export class GroupHandling {
 
   #add(waiting: WaitingDelivery): void {
     if (this.#end !== undefined) return
-    const { partition, event } = waiting.delivery
-    if (this.#unsettled.delete(event.position)) return this.#acknowledge(waiting.delivery)
+    const { key, delivery } = waiting
+    const { partition, attempt } = delivery
+    if (this.#unsettled.delete(key)) return this.#acknowledge(waiting)
     const queue = this.#queues.get(partition)
-    const first = queue?.[0]?.delivery
-    if (queue !== undefined && first?.event.position === event.position) {
-      if (first.isCurrent) {
+    if (queue?.[0]?.key === key) {
+      if (queue[0].delivery.isCurrent) {
         this.#inHand++
         queue.splice(1, 0, waiting)
       } else {
@@ -146,18 +146,18 @@ export class GroupHandling {
       }
       return
     }
-    const delay = waiting.delivery.attempt > 1 ? (this.#retryDelay?.(waiting.delivery.attempt - 1) ?? 0) : 0
+    const delay = attempt > 1 ? (this.#retryDelay?.(attempt - 1) ?? 0) : 0
     if (delay <= 0) return this.#enqueue(waiting)
     // Cancel any retry timer that an earlier generation has left for this event.
-    clearTimeout(this.#delays.get(event.position))
+    clearTimeout(this.#delays.get(key))
     const timer = setTimeout(
       () => {
-        this.#delays.delete(event.position)
+        this.#delays.delete(key)
         this.#enqueue(waiting)
       },
       Math.min(delay, optionValueMax),
     )
-    this.#delays.set(event.position, timer)
+    this.#delays.set(key, timer)
   }
 
   #enqueue(waiting: WaitingDelivery): void {
@@ -181,7 +181,7 @@ export class GroupHandling {
 
   /** Never rejects. */
   async #handle(partition: number, queue: WaitingDelivery[]): Promise<void> {
-    const { position } = queue[0]!.delivery.event
+    const { key } = queue[0]!
     let isDone = false
     try {
       await queue[0]!.begin()
@@ -195,7 +195,7 @@ export class GroupHandling {
     do {
       this.#inHand--
       queue.shift()
-    } while (isDone && queue[0]?.delivery.event.position === position)
+    } while (isDone && queue[0]?.key === key)
     if (queue.length === 0) this.#queues.delete(partition)
     else if (this.#end === undefined) this.#ready.push(partition)
     this.#begin()
@@ -220,15 +220,15 @@ export class GroupHandling {
     } catch (error) {
       return rejectFailed(error, queue[0]!.parts[at]!, this.#onFailure)
     }
-    if (rejection === undefined) this.#acknowledge(queue[0]!.delivery)
+    if (rejection === undefined) this.#acknowledge(queue[0]!)
     else queue[0]!.delivery.nack(rejection)
     return rejection
   }
 
-  #acknowledge(delivery: GroupDelivery): void {
+  #acknowledge({ key, delivery }: WaitingDelivery): void {
     void delivery.ack().then((isSettled) => {
       if (isSettled) return
-      this.#unsettled.add(delivery.event.position)
+      this.#unsettled.add(key)
       const [oldest] = this.#unsettled
       if (this.#unsettled.size > unsettledMax) this.#unsettled.delete(oldest!)
     })

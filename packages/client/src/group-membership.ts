@@ -41,6 +41,8 @@ interface Delivered {
 
 /** An event that has been received but whose handler has not begun. */
 export interface WaitingDelivery {
+  /** Identifies the event. Its position alone does not: if the log has lost its end, another event takes that position. */
+  readonly key: string
   /** The delivery of the stored event as a whole, used to acknowledge or reject it. */
   readonly delivery: GroupDelivery
   /** The events to pass to the handler. There is more than one if upcasting split the stored event. */
@@ -248,7 +250,8 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
       ack: () => this.#acknowledge(term, position),
       nack: (rejection, reason = '') => this.#reject(term, position, rejection, reason),
     }
-    return [{ delivery, parts: deliveryParts(delivery, events), problem, begin: () => this.#begin(term, position) }]
+    const key = `${position} ${event.id}`
+    return [{ key, delivery, parts: deliveryParts(delivery, events), problem, begin: () => this.#begin(term, position) }]
   }
 
   #begin(term: Term, position: number): Promise<void> {

@@ -262,6 +262,8 @@ describe('calls', { concurrent: true }, () => {
 
 /** The node's side of a membership, which the test controls. */
 class Dispatcher {
+  /** The ids of the events that were delivered, by position. */
+  ids: Record<number, ReturnType<typeof drawUuid>> = {}
   readonly joined: { readonly message: Extract<ClientMessage, { kind: 'consume' }>; readonly connection: ScriptedConnection }[] = []
   readonly begun: number[] = []
   readonly acknowledged: number[] = []
@@ -303,7 +305,11 @@ class Dispatcher {
       stream: `s${partitionOf(position)}`,
       revision: position - 1,
       position,
-      record: encodeRecord({ type: 'T', data: Buffer.from(JSON.stringify(data[position] ?? position)) }, drawUuid(), 0),
+      record: encodeRecord(
+        { type: 'T', data: Buffer.from(JSON.stringify(data[position] ?? position)) },
+        (this.ids[position] ??= drawUuid()),
+        0,
+      ),
       partition: partitionOf(position),
       attempt,
     }))
@@ -732,6 +738,28 @@ describe('handling', { concurrent: true }, () => {
     dispatcher.deliver(2, [1, 2])
     await until(() => expect(dispatcher.acknowledged).toEqual([1, 1, 2]))
     expect(handled).toEqual([1n, 2n])
+    ending.abort(new Error('enough'))
+    await expect(handling).rejects.toThrow('enough')
+  })
+
+  it('handles an event that has taken the position of a lost one, whose acknowledgement came too late', async ({ world }) => {
+    const nodes = await world.nodes(1)
+    const dispatcher = new Dispatcher(nodes[0])
+    dispatcher.settles = false
+    const handled: unknown[] = []
+    const ending = new AbortController()
+    const handling = world.client(nodes).groups.handle('g', ({ data }) => void handled.push(data), { signal: ending.signal })
+    await dispatcher.assign(1)
+    dispatcher.deliver(1, [1])
+    await until(() => expect(dispatcher.acknowledged).toEqual([1]))
+    const { message, connection } = dispatcher.joined[0]!
+    connection.send({ kind: 'stale', request: message.request, generation: 1, positions: [1] })
+    dispatcher.settles = true
+    dispatcher.ids = {}
+    await dispatcher.assign(2)
+    dispatcher.deliver(2, [1], () => 0, 1, { 1: 'new' })
+    await until(() => expect(dispatcher.acknowledged).toEqual([1, 1]))
+    expect(handled).toEqual([1, 'new'])
     ending.abort(new Error('enough'))
     await expect(handling).rejects.toThrow('enough')
   })

@@ -10,6 +10,13 @@ function fill(node: ScriptedNode, stream: string, count: number): void {
 }
 
 describe('reading', { concurrent: true }, () => {
+  it('requires every event that it has received for later pages, because a node that lags may answer them', async ({ world }) => {
+    const nodes = await world.nodes(1)
+    fill(nodes[0], 'a', 300)
+    await all(world.client(nodes).readStream('a', { direction: 'backward', consistency: 'local', atLeast: 7n }))
+    expect(nodes[0].messages('read').map(({ atLeast }) => atLeast)).toEqual([7, 300])
+  })
+
   it('requests nothing before it is iterated, little at first, and never more than is needed', async ({ world }) => {
     const nodes = await world.nodes(1)
     fill(nodes[0], 'a', 5000)
