@@ -120,6 +120,44 @@ test.each(['consume', 'parked'])('the events that a group hands out by %s count 
   await expect(groups.get('g')).rejects.toMatchObject({ code: 'busy' })
 })
 
+test("the last event in a stream's description counts towards bytesPerSecond", async () => {
+  const store = new ScriptedStore()
+  const lastEvent = storedWith(Buffer.alloc(1_000_000, '1'))
+  store.onStreamInfo = async () => ({ stream: 's', firstRevision: 0, lastRevision: 0, length: 1, lastEvent })
+  const permitted = permittedStore(store, new Caller({ name: 'mailer', rights: everything, bytesPerSecond: 1000 }))
+  await permitted.streamInfo('s', { consistency: 'local' })
+  await expect(permitted.streamInfo('s', { consistency: 'local' })).rejects.toMatchObject({ code: 'busy' })
+})
+
+test('a group with a category is refused with advice that works, if the caller may only read a prefix', async () => {
+  const rights = { ...everything, read: ['order-'] }
+  const { groups } = permittedStore(new ScriptedStore(), new Caller({ name: 'orders', rights }))
+  await expect(groups.put('g', { filter: { categories: ['order'] } })).rejects.toThrow(/not limited to "prefixes" that it may read/)
+  await groups.put('g', { filter: { prefixes: ['order-'] } })
+})
+
+test('a long replay locks a name out for at most ten seconds after it has ended', () => {
+  vi.useFakeTimers({ toFake: ['performance'] })
+  onTestFinished(() => void vi.useRealTimers())
+  const caller = new Caller({ name: 'mailer', rights: everything, bytesPerSecond: 1000 })
+  caller.charge([storedWith(Buffer.alloc(1_000_000, '1'))])
+  vi.advanceTimersByTime(9_900)
+  expect(() => caller.spend(0)).toThrow('has reached its limit')
+  vi.advanceTimersByTime(200)
+  expect(() => caller.spend(0)).not.toThrow()
+})
+
+test("a page holds at most one second's worth of bytesPerSecond", async () => {
+  const store = new ScriptedStore()
+  const reads = [vi.spyOn(store, 'readStream'), vi.spyOn(store, 'readAll'), vi.spyOn(store, 'query')]
+  const permitted = permittedStore(store, new Caller({ name: 'mailer', rights: everything, bytesPerSecond: 100_000 }))
+  const options = { limit: 1000, consistency: 'local' } as const
+  await permitted.readStream('s', options)
+  await permitted.readAll({ ...options, bytesMax: 8_000_000 })
+  await permitted.query({ ...options, bytesMax: 500, filter: {} })
+  expect(reads.map(({ mock }) => mock.lastCall?.at(-1))).toMatchObject([{ bytesMax: 100_000 }, { bytesMax: 100_000 }, { bytesMax: 500 }])
+})
+
 test('the time before events were sent does not pay for them, if the allowance was already full', () => {
   vi.useFakeTimers({ toFake: ['performance'] })
   onTestFinished(() => void vi.useRealTimers())

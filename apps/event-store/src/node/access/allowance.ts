@@ -1,16 +1,22 @@
+/**
+ * `owe` never runs up more debt than is paid back in this time. A subscription is not throttled, so a long replay could
+ * otherwise lock its client out for hours.
+ */
+const owedSecondsMax = 10
+
 /** A rate limit, implemented as a token bucket. It refills at a fixed rate and holds at most one second's worth. */
 export class Allowance {
-  readonly #perSecond: number
+  readonly perSecond: number
   #left: number
   #at = performance.now()
 
   constructor(perSecond: number) {
-    this.#perSecond = perSecond
+    this.perSecond = perSecond
     this.#left = perSecond
   }
 
   get isLimited(): boolean {
-    return this.#perSecond !== Infinity
+    return this.perSecond !== Infinity
   }
 
   /**
@@ -30,12 +36,14 @@ export class Allowance {
   owe(amount: number): void {
     if (!this.isLimited) return
     this.#refill()
-    this.#left -= amount
+    // `take` may already have left a larger debt, which is not forgiven.
+    const floor = Math.min(this.#left, -owedSecondsMax * this.perSecond)
+    this.#left = Math.max(this.#left - amount, floor)
   }
 
   #refill(): void {
     const now = performance.now()
-    this.#left = Math.min(this.#perSecond, this.#left + ((now - this.#at) / 1000) * this.#perSecond)
+    this.#left = Math.min(this.perSecond, this.#left + ((now - this.#at) / 1000) * this.perSecond)
     this.#at = now
   }
 }

@@ -1,5 +1,5 @@
 /** A caller represents the sender of a request, together with that sender's rights. */
-import { EventStoreError, type RecordedEvent } from '@synod/events'
+import { EventStoreError, type ReadOptions, type RecordedEvent } from '@synod/events'
 import { busy, HttpError } from '../http/http-error.ts'
 import { Allowance } from './allowance.ts'
 import { covers, type Rights } from './rights.ts'
@@ -98,6 +98,12 @@ export class Caller {
   charge(events: readonly RecordedEvent[]): void {
     if (!this.#bytes.isLimited) return
     for (const { record } of events) this.#bytes.owe(record.length)
+  }
+
+  /** Limits a page to one second's worth of bytes, so that the next page is not refused for long. */
+  limitPage<T extends ReadOptions>(options: T): T {
+    const { isLimited, perSecond } = this.#bytes
+    return isLimited ? { ...options, bytesMax: Math.min(options.bytesMax ?? Infinity, perSecond) } : options
   }
 
   #forbidden(action: string, missing: string): HttpError {

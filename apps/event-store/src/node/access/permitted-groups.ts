@@ -32,7 +32,7 @@ export function permittedGroups(groups: ConsumerGroups, caller: Caller, rights: 
     async put(group, definition) {
       requireGroup(group)
       if (!coversFilter(rights.read, definition.filter ?? {}))
-        caller.requireAll('read', 'create a consumer group whose filter is not limited to "prefixes" or "categories" that it may read')
+        caller.requireAll('read', 'create a consumer group whose filter is not limited to "prefixes" that it may read')
       return groups.put(group, definition, { principal: caller.name })
     },
     async delete(group) {

@@ -38,7 +38,10 @@ export function permittedStore(store: EventStore, caller: Caller): EventStore {
     return events
   }
   const query = async (options: QueryOptions): Promise<QueryPage> => {
-    const page = await store.query({ ...options, filter: /* @fault filter-not-narrowed */ narrowedFilter(options.filter) })
+    const page = await store.query({
+      ...caller.limitPage(options),
+      filter: /* @fault filter-not-narrowed */ narrowedFilter(options.filter),
+    })
     caller.charge(page.events)
     return page
   }
@@ -51,11 +54,13 @@ export function permittedStore(store: EventStore, caller: Caller): EventStore {
     async readStream(stream, options) {
       caller.requireName('read', stream)
       caller.spend(0)
-      return charged(store.readStream(stream, options))
+      return charged(store.readStream(stream, caller.limitPage(options)))
     },
     async readAll(options) {
       caller.spend(0)
-      return readsAll ? charged(store.readAll(options)) : (await filteredPage({ query }, { ...options, filter: {} })).events
+      return readsAll
+        ? charged(store.readAll(caller.limitPage(options)))
+        : (await filteredPage({ query }, { ...options, filter: {} })).events
     },
     async query(options) {
       caller.spend(0)
@@ -64,7 +69,9 @@ export function permittedStore(store: EventStore, caller: Caller): EventStore {
     async streamInfo(stream, options) {
       caller.requireName('read', stream)
       caller.spend(0)
-      return store.streamInfo(stream, options)
+      const info = await store.streamInfo(stream, options)
+      if (info.lastEvent !== undefined) caller.charge([info.lastEvent])
+      return info
     },
     async listStreams(options) {
       caller.spend(0)
