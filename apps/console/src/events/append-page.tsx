@@ -25,6 +25,7 @@ export function AppendPage({ place: { parameters } }: { readonly place: Place })
         data: parseField('Data', valueOf('data')),
         ...(valueOf('metadata').trim() !== '' && { metadata: parseField('Metadata', valueOf('metadata')) }),
         tags: parseList(valueOf('tags')),
+        ...(valueOf('subject') !== '' && { subject: valueOf('subject') }),
       }
       return { stream, appended: await client.append(stream, event, { expected: parseExpected(valueOf('expected')) }) }
     } catch (error) {
@@ -51,7 +52,11 @@ export function AppendPage({ place: { parameters } }: { readonly place: Place })
         </label>
         <label>
           Tags
-          <input name="tags" placeholder="customer-9, region-eu" autocomplete="off" spellcheck={false} />
+          <input name="tags" defaultValue={given('tags')} placeholder="customer-9, region-eu" autocomplete="off" spellcheck={false} />
+        </label>
+        <label>
+          Subject (for personal data)
+          <input name="subject" defaultValue={given('subject')} autocomplete="off" spellcheck={false} />
         </label>
         <label>
           Expected state of the stream

@@ -7,7 +7,7 @@ import { formatTime } from '../parts/time.ts'
 import { linkTo } from '../place.ts'
 import type { StoredEvent } from '../store.ts'
 import { correlationsOf } from './correlations.ts'
-import { linkToEvents } from './event-query.ts'
+import { formatList, linkToEvents } from './event-query.ts'
 
 /** The search for related events begins this many positions after the event, and goes backward. */
 const eventsAfter = 2_000n
@@ -42,7 +42,7 @@ export function EventDetail({ event, onClose }: { readonly event: StoredEvent; r
           </a>
         ))}
         <a href={linkToEvents({ before: position }, { event: position })}>position {formatCount(position)}</a>
-        <a href={linkTo(['append'], { stream, type, ...(typeof data === 'string' && data.length < 2000 && { data }) })}>append another</a>
+        <a href={linkToCopy(event)}>append another</a>
         <CopyButton text={id} label="copy id" />
       </nav>
       <div class="payloads">
@@ -61,4 +61,16 @@ export function EventDetail({ event, onClose }: { readonly event: StoredEvent; r
       </div>
     </section>
   )
+}
+
+/** Returns a link to the form for a similar event. Personal data is left out, because the browser stores the link. */
+function linkToCopy({ stream, type, tags, subject, data }: StoredEvent): string {
+  const isDataCopied = subject === undefined && typeof data === 'string' && data.length < 2000
+  return linkTo(['append'], {
+    stream,
+    type,
+    tags: formatList(tags.filter((tag) => tag !== subject)),
+    subject,
+    ...(isDataCopied && { data }),
+  })
 }

@@ -100,6 +100,22 @@ test('an event is appended exactly as it was typed, unless the stream is not as 
   await page.close()
 })
 
+test('a copy of an event keeps its tags and its subject, so that its data can be forgotten too', async () => {
+  await client.append('person-7', { type: 'Registered', data: { name: 'Ada' }, tags: ['a,b'], subject: 'customer-7' })
+  const page = await open('events')
+  await page.getByRole('row', { name: 'Registered' }).click()
+  await page.getByRole('link', { name: 'append another' }).click()
+  await page.getByLabel('Data (JSON)').fill('{"name": "Ada"}')
+  // The browser keeps the address in its history.
+  expect(page.url()).not.toContain('Ada')
+  await page.getByRole('button', { name: 'Append', exact: true }).click()
+  await page.getByRole('link', { name: 'person-7 @ 1' }).waitFor()
+  await client.forgetSubject('customer-7')
+  const [original, copy] = await Array.fromAsync(client.readStream('person-7'))
+  expect(copy).toMatchObject({ forgotten: true, tags: original?.tags })
+  await page.close()
+})
+
 test('a parked event is replayed', async () => {
   await client.groups.put('mailer', { filter: { categories: ['mail'] }, partitions: 4 })
   const stopping = new AbortController()
