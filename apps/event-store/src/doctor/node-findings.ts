@@ -194,7 +194,8 @@ function certificate({ id, checkup }: ObservedNode, site: Site): readonly Findin
       name: 'certificateExpires',
       about: id,
       what: `The certificate of ${id} ${seconds > 0 ? `expires in ${duration(seconds)}` : 'has expired'}.`,
-      meaning: 'Without a valid certificate, the node cannot connect to the others again after an interruption.',
+      meaning:
+        'Without a valid certificate, the node cannot connect to the others again after an interruption. A certificate expires with its authority at the latest.',
       steps: [site.renewCertificate(id)],
     },
   ]

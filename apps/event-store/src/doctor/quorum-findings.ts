@@ -4,8 +4,8 @@ import type { Finding, Step } from './finding.ts'
 import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'
 import { listed, type Site } from './site.ts'
 
-/** States in which a node has no valid store, so that starting it does not help. */
-const lostStates = new Set(['wiped', 'foreign', 'diverged'])
+/** States in which a node has no valid store or no vote, so that starting it does not help. */
+const lostStates = new Set(['wiped', 'foreign', 'diverged', 'learning'])
 const askAgain = 'Then run the doctor again.'
 
 export function quorumFindings({ nodes, mode }: ObservedCluster, site: Site): readonly Finding[] {
@@ -63,17 +63,12 @@ function noQuorum(nodes: readonly ObservedNode[], down: readonly ObservedNode[],
       meaning: `${needed} A wrong connection string or volume does not change any store.`,
       steps: [{ what: `First fix the foreignStore problem on ${namesOf(foreign)}. ${askAgain}`, commands: [] }],
     }
-  const reconnect = nodes
-    .filter(({ state }) => state === 'wiped')
-    .map(({ id }) => ({
-      what: `If the store of ${id} still exists, connect the node to it, and restart the node. ${askAgain}`,
-      commands: [],
-    }))
+  const harmless = lost.flatMap(harmlessSteps)
   if (down.length === 0 && nodes.length - lost.length < quorum)
     return {
       ...common,
-      meaning: `${needed} Too many of them have no valid store.`,
-      steps: [...reconnect, ...withoutLost(nodes, lost, site)],
+      meaning: `${needed} Too many of them have no valid store or no vote.`,
+      steps: [...harmless, ...withoutLost(nodes, lost, site)],
     }
   if (down.length === 0 && missing > 0)
     return {
@@ -81,7 +76,7 @@ function noQuorum(nodes: readonly ObservedNode[], down: readonly ObservedNode[],
       meaning: `${needed} Too many of them have lost acknowledged writes at the same time, so they cannot recover those writes from the others.`,
       // Tell only as many nodes to keep their history as are needed to complete a quorum. The remaining nodes then
       // recover their lost writes from that quorum.
-      steps: [...reconnect, ...site.keepHistory(setBack.slice(0, missing).map(({ id }) => id))],
+      steps: [...harmless, ...site.keepHistory(setBack.slice(0, missing).map(({ id }) => id))],
     }
   return {
     ...common,
@@ -94,6 +89,15 @@ function noQuorum(nodes: readonly ObservedNode[], down: readonly ObservedNode[],
         ? site.start(...down.map(({ id }) => id))
         : [{ what: 'Look at what each node says about its state:', commands: [site.synod('status --once')] }],
   }
+}
+
+/** Returns the steps that may bring a node back without discarding anything. */
+function harmlessSteps({ id, state, why }: ObservedNode): readonly Step[] {
+  if (state === 'wiped')
+    return [{ what: `If the store of ${id} still exists, connect the node to it, and restart the node. ${askAgain}`, commands: [] }]
+  if (state !== 'learning') return []
+  const remedy = 'If it is still copying the log, wait. If it cannot load the consensus package, install the package and restart the node.'
+  return [{ what: `${id} has no vote${why === undefined ? '' : ` (${why})`}. ${remedy} ${askAgain}`, commands: [] }]
 }
 
 /**
@@ -116,8 +120,8 @@ function withoutLost(nodes: readonly ObservedNode[], lost: readonly ObservedNode
     ),
     ...lost.flatMap((node) => [
       // Do not empty a wiped node. It may just be connected to the wrong database, and its real database and its
-      // journal may still contain events and keys.
-      ...(node.state === 'wiped' ? [] : site.empty(node)),
+      // journal may still contain events and keys. A node that is learning can keep what it has copied.
+      ...(node.state === 'wiped' || node.state === 'learning' ? [] : site.empty(node)),
       site.on(
         survivor.id,
         `add ${node.id} again:`,
@@ -130,7 +134,7 @@ function withoutLost(nodes: readonly ObservedNode[], lost: readonly ObservedNode
   ]
 }
 
-/** Returns the steps for a cluster in which every member is wiped or has diverged. */
+/** Returns the steps for a cluster in which every member is wiped, has no vote, or has diverged. */
 function withoutSurvivor(nodes: readonly ObservedNode[], site: Site): readonly Step[] {
   const [first, ...others] = nodes.filter(({ state }) => state === 'diverged')
   if (first === undefined)

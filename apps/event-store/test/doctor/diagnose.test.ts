@@ -247,10 +247,25 @@ describe('the doctor finds', () => {
     }
   })
 
-  test.for(['wiped', 'recovering'])('that a node that is down may have the only copy of an event, if another is %s', (state) => {
-    const meaningWith = (n3: ObservedNode): string => diagnose(cluster({ n1: node('n1', unavailable), n2: down('n2'), n3 }))[0]!.meaning
-    expect(meaningWith(node('n3', { state }))).toMatch(/may now exist only on n2/)
-    expect(meaningWith(down('n3'))).toMatch(/Nothing that was acknowledged is lost/)
+  test.for(['wiped', 'recovering', 'learning'])(
+    'that a node that is down may have the only copy of an event, if another is %s',
+    (state) => {
+      const meaningWith = (n3: ObservedNode): string => diagnose(cluster({ n1: node('n1', unavailable), n2: down('n2'), n3 }))[0]!.meaning
+      expect(meaningWith(node('n3', { state }))).toMatch(/may now exist only on n2/)
+      expect(meaningWith(down('n3'))).toMatch(/Nothing that was acknowledged is lost/)
+    },
+  )
+
+  test.for([
+    ['wiped', /members force n1 --without n2 n3/],
+    ['recovering', /--keep-history/],
+  ] as const)('that a node without a vote does not complete a quorum, if another is %s', ([state, command]) => {
+    const n2 = node('n2', { state: 'learning', why: 'it cannot load the package' })
+    const [finding] = diagnose(cluster({ n1: node('n1', unavailable), n2, n3: node('n3', { state }) }))
+    expect(finding!.meaning).not.toMatch(/Nothing that was acknowledged is lost/)
+    expect(finding!.steps[0]?.what).toMatch(/n2 has no vote.*it cannot load the package/)
+    expect(commands(finding!).join('\n')).toMatch(command)
+    expect(commands(finding!).join('\n')).not.toMatch(/dropdb|rm -rf/)
   })
 
   test('commands that name the cluster, because SYNOD_NODES may name another one, and that trust its authority', () => {
