@@ -295,3 +295,13 @@ test('a protocol that does not support this number of members is never started w
   await expect(cluster.wait(cluster.node('n1').log.reconfigure(trio))).rejects.toMatchObject(refused)
   expect(await cluster.propose('n1', 'on')).toMatchObject({ fate: 'answered' })
 })
+
+test('a node that follows an epoch without a vote counts the entries that it fetches', async () => {
+  cluster = await LogCluster.open()
+  await cluster.crash('n3')
+  for (const text of ['a', 'b', 'c']) await cluster.propose('n1', text)
+  cluster.withoutPackages.add('n3')
+  await cluster.start('n3')
+  await cluster.until(() => cluster.node('n3').list.length === 3)
+  expect(cluster.node('n3').log.counters()['entriesFetched']).toBeGreaterThanOrEqual(3)
+})

@@ -79,7 +79,7 @@ export class FollowedLoglet implements Loglet {
   }
 
   counters(): Readonly<Record<string, number>> {
-    return { entriesFollowed: this.#fetched }
+    return { entriesFetched: this.#fetched }
   }
 
   close(): Promise<void> {
