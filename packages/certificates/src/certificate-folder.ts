@@ -31,6 +31,11 @@ export class CertificateFolder {
     return !isMissing(this.authority)
   }
 
+  /** No certificate is valid beyond this time. Throws a CertificateError if there is no authority. */
+  get authorityExpiresAt(): Date {
+    return new Date(new X509Certificate(this.#readAuthority()).validTo)
+  }
+
   /** Returns the path of the file that holds a node's certificate and key. */
   pathOf(node: NodeId): string {
     return join(this.#with.folder, `node-${node}.pem`)
@@ -65,7 +70,7 @@ export class CertificateFolder {
   async #issue(path: string, request: Omit<CertificateRequest, 'authority'>): Promise<void> {
     const { cluster } = this.#with
     const authority = {
-      certificate: read(this.authority, 'create it with "synod certificates authority"'),
+      certificate: this.#readAuthority(),
       key: read(this.authorityKey, 'copy it back from where you keep it'),
     }
     const certificate = new X509Certificate(authority.certificate)
@@ -76,12 +81,16 @@ export class CertificateFolder {
       )
     if (!certificate.checkPrivateKey(createPrivateKey(authority.key)))
       throw new CertificateError(`${this.authorityKey} is not the key of ${this.authority}: use the two files that were created together`)
-    const expiresAt = new Date(certificate.validTo)
+    const expiresAt = this.authorityExpiresAt
     if (expiresAt.getTime() < Date.now())
       throw new CertificateError(`${this.authority} expired on ${expiresAt.toISOString()}. To replace the authority, see docs/security.md`)
     const { issueCertificate } = await loadIssuer()
     const issued = await issueCertificate({ ...request, authority })
     await writeWhole(path, issued.certificate + issued.key, { mode: 0o600, keepsReaders: true })
+  }
+
+  #readAuthority(): string {
+    return read(this.authority, 'create it with "synod certificates authority"')
   }
 }
 

@@ -132,7 +132,11 @@ test('rights are added, tokens replaced and names removed, and everything else i
   const before = read()
   before.names.orders!.requestsPerSecond = 500
   writeFileSync(file, JSON.stringify(before))
-  expect(await access('grant', 'orders', '--read', 'invoice-', '--monitor')).toMatchObject({ code: 0, out: '' })
+  expect(await access('grant', 'orders', '--read', 'invoice-', '--monitor')).toMatchObject({
+    code: 0,
+    out: '',
+    err: expect.stringContaining('synod access token orders'),
+  })
   const second = await access('token', 'orders')
   expect(read().names.orders).toMatchObject({ read: ['order-', 'invoice-'], append: ['order-'], monitor: true, requestsPerSecond: 500 })
   expect(read().names.orders!.tokens).toHaveLength(2)

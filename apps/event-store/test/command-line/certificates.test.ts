@@ -2,7 +2,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { createAuthority, issueToNodes } from '../../src/command-line/access/certificates.ts'
+import { createAuthority, issueToClients, issueToNodes } from '../../src/command-line/access/certificates.ts'
 
 let folder: string
 let printed: string
@@ -21,11 +21,32 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-test('the config file of the service is enough, although the id of the node is in the environment of the service', async () => {
+function writeConfig(): string {
   const config = join(folder, 'node.json')
   cpSync(join(import.meta.dirname, '../../../../deploy/config/node.json'), config)
   writeFileSync(config, JSON.stringify({ ...(JSON.parse(readFileSync(config, 'utf8')) as object), cluster: '5e'.repeat(16) }))
+  return config
+}
+
+test('the config file of the service is enough, although the id of the node is in the environment of the service', async () => {
+  const config = writeConfig()
   const codes = [await createAuthority({ config, days: 10 }), await issueToNodes([], { config, days: 10 })]
   expect(printed).toMatch(/created .*authority.pem[^]*created .*node-n1.pem[^]*created .*node-n3.pem/)
+  expect(printed).not.toContain('warning')
   expect(codes).toEqual([0, 0])
+})
+
+test.each([issueToNodes, issueToClients])('%o warns if the authority expires before the certificate should', async (issue) => {
+  const config = writeConfig()
+  await createAuthority({ config, days: 10 })
+  expect(await issue(['n1'], { config, days: 365 })).toBe(0)
+  expect(printed).toMatch(/warning: the authority expires on \d{4}-\d\d-\d\d.*To replace the authority/)
+})
+
+test('a node that is not in the config gets no certificate, because its host is unknown', async () => {
+  const config = writeConfig()
+  await createAuthority({ config, days: 10 })
+  expect(await issueToNodes(['n1', 'n4'], { config, days: 10 })).toBe(1)
+  expect(printed).toMatch(/n4 is not in "peers"/)
+  expect(printed).not.toContain('node-n1.pem')
 })

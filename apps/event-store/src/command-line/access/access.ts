@@ -7,6 +7,7 @@ import { AccessDocument, findAccessFile, lockAccessFile, usualName, type Entry }
 import { InputError } from '../command-errors.ts'
 import { printable } from '../terminal/printable.ts'
 import { runLocalCommand } from '../run-command.ts'
+import { quoteForShell } from '../../quote-for-shell.ts'
 
 export interface AccessOptions {
   readonly config: string
@@ -42,7 +43,11 @@ export function grant(name: string, options: GrantOptions): Promise<number> {
     }
     for (const right of otherRights) if (options[right] === true) entry[right] = true
     document.names.set(name, entry)
-    return former === undefined ? addToken(entry) : undefined
+    if (former === undefined) return addToken(entry)
+    process.stderr.write(
+      `${name} already exists and keeps its tokens, so none is printed. For another one, run: synod access token ${quoteForShell(name)}\n`,
+    )
+    return undefined
   })
 }
 

@@ -2,9 +2,13 @@
  * The commands that create and renew the certificates with which nodes and clients prove who they are. The commands
  * need no running node.
  */
+import type { CertificateFolder } from '@synod/certificates'
 import { readClusterConfig } from '../../config/read-node-config.ts'
 import { certificateFolder } from '../../config/open-certificates.ts'
+import { InputError } from '../command-errors.ts'
 import { runLocalCommand } from '../run-command.ts'
+
+const dayMilliseconds = 86_400_000
 
 export interface CertificateOptions {
   readonly config: string
@@ -26,10 +30,16 @@ export function issueToNodes(nodes: readonly string[], { config: configFile, day
   return printing(async function* () {
     const config = readClusterConfig(configFile, { environment: process.env })
     const certificates = certificateFolder(config, configFile)
+    const unknown = nodes.find((node) => !Object.hasOwn(config.peers, node))
+    if (unknown !== undefined)
+      throw new InputError(
+        `${unknown} is not in "peers" of ${configFile}: add it there first, because its certificate names the host of its URL`,
+      )
     for (const node of nodes.length > 0 ? nodes : Object.keys(config.peers)) {
       await certificates.issue(node, days, hostsOf(config.peers[node]?.url))
       yield `created ${certificates.pathOf(node)}, which ${node} needs together with ${certificates.authority}`
     }
+    warnIfShortened(certificates, days)
   })
 }
 
@@ -41,7 +51,17 @@ export function issueToClients(clients: readonly string[], { config: configFile,
     for (const client of clients) {
       yield `created ${await certificates.issueToClient(client, days)}, which ${client} uses to authenticate. Its rights are in the access file`
     }
+    warnIfShortened(certificates, days)
   })
+}
+
+function warnIfShortened({ authorityExpiresAt }: CertificateFolder, days: number): void {
+  const daysLeft = Math.ceil((authorityExpiresAt.getTime() - Date.now()) / dayMilliseconds)
+  if (daysLeft >= days) return
+  const date = authorityExpiresAt.toISOString().slice(0, 10)
+  process.stderr.write(
+    `warning: the authority expires on ${date}, and so do its certificates. To replace the authority, see docs/security.md\n`,
+  )
 }
 
 /** Returns the hosts at which clients reach a node over HTTPS, including clients on the node's own machine. */
