@@ -13,8 +13,9 @@ export async function completeChange(change: Change, present: Configuration | un
 async function completeProtocol(wanted: WantedProtocol, present: Configuration | undefined): Promise<WantedProtocol> {
   const { protocol, protocolOptions } = wanted
   if (protocol !== present?.protocol) {
-    const options = protocolOptions === undefined ? await askSupervisor(protocol) : undefined
-    return options === undefined ? wanted : { ...wanted, protocolOptions: JSON.stringify(options) }
+    // Ask even if the operator gave options, because the question makes the supervisor start the package's server.
+    const options = await askSupervisor(protocol)
+    return protocolOptions !== undefined || options === undefined ? wanted : { ...wanted, protocolOptions: JSON.stringify(options) }
   }
   // Options that differ only in the order of their keys count as the same.
   const isSame = protocolOptions !== undefined && isDeepStrictEqual(JSON.parse(protocolOptions), JSON.parse(present.protocolOptions))
@@ -42,7 +43,8 @@ const answerMillisecondsMax = 6_000
  * no options.
  */
 async function askSupervisor(name: string): Promise<OptionsAnswer['options']> {
-  if (process.send === undefined || !process.connected) return undefined
+  // Other process managers, such as pm2, also open an IPC channel, but would never answer.
+  if (process.env.SYNOD_SUPERVISED !== 'true' || process.send === undefined || !process.connected) return undefined
   const { promise, resolve } = Promise.withResolvers<OptionsAnswer['options']>()
   const onMessage = (message: unknown): void => {
     const answer = message as OptionsAnswer

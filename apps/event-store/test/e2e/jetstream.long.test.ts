@@ -2,7 +2,8 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { LocalCluster } from '../fixtures/local-cluster.ts'
+import { runSynod } from '../command-line/run-synod.ts'
+import { LocalCluster, startCluster } from '../fixtures/local-cluster.ts'
 import { appendInBackground, readEverywhere, requireAcknowledged, type Acknowledged } from './client.ts'
 
 const data = mkdtempSync(join(tmpdir(), 'synod-sequencer-'))
@@ -43,3 +44,10 @@ test(
     requireAcknowledged(await readEverywhere(cluster), acknowledged)
   },
 )
+
+test('start also runs a NATS server for a switch to JetStream that has options', async () => {
+  await using single = await startCluster({ nodes: 1, environment: { NATS_URL: '' } })
+  const wanted = ['--consensus', '@synod/consensus-jetstream', '--options', '{"replicas":1}']
+  expect(await runSynod(['switch', ...wanted, '--wait', '30'], single.urls)).toMatchObject({ code: 0 })
+  expect(await single.describe()).toMatchObject({ protocol: '@synod/consensus-jetstream' })
+}, 120_000)

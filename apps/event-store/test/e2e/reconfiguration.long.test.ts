@@ -23,7 +23,6 @@ const targets: readonly (readonly [consensus: string, options?: object])[] = [
   [paxos, { mode: 'basic' }],
   ['@synod/consensus-raft'],
   ['@synod/consensus-fast-paxos'],
-  // No options are given here, so `start` runs a NATS server for this package.
   ['@synod/consensus-jetstream'],
   [paxos, { mode: 'multi' }],
 ]
