@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { clusterShape, type ClusterAnswer } from '../node/http/json/cluster-json.ts'
+import { clusterShape, type ClusterAnswer, type ClusterNode } from '../node/http/json/cluster-json.ts'
 import { CommandError, NoNodeError } from './command-errors.ts'
 import type { Ask } from './credentials.ts'
 
@@ -31,16 +31,21 @@ export async function describeCluster(urls: readonly string[], signal: AbortSign
   return (await findNode(urls, signal, ask)).answer
 }
 
-/** Like `describeCluster`, but also returns the URL that answered. */
+/** Like `describeCluster`, but also returns the URL that answered. `states` limits which nodes count as answering. */
 export async function findNode(
   urls: readonly string[],
   signal: AbortSignal,
   ask: Ask,
+  states?: readonly ClusterNode['state'][],
 ): Promise<{ readonly url: string; readonly answer: ClusterAnswer }> {
   const asked = urls.map(async (url) => {
     const response = await ask(`${url}/cluster`, { signal: AbortSignal.any([signal, AbortSignal.timeout(answerMilliseconds)]) })
     if (!response.ok) throw new Error((await refusalIn(response))?.message ?? `the response has status ${response.status}`)
-    return { url, answer: clusterShape.parse(await response.json()) }
+    const answer = clusterShape.parse(await response.json())
+    // A node that is not a member does not list itself.
+    const state = answer.nodes.find(({ id }) => id === answer.id)?.state ?? 'learning'
+    if (states?.includes(state) === false) throw new Error(`${answer.id} is ${state}`)
+    return { url, answer }
   })
   try {
     return await Promise.any(asked)

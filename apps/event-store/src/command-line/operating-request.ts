@@ -52,7 +52,7 @@ export async function requestOperation(
   { ask, token, signal, note }: CommandRun,
 ): Promise<unknown> {
   const { nodes: urls, timeout, wait } = options
-  const over = wait === undefined ? signal : AbortSignal.any([signal, AbortSignal.timeout(wait * 1000)])
+  const over = wait === undefined ? signal : AbortSignal.any([signal, AbortSignal.timeout(Math.round(wait * 1000))])
   let heardAt = performance.now()
   let reported = ''
   const report = (text: string): void => {
@@ -65,6 +65,11 @@ export async function requestOperation(
       const able = nodes.filter(({ id, state }) =>
         wanted.at === undefined ? state === 'serving' : id === wanted.at && state !== 'unreachable',
       )
+      // Only changes of the members or the protocol wait for a quorum. Their commands have `--wait` to limit that.
+      if (able.length === 0 && wanted.path === '/cluster/limits') {
+        report(`${noNodeServes(nodes)}. Still trying`)
+        throw new NoNodeError(noNodeServes(nodes))
+      }
       const operable = await operableFromHere(able, cluster, { token, signal: over })
       if (able.length === 0 || operable.length > 0) heardAt = performance.now()
       const others = operable.filter(({ id }) => id !== wanted.node)
@@ -130,10 +135,17 @@ export async function operableFromHere(
 }
 
 function whyNoNodeCanBeAsked({ at }: OperatingRequest, nodes: readonly ClusterNode[]): string {
-  const states = nodes.map(({ id, state }) => `${id} is ${state}`).join(', ')
-  if (nodes.some(({ id }) => id === at)) return `${at} does not answer: ${states}. Start it, or ask another member`
-  if (at !== undefined) return `there is no member ${at}: ${states}. Correct the name, or give its URL with --nodes`
-  return `no node can change the cluster now: ${states}. Start the nodes that are down. If a majority is lost for good, see docs/reconfiguration.md`
+  if (at === undefined) return noNodeServes(nodes)
+  if (nodes.some(({ id }) => id === at)) return `${at} does not answer: ${statesOf(nodes)}. Start it, or ask another member`
+  return `there is no member ${at}: ${statesOf(nodes)}. Correct the name, or give its URL with --nodes`
+}
+
+export function noNodeServes(nodes: readonly ClusterNode[]): string {
+  return `no node is serving: ${statesOf(nodes)}. Start the nodes that are down. If a majority is lost for good, see docs/reconfiguration.md`
+}
+
+function statesOf(nodes: readonly ClusterNode[]): string {
+  return nodes.map(({ id, state }) => `${id} is ${state}`).join(', ')
 }
 
 /** Returns the answer or, if the change is not done yet, a text that describes the progress. */

@@ -137,9 +137,8 @@ export class NodeLife implements NodeView {
   }
 
   store(caller: Caller): EventStore {
-    const { state, why } = this.#state()
     const events = this.#node?.events
-    if (events === undefined || state === 'stopping') throw unavailable(`${this.id} is ${state}${why === undefined ? '' : `: ${why}`}`)
+    if (events === undefined || this.#state().state === 'stopping') throw this.#cannotAnswer()
     return permittedStore(events, caller)
   }
 
@@ -173,12 +172,18 @@ export class NodeLife implements NodeView {
   }
 
   async audit(query: AuditQuery): Promise<AuditPage> {
-    if (this.#node === undefined) throw unavailable(`${this.id} is starting: ask another node`)
+    // A node that is wiped or foreign has an empty log, which would look as if nobody had changed anything.
+    if (this.#node?.events === undefined) throw this.#cannotAnswer()
     return readAudit(this.#node.log, query)
   }
 
   answerSnapshot(request: Bytes): Promise<Bytes | undefined> {
     return this.#node?.log.answerSnapshot(request) ?? Promise.resolve(undefined)
+  }
+
+  #cannotAnswer(): Error {
+    const { state, why } = this.#state()
+    return unavailable(`${this.id} is ${state}${why === undefined ? '' : `: ${why}`}`)
   }
 
   /** Returns the node once it is serving. Waits briefly if it is catching up or looking for a leader. */

@@ -71,14 +71,15 @@ test.each<[string, OperatingRequest, RegExp]>([
   expect(notes[0]).toMatch(expected)
 })
 
-test('after --wait, the error describes the progress', async () => {
+// 1.001 seconds are not a whole number of milliseconds in floating point.
+test.each([0.3, 1.001])('after --wait %d, the error describes the progress', async (wait) => {
   const run = { signal: new AbortController().signal, note: () => undefined, ask: fetch } as unknown as Parameters<
     typeof requestOperation
   >[2]
   const wanted = { path, body: {}, node: 'n2' } as const
-  await expect(requestOperation(wanted, { nodes: [url], timeout: 5, wait: 0.3 }, run)).rejects.toMatchObject({
+  await expect(requestOperation(wanted, { nodes: [url], timeout: 5, wait }, run)).rejects.toMatchObject({
     code: 'not_done',
-    message: expect.stringMatching(/not done within 0\.3 s.*n1 is unavailable/) as string,
+    message: expect.stringMatching(`not done within ${wait} s.*n1 is unavailable`) as string,
   })
 })
 

@@ -215,7 +215,14 @@ describe.each([
 
 test('without a genesis record, the node keeps running and answers 503 with the reason', async () => {
   const node = await open('never founded', undefined, false)
-  for (const path of ['/health/ready', '/events', '/events?consistency=local', '/streams/s?consistency=local', '/events/subscription']) {
+  for (const path of [
+    '/health/ready',
+    '/events',
+    '/events?consistency=local',
+    '/streams/s?consistency=local',
+    '/events/subscription',
+    '/audit',
+  ]) {
     const { status, body, headers } = await ask(node.url + path)
     expect({ path, status, code: body.code, retry: headers.get('retry-after') }).toEqual({
       path,

@@ -6,10 +6,10 @@ import { counted } from '../../counted.ts'
 import { exitCodes } from '../../exit-codes.ts'
 import { answerMilliseconds, backUp, takeMeasured, type BackedUp } from '../../node/back-up.ts'
 import { BackupArchive, standardStream } from './backup-archive.ts'
-import { CommandError, OutputClosedError, UsageError } from '../command-errors.ts'
+import { CommandError, NoNodeError, OutputClosedError, UsageError } from '../command-errors.ts'
 import { describeCluster } from '../describe-cluster.ts'
 import { keepTrying } from '../keep-trying.ts'
-import { operableFromHere, operatedElsewhere, type OperableNode } from '../operating-request.ts'
+import { noNodeServes, operableFromHere, operatedElsewhere, type OperableNode } from '../operating-request.ts'
 import { printable } from '../terminal/printable.ts'
 import { ProgressBar } from '../terminal/progress-bar.ts'
 import { runCommand, type ClusterOptions, type CommandRun } from '../run-command.ts'
@@ -81,16 +81,17 @@ async function backUpToArchive(archive: BackupArchive, options: Omit<Parameters<
 /**
  * Returns the nodes to back up from, in the order in which they are tried. The node that the last backup came from is
  * first, because that node's pages are already in the folder. Among the other nodes, the leader is last.
- * @throws CommandError `operated_elsewhere`
+ * @throws NoNodeError if no node is serving, CommandError `operated_elsewhere`
  */
 async function nodesToAsk({ nodes: urls, timeout }: ClusterOptions, last: string | undefined, run: CommandRun): Promise<OperableNode[]> {
-  const { cluster, nodes, leader } = await keepTrying(timeout, run, () => describeCluster(urls, run.signal, run.ask))
-  const operable = await operableFromHere(
-    nodes.filter(({ state }) => state === 'serving'),
-    cluster,
-    run,
-  )
-  if (operable.length === 0) throw operatedElsewhere(nodes)
+  const { cluster, serving, leader } = await keepTrying(timeout, run, async () => {
+    const answer = await describeCluster(urls, run.signal, run.ask)
+    const serving = answer.nodes.filter(({ state }) => state === 'serving')
+    if (serving.length === 0) throw new NoNodeError(noNodeServes(answer.nodes))
+    return { ...answer, serving }
+  })
+  const operable = await operableFromHere(serving, cluster, run)
+  if (operable.length === 0) throw operatedElsewhere(serving)
   const rank = ({ id }: OperableNode): number => (id === last ? 0 : id === leader ? 2 : 1)
   return operable.toSorted((one, other) => rank(one) - rank(other))
 }

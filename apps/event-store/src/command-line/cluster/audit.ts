@@ -1,6 +1,6 @@
 import type { z } from 'zod'
 import { auditShape } from '../../node/http/routes/audit-route.ts'
-import { InputError } from '../command-errors.ts'
+import { InputError, NoNodeError } from '../command-errors.ts'
 import { findNode } from '../describe-cluster.ts'
 import { keepTrying } from '../keep-trying.ts'
 import { printable } from '../terminal/printable.ts'
@@ -28,7 +28,7 @@ const actions: Readonly<Record<string, string>> = {
 /** The command `audit`. It reads the log backward until it has found enough changes. */
 export function audit(stream: string | undefined, options: AuditOptions): Promise<number> {
   return runCommand(options, async (run) => {
-    const { url } = await keepTrying(options.timeout, run, () => findNode(options.nodes, run.signal, run.ask))
+    const url = await keepTrying(options.timeout, run, () => nodeToAsk(options.nodes, run))
     let printed = 0
     for (let before: number | undefined; printed < options.limit;) {
       const page = await ask(url, { stream, before }, run)
@@ -42,6 +42,18 @@ export function audit(stream: string | undefined, options: AuditOptions): Promis
       if (page.changes.length === 0) run.note(`no further changes found back to slot ${before}: still searching`)
     }
   })
+}
+
+/** Returns the URL of a node that is serving. During an outage, settles for a node whose log may be out of date. */
+async function nodeToAsk(urls: readonly string[], { signal, ask: send, note }: CommandRun): Promise<string> {
+  try {
+    return (await findNode(urls, signal, send, ['serving'])).url
+  } catch (error) {
+    if (!(error instanceof NoNodeError)) throw error
+  }
+  const { url } = await findNode(urls, signal, send, ['serving', 'catchingUp', 'unavailable', 'learning', 'recovering'])
+  note(`no node is serving, so the newest changes may be missing from the log of ${url}`)
+  return url
 }
 
 async function ask(

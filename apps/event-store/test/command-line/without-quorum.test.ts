@@ -1,0 +1,42 @@
+/** Commands that ask nodes which answer, but do not serve. */
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { expect, onTestFinished, test } from 'vitest'
+import { runSynodHere } from './run-synod-here.ts'
+
+/** Opens a server that answers like a node in this state, after a delay. Its audit names the node as the principal. */
+async function openNode(id: string, state: string, delayMs = 0): Promise<string> {
+  const unknown = { operating: null, appended: null, pid: null, decidedSlot: null, appliedSlot: null, position: null }
+  const about = { cluster: '00', id, role: 'follower', leader: null, protocol: 'some', mode: 'some', transport: 'some', epoch: 1 }
+  const cluster = { ...about, formats: { log: 1, commands: 1 }, nodes: [{ id, state, url: 'http://127.0.0.1:1', ...unknown }] }
+  const audit = { changes: [{ slot: 7, principal: id, action: 'delete', names: ['s'] }], from: 1, isReclaimed: false }
+  const server = createServer(({ url }, response) => {
+    void sleep(delayMs).then(() => response.end(JSON.stringify(url === '/cluster' ? cluster : audit)))
+  }).listen(0, '127.0.0.1')
+  onTestFinished(() => void server.close())
+  await once(server, 'listening')
+  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+}
+
+test.each([['limits'], ['limits', 'reset'], ['backup', '-']])(
+  '%s %s gives up after --timeout, and names the states',
+  async (...command) => {
+    const { code, err } = await runSynodHere([...command, '--timeout', '0.3'], [await openNode('n1', 'unavailable')])
+    expect(err).toMatch(/error: no node is serving: n1 is unavailable\. Start the nodes that are down/)
+    expect(code).toBe(69)
+  },
+)
+
+test('audit asks a node that is serving, even if another one answers first', async () => {
+  const urls = [await openNode('n1', 'catchingUp'), await openNode('n2', 'serving', 100)]
+  expect(await runSynodHere(['audit'], urls)).toMatchObject({ code: 0, out: expect.stringContaining('n2 asked to delete s'), err: '' })
+})
+
+test('if no node is serving, audit asks one that has a log, and warns that changes may be missing', async () => {
+  const urls = [await openNode('n1', 'wiped'), await openNode('n2', 'unavailable', 100)]
+  const { code, out, err } = await runSynodHere(['audit'], urls)
+  expect({ code, out }).toEqual({ code: 0, out: expect.stringContaining('n2 asked to delete s') })
+  expect(err).toContain('the newest changes may be missing')
+})
