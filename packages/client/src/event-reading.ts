@@ -36,6 +36,8 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
    * reading all events.
    */
   readonly #place: (stored: StoredRecord) => number
+  /** 1 for a forward read, and -1 for a backward read. */
+  readonly #step: number
   /** Events that were decoded but not taken yet. A stored event can become several events. */
   readonly #decoded: RecordedEvent[] = []
   #page: readonly StoredRecord[] = []
@@ -65,6 +67,7 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
     this.#range = range
     this.#codec = codec
     this.#ask = ask
+    this.#step = range.direction === 'forward' ? 1 : -1
     this.#left = range.limit
     this.#atLeast = range.atLeast
     this.#place = range.stream === undefined ? ({ position }) => position : ({ revision }) => revision
@@ -101,7 +104,7 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
         if (this.#at * 2 >= this.#page.length) this.#askNext()
         const decoded = this.#codec.decode(stored, this.#range.filter)
         const events = decoded instanceof Promise ? await abortable(decoded, this.#range.signal) : decoded
-        this.#decoded.push(...(this.#range.direction === 'forward' ? events : events.toReversed()))
+        this.#decoded.push(...(this.#step > 0 ? events : events.toReversed()))
         // A stored event counts towards the limit only if the caller gets at least one event from it.
         if (events.length === 0) {
           this.#left++
@@ -122,11 +125,11 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
 
   #askNext(): void {
     if (this.#requested !== undefined || this.#left <= 0 || this.#isOver || this.#isAtEnd) return
-    const { stream, direction } = this.#range
+    const { stream } = this.#range
     const reached = this.#reached
-    const from = reached === undefined ? this.#range.from : direction === 'forward' ? reached + 1 : reached - 1
+    const from = reached === undefined ? this.#range.from : reached + this.#step
     // Stop if a backward read has already reached the first event.
-    if (from !== undefined && from < (stream === undefined ? 1 : 0) && reached !== undefined) return
+    if (reached !== undefined && from! < (stream === undefined ? 1 : 0)) return
     // If many events are being skipped, request larger pages, so that each page still yields enough events.
     const limit = Math.min(Math.max(this.#left, this.#leftOut), reached === undefined ? firstPageEvents : pageEventsMax)
     this.#requestedMax = limit
@@ -162,7 +165,7 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
     const { stream, direction } = this.#range
     const place = this.#place(stored)
     const before = this.#reached
-    const isBehind = before === undefined || (direction === 'forward' ? place > before : place < before)
+    const isBehind = before === undefined || (place - before) * this.#step > 0
     if (!isBehind || (stream !== undefined && stored.stream !== stream)) {
       throw new ProtocolViolationError(
         `a node answered a ${direction} read with revision ${stored.revision} of stream ${JSON.stringify(stored.stream)}, position ${stored.position}, which is out of order`,
@@ -170,16 +173,16 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
     }
     this.#last = stored
     this.#reached = place
-    this.#atLeast = Math.max(this.#atLeast ?? 0, stored.position)
   }
 
   /** Notes where the page ends, so that the next one begins there. */
   #reach({ events, considered, isEnd }: Page): void {
     this.#isAtEnd = isEnd
+    this.#atLeast = Math.max(this.#atLeast ?? 0, considered ?? 0, ...events.map(({ position }) => position))
     if (considered === undefined) return
     const { direction } = this.#range
     const before = this.#reached
-    const wentBack = before !== undefined && (direction === 'forward' ? considered < before : considered > before)
+    const wentBack = before !== undefined && (considered - before) * this.#step < 0
     // Reject an empty page that makes no progress. Otherwise the client would request the same page forever.
     const stands = before === considered && events.length === 0 && !isEnd
     if (wentBack || stands) {

@@ -50,9 +50,9 @@ export class GroupHandling {
   /** Partitions whose first event is being handled. */
   readonly #running = new Set<number>()
   #inHand = 0
-  /** The retry timers of failed events that are waiting for their next attempt, by position. */
+  /** The retry timers of failed events that are waiting for their next attempt, by key. */
   readonly #delays = new Map<string, ReturnType<typeof setTimeout>>()
-  /** Positions of events that were handled but whose acknowledgement had no effect. */
+  /** The keys of events that were handled but whose acknowledgement had no effect. */
   readonly #unsettled = new Set<string>()
   #end: { readonly error: unknown } | undefined
   readonly #ended = Promise.withResolvers<void>()

@@ -145,7 +145,7 @@ test('events that became hidden after they were read are neither retried nor del
   await expect.poll(() => told).toEqual(['gone@0'])
   await store.retention.delete('gone', { isHard: true })
   consumer.reject((await store.groups.get('g')).generation, 1, 'retry')
-  await expect.poll(() => store.groups.get('g')).toMatchObject({ partitions: [{ inFlight: 0 }] })
+  await expect.poll(() => store.groups.get('g')).toMatchObject({ lag: 0 })
   await append(store, 'last')
   await expect.poll(() => store.groups.get('g')).toMatchObject({ lag: 0, parked: 0 })
   expect(told).toEqual(['gone@0', 'last@0'])

@@ -1,5 +1,5 @@
 /**
- * Settings for the database of one node. The first three make sure that acknowledged writes are on disk. The memory
+ * Settings for the database of one node. The first ones make sure that acknowledged writes are on disk. The memory
  * settings are low, because several nodes share a development machine. Postgres' own replication is turned off, because
  * Synod replaces it.
  */
@@ -7,6 +7,7 @@ export const postgresSettings: Readonly<Record<string, string>> = {
   fsync: 'on',
   synchronous_commit: 'on',
   full_page_writes: 'on',
+  ...(process.platform === 'darwin' && { wal_sync_method: 'fsync_writethrough' }), // the default leaves writes in the drive's cache
   listen_addresses: '127.0.0.1',
   unix_socket_directories: '', // the path of a socket is limited to 107 bytes, and loopback is enough
   shared_buffers: '128MB',

@@ -44,7 +44,7 @@ export async function findNode(
     const answer = clusterShape.parse(await response.json())
     // A node that is not a member does not list itself.
     const state = answer.nodes.find(({ id }) => id === answer.id)?.state ?? 'learning'
-    if (states?.includes(state) === false) throw new Error(`${answer.id} is ${state}`)
+    if (states?.includes(state) === false) throw new NoNodeError(`${answer.id} is ${state}: name other nodes with --nodes`)
     return { url, answer }
   })
   try {
@@ -52,7 +52,9 @@ export async function findNode(
   } catch (error) {
     signal.throwIfAborted()
     const errors = (error as AggregateError).errors as readonly Error[]
-    const refused = errors.find((one) => one instanceof CommandError)
+    // Report a refusal rather than a node in the wrong state, because asking again would not help.
+    const answered = errors.filter((one) => one instanceof CommandError)
+    const refused = answered.find((one) => !(one instanceof NoNodeError)) ?? answered[0]
     if (refused !== undefined) throw refused
     const [first] = errors
     const why = (first?.cause as Error | undefined)?.message ?? first?.message

@@ -54,6 +54,7 @@ export async function requestOperation(
   const { nodes: urls, timeout, wait } = options
   const over = wait === undefined ? signal : AbortSignal.any([signal, AbortSignal.timeout(Math.round(wait * 1000))])
   let heardAt = performance.now()
+  let isChangeSent = false
   let reported = ''
   const report = (text: string): void => {
     if (text !== reported) note(text)
@@ -67,8 +68,9 @@ export async function requestOperation(
       )
       // Only changes of the members or the protocol wait for a quorum. Their commands have `--wait` to limit that.
       if (able.length === 0 && wanted.path === '/cluster/limits') {
+        const outcome = isChangeSent ? '. The change may still be applied: check with "synod limits"' : ''
         report(`${noNodeServes(nodes)}. Still trying`)
-        throw new NoNodeError(noNodeServes(nodes))
+        throw new NoNodeError(noNodeServes(nodes) + outcome)
       }
       const operable = await operableFromHere(able, cluster, { token, signal: over })
       if (able.length === 0 || operable.length > 0) heardAt = performance.now()
@@ -78,6 +80,7 @@ export async function requestOperation(
       else if (asked === undefined) {
         if (performance.now() - heardAt > operatingMilliseconds) throw operatedElsewhere(able)
       } else {
+        isChangeSent = wanted.method !== 'GET'
         const answer = await send(asked.operating, wanted, over, ask)
         if ('done' in answer) return answer.done
         report(answer.progress)

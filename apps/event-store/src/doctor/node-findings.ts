@@ -195,7 +195,7 @@ function certificate({ id, checkup }: ObservedNode, site: Site): readonly Findin
       about: id,
       what: `The certificate of ${id} ${seconds > 0 ? `expires in ${duration(seconds)}` : 'has expired'}.`,
       meaning:
-        'Without a valid certificate, the node cannot connect to the others again after an interruption. A certificate expires with its authority at the latest.',
+        'Without a valid certificate, the node cannot connect to the others again after an interruption. A certificate never outlives its authority.',
       steps: [site.renewCertificate(id)],
     },
   ]

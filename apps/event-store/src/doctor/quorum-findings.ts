@@ -4,7 +4,7 @@ import type { Finding, Step } from './finding.ts'
 import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'
 import { listed, type Site } from './site.ts'
 
-/** States in which a node has no valid store or no vote, so that starting it does not help. */
+/** States in which a node has no valid store or no vote, so starting it does not help. */
 const lostStates = new Set(['wiped', 'foreign', 'diverged', 'learning'])
 const askAgain = 'Then run the doctor again.'
 
@@ -86,7 +86,7 @@ function noQuorum(nodes: readonly ObservedNode[], down: readonly ObservedNode[],
         : `${needed} Nothing that was acknowledged is lost, and the nodes continue on their own as soon as enough of them can reach each other.`,
     steps:
       down.length > 0
-        ? site.start(...down.map(({ id }) => id))
+        ? [...site.start(...down.map(({ id }) => id)), ...harmless]
         : [{ what: 'Look at what each node says about its state:', commands: [site.synod('status --once')] }],
   }
 }
@@ -110,12 +110,13 @@ function withoutLost(nodes: readonly ObservedNode[], lost: readonly ObservedNode
   const setBack = left.filter(({ state }) => state === 'recovering')
   if (setBack.length > 0) return giveVotes(setBack, site)
   const [survivor] = left
-  if (survivor === undefined) return withoutSurvivor(nodes, site)
+  // A node that is learning may have a complete store, so it is too early to fall back on a backup.
+  if (survivor === undefined) return lost.some(({ state }) => state === 'learning') ? [] : withoutSurvivor(nodes, site)
   const force = `members force ${survivor.id} --without ${lost.map(({ id }) => id).join(' ')}`
   return [
     site.on(
       survivor.id,
-      `continue without the stores of ${namesOf(lost)}, but only if they are gone for good. Events that were only in those stores will be lost, so first stop your services (docs/reconfiguration.md#clients-after-events-were-lost):`,
+      `continue without the stores of ${namesOf(lost)}, but only if nothing can bring them back. Events that were only in those stores will be lost, so first stop your services (docs/reconfiguration.md#clients-after-events-were-lost):`,
       site.synod(force, survivor),
     ),
     ...lost.flatMap((node) => [
@@ -134,7 +135,7 @@ function withoutLost(nodes: readonly ObservedNode[], lost: readonly ObservedNode
   ]
 }
 
-/** Returns the steps for a cluster in which every member is wiped, has no vote, or has diverged. */
+/** Returns the steps for a cluster in which every member is wiped or has diverged. */
 function withoutSurvivor(nodes: readonly ObservedNode[], site: Site): readonly Step[] {
   const [first, ...others] = nodes.filter(({ state }) => state === 'diverged')
   if (first === undefined)

@@ -21,10 +21,7 @@ export interface SupervisedNodeOptions {
   readonly folder: string
   /** Writes the node's config file, which includes the address of its database. Returns the path of the file. */
   readonly configure: (postgres: PostgresServer) => string
-  /**
-   * Returns the options to use for a consensus package when the operator gave none. If it returns undefined, the
-   * package's defaults apply.
-   */
+  /** Returns the default options for a consensus package, or undefined if the package's own defaults apply. */
   readonly optionsOf: (name: string) => Promise<Readonly<Record<string, unknown>> | undefined>
   readonly restarts: boolean
   /**

@@ -184,8 +184,8 @@ export class Supervisor {
   }
 
   /**
-   * Called when an operator switches the running cluster to a consensus package without giving options. Returns the
-   * options that the package should get. Starts JetStream if the package needs it.
+   * Called when an operator switches the running cluster to a consensus package. Returns the defaults for the options
+   * that the operator left out. Starts JetStream if the package needs it.
    * @throws StartError, ServerError
    */
   async #optionsOf(name: string): Promise<Readonly<Record<string, unknown>> | undefined> {

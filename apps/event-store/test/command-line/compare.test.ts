@@ -28,3 +28,15 @@ test('compare says so if only one node has forgotten the data of an event', asyn
   const { out } = await runSynodHere(['compare', ...urls], urls)
   expect(out).toContain(`${urls[0]}: 1 s T 0a1b\n  ${urls[1]}: 1 s T 0a1b (forgotten)`)
 })
+
+test('compare continues where a node has run out of time among hidden events', async () => {
+  await using one = await openNodeWith('1')
+  await using other = createServer(({ url = '' }, response) => {
+    const considered = url.includes('backward') ? 10 : 8
+    if (url.includes('from=9&')) response.end('{"events":[{"stream":"s","revision":0,"position":9,"id":"0a1b","type":"T","data":1}]}')
+    else response.writeHead(503).end(JSON.stringify({ code: 'unavailable', considered }))
+  }).listen(0, '127.0.0.1')
+  await once(other, 'listening')
+  const urls = [one, other].map((server) => `http://127.0.0.1:${(server.address() as AddressInfo).port}`)
+  expect((await runSynodHere(['compare', ...urls, '--timeout', '0.3'], urls)).out).toContain('the first difference is at position 1')
+})

@@ -110,6 +110,18 @@ test.each(['/node', '/cluster'])('one lost answer to GET %s does not end the wai
   expect(await requestOperation({ path, body: {} }, { nodes: [url], timeout: 5 }, run)).toBe('done')
 })
 
+test('a change of the limits that was sent before the quorum was lost may still be applied', async () => {
+  described = { ...cluster, nodes: [{ ...cluster.nodes[0]!, state: 'serving', url, operating: url }] }
+  const ask: typeof fetch = async (to, options) => {
+    if (options?.method !== 'PUT') return fetch(to, options)
+    described = cluster
+    return Response.json({ code: 'unavailable', message: 'no quorum' }, { status: 503 })
+  }
+  const run = { signal: AbortSignal.timeout(30_000), note: () => undefined, ask } as unknown as Parameters<typeof requestOperation>[2]
+  const wanted = { method: 'PUT', path: '/cluster/limits', body: {} } as const
+  await expect(requestOperation(wanted, { nodes: [url], timeout: 0.3 }, run)).rejects.toThrow('may still be applied')
+})
+
 test('if the operating addresses cannot be reached from here, the error says so', async () => {
   const serving = { ...cluster.nodes[0]!, state: 'serving', url }
   described = {

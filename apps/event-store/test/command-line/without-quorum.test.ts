@@ -40,3 +40,8 @@ test('if no node is serving, audit asks one that has a log, and warns that chang
   expect({ code, out }).toEqual({ code: 0, out: expect.stringContaining('n2 asked to delete s') })
   expect(err).toContain('the newest changes may be missing')
 })
+
+test('audit says so if the only node that answers has no log', async () => {
+  const { code, err } = await runSynodHere(['audit', '--timeout', '0.3'], ['http://127.0.0.1:1', await openNode('n1', 'wiped')])
+  expect({ code, err }).toEqual({ code: 69, err: expect.stringContaining('error: n1 is wiped: name other nodes with --nodes') })
+})

@@ -268,6 +268,16 @@ describe('the doctor finds', () => {
     expect(commands(finding!).join('\n')).not.toMatch(/dropdb|rm -rf/)
   })
 
+  test('that nodes which cannot load their package need that package, and no backup', () => {
+    const learning = (id: string): ObservedNode => node(id, { state: 'learning' })
+    for (const n1 of [learning('n1'), down('n1')]) {
+      const { steps } = diagnose(cluster({ n1, n2: learning('n2'), n3: learning('n3') }))[0]!
+      const advice = steps.map(({ what }) => what).join('\n')
+      expect(advice).toMatch(/n3 has no vote.*install the package/)
+      expect(advice).not.toMatch(/backup/)
+    }
+  })
+
   test('commands that name the cluster, because SYNOD_NODES may name another one, and that trust its authority', () => {
     const observed = cluster({ n1: node('n1', { url: 'https://127.0.0.1:2113' }), n3: node('n3', { state: 'wiped' }) })
     const command = 'synod members replace n3 --nodes https://127.0.0.1:2113'

@@ -176,7 +176,10 @@ export class GroupDispatcher implements EventSource {
 
   takeEvents(consumer: LocalConsumer, bytesMax: number): readonly GroupEvent[] {
     // @fault deadline-runs-while-it-waits
-    return this.#local?.takeEvents(consumer, bytesMax, this.#options.scheduler.now(), this.#options.pages) ?? []
+    const events = this.#local?.takeEvents(consumer, bytesMax, this.#options.scheduler.now(), this.#options.pages) ?? []
+    // If all waiting events were hidden, they are now settled, and no acknowledgement will come to report that.
+    if (events.length === 0) this.#pump()
+    return events
   }
 
   /**

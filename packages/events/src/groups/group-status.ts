@@ -161,8 +161,8 @@ export class ProgressWatch {
   }
 
   /**
-   * Returns since when the partition has had work to do without getting past `settled`. Returns undefined if the last
-   * call of `observe` saw a different value, or did not see the partition.
+   * Returns the time since which the partition has had work to do, but has not got past `settled`. Returns undefined if
+   * the last call of `observe` saw a different value, or did not see the partition.
    */
   since(group: string, partition: number, settled: number): number | undefined {
     const seen = this.#groups.get(group)?.[partition]

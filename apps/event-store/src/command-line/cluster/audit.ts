@@ -51,8 +51,8 @@ async function nodeToAsk(urls: readonly string[], { signal, ask: send, note }: C
   } catch (error) {
     if (!(error instanceof NoNodeError)) throw error
   }
-  const { url } = await findNode(urls, signal, send, ['serving', 'catchingUp', 'unavailable', 'learning', 'recovering'])
-  note(`no node is serving, so the newest changes may be missing from the log of ${url}`)
+  const { url } = await findNode(urls, signal, send, ['serving', 'catchingUp', 'unavailable', 'learning', 'recovering', 'diverged'])
+  note(`none of the nodes that were asked is serving, so the newest changes may be missing from the log of ${url}`)
   return url
 }
 

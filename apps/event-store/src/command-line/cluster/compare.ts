@@ -11,6 +11,12 @@ interface Page {
   readonly body: string
 }
 
+interface PageRange {
+  readonly direction: 'forward' | 'backward'
+  readonly from?: number
+  readonly limit: number
+}
+
 const pageEvents = 1000
 const progressMilliseconds = 2000
 
@@ -29,15 +35,15 @@ export function compare(one: string, other: string, options: CompareOptions): Pr
     const { output, note } = run
     const print = async (difference: object, text: string): Promise<void> =>
       output.line(options.json === true ? JSON.stringify(difference) : text)
-    const readBoth = (range: string): Promise<Page[]> =>
+    const readBoth = (range: PageRange): Promise<Page[]> =>
       Promise.all([one, other].map((url) => keepTrying(options.timeout, run, () => readPage(url, range, run))))
     // Find each node's last position now, and stop after the page that reaches the lower of the two. The pages
     // themselves do not show where to stop: a short page may just have reached its size limit, and an empty page may
     // never come while clients keep appending.
-    const ends = (await readBoth('direction=backward&limit=1')).map(({ events }) => events[0]?.position ?? 0)
+    const ends = (await readBoth({ direction: 'backward', limit: 1 })).map(({ events }) => events[0]?.position ?? 0)
     let reportedAt = performance.now()
     for (let last = options.from - 1; ;) {
-      const [left, right] = await readBoth(`from=${last + 1}&limit=${pageEvents}`)
+      const [left, right] = await readBoth({ direction: 'forward', from: last + 1, limit: pageEvents })
       const common = Math.min(left!.events.length, right!.events.length)
       const different = firstDifference(left!, right!)
       if (different !== undefined) {
@@ -64,8 +70,10 @@ export function compare(one: string, other: string, options: CompareOptions): Pr
   })
 }
 
-async function readPage(url: string, range: string, { ask, signal }: CommandRun): Promise<Page> {
-  const address = `${url}/events?${range}&consistency=local`
+async function readPage(url: string, range: PageRange, run: CommandRun): Promise<Page> {
+  const { ask, signal } = run
+  const { direction, from, limit } = range
+  const address = `${url}/events?direction=${direction}&limit=${limit}${from === undefined ? '' : `&from=${from}`}&consistency=local`
   const noAnswer = (error: unknown): never => {
     signal.throwIfAborted()
     if (error instanceof CommandError) throw error
@@ -73,6 +81,9 @@ async function readPage(url: string, range: string, { ask, signal }: CommandRun)
   }
   const response = await ask(address, { signal }).catch(noAnswer)
   const body = await response.text().catch(noAnswer)
+  // The node has run out of time among events that it has to skip, and says where to continue.
+  const considered = response.status === 503 ? /"considered":(\d+)/.exec(body)?.[1] : undefined
+  if (considered !== undefined) return readPage(url, { ...range, from: Number(considered) + (direction === 'forward' ? 1 : -1) }, run)
   // A node that is starting answers 503. A proxy answers 502, 503 or 504 while its node is down.
   const Refusal = [502, 503, 504].includes(response.status) ? NoNodeError : InputError
   if (!response.ok) throw new Refusal(`${address} answered ${response.status}: ${body.slice(0, 500)}`)
