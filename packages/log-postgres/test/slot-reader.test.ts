@@ -37,6 +37,23 @@ it('the time to read a log is proportional to its length, whenever the plans wer
   expect(row?.read).toBeLessThan(4 * total)
 })
 
+it('a read of slices looks up only its own slots, even if its plan was made while the piece was small', async () => {
+  await using database = await testDatabase()
+  const store = postgresLogStore({ connectionString: database.connectionString })
+  await store.open('n1')
+  const read = (): Promise<unknown> => store.slices([{ epoch: 1, index: 1, offset: 0, length: 1 }])
+  await store.write([slot(1), { op: 'decidedThrough', epoch: 1, index: 1 }])
+  await read()
+  await store.write(Array.from({ length: 2000 }, (_, at) => slot(at + 2)))
+  for (let count = 0; count < 20; count++) await read()
+  await store.close()
+  // A backend reports its statistics a moment after its connection was closed.
+  const statistics = `select idx_tup_read::int as read from pg_stat_user_indexes where relname = 'slots_1'`
+  const entriesRead = async (): Promise<unknown> => (await run(database.connectionString, statistics))[0]?.read
+  await expect.poll(entriesRead).toBeGreaterThan(20)
+  expect(await entriesRead()).toBeLessThan(1000)
+})
+
 it('a truncation deletes every row of a long suffix, and none of another epoch', async () => {
   await using database = await testDatabase()
   const store = postgresLogStore({ connectionString: database.connectionString })
