@@ -391,7 +391,7 @@ describe('hidden events', () => {
     const { visibility } = it.node.machine.index
     const hiddenInNamed = visibility.hiddenInNamed.bind(visibility)
     const step = way === 'forward' ? 1 : -1
-    /** Reads with a deadline that passes during the third lookup of hidden events. */
+    /** Reads with a deadline that passes during the third lookup of hidden events, which is in the second step. */
     const read = (from: number): Promise<readonly RecordedEvent[]> => {
       const deadline = new AbortController()
       let lookups = 0
@@ -402,10 +402,10 @@ describe('hidden events', () => {
       return it.node.store.readAll({ from, direction: way, limit: 5, consistency: local, signal: deadline.signal })
     }
     const [first, last] = way === 'forward' ? [1, 102] : [102, 1]
-    expect(places(await read(first))).toEqual([first])
-    for (let done = 0; done < 100; done += 20)
-      await expect(read(first + step * (done + 1))).rejects.toMatchObject({ code: 'aborted', considered: first + step * (done + 20) })
+    for (let done = 0; done < 100; done += 10)
+      await expect(read(first + step * (done + 1))).rejects.toMatchObject({ code: 'aborted', considered: first + step * (done + 10) })
     expect(places(await read(first + step * 101))).toEqual([last])
+    expect(places(await read(first))).toEqual([first])
   })
 })
 
