@@ -241,10 +241,11 @@ class PostgresReadSide implements ReadSide {
 
   async slotsAt(positions: readonly number[]): Promise<readonly SlotRow[]> {
     const { schema } = this.#settings
+    // An array forces lookups. With `in`, a plan that was made for an empty table would scan all slots on every call.
     const rows = await this.#query(
       'synod_slots_at',
       `select slot, first_position, count, index from "${schema}".slots
-        where first_position in (select (select max(first_position) from "${schema}".slots where first_position <= p) from unnest($1::bigint[]) p)
+        where first_position = any(array(select (select max(first_position) from "${schema}".slots where first_position <= p) from unnest($1::bigint[]) p))
         order by first_position`,
       [positions],
     )

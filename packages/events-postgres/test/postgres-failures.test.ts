@@ -544,3 +544,28 @@ test('a flush does not revisit forgotten keys that a long transaction, such as a
   await other.end()
   expect(read).toBeLessThan(2 * flushes)
 })
+
+test('slotsAt looks up only its own slots, even if its plan was made for an empty table', async () => {
+  await using database = await testDatabase()
+  const { connectionString } = database
+  const side = postgresReadSide({ connectionString })
+  await side.open('')
+  const other = new pg.Client({ connectionString })
+  await other.connect()
+  // A restoration ends with this statement.
+  await other.query('analyze synod_events.slots')
+  await side.flush(flush(1))
+  await side.slotsAt([1])
+  const [flushes, reads] = [100, 20]
+  for (let n = 2; n <= flushes; n++) await side.flush(flush(n))
+  for (let count = 0; count < reads; count++) await side.slotsAt([3 * flushes])
+  // A backend reports its statistics at the latest when it ends.
+  await side.close()
+  await expect.poll(async () => (await other.query('select from pg_stat_activity where datname = current_database()')).rowCount).toBe(1)
+  const { rows } = await other.query<{ read: number }>(
+    `select sum(idx_tup_read)::int as read from pg_stat_user_indexes where relname = 'slots'`,
+  )
+  await other.end()
+  expect(rows[0]?.read).toBeGreaterThan(reads)
+  expect(rows[0]?.read).toBeLessThan(10 * reads)
+})

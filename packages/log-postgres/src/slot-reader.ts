@@ -185,7 +185,11 @@ export class SlotReader {
     return rows.map(({ part }) => (part === null ? undefined : new Uint8Array(part)))
   }
 
-  /** `indexes`, `offsets` and `lengths` are SQL expressions for the three arrays that describe the requested parts. */
+  /**
+   * `indexes`, `offsets` and `lengths` are SQL expressions for the three arrays that describe the requested parts.
+   * `lateral` with `limit 1` forces one lookup per part. A plain join that was planned while the piece was small would
+   * scan the whole piece on every read.
+   */
   #partsQuery({ slots, kept, epoch }: KnownPiece, [indexes, offsets, lengths]: readonly string[]): string {
     const { schema } = this.#settings
     const asked = `unnest(${indexes}::bigint[], ${offsets}::integer[], ${lengths}::integer[]) with ordinality as t (index, start, length, place)`
@@ -194,7 +198,8 @@ export class SlotReader {
           from ${asked} left join lateral (select start, bytes from "${schema}".kept_${kept} where index = t.index and start <= t.start
             order by start desc limit 1) k on true order by t.place`
       : `select case when t.start + t.length <= octet_length(s.entry) then substring(s.entry from t.start + 1 for t.length) end as part
-          from ${asked} left join "${schema}".slots_${slots} s on s.epoch = ${epoch} and s.index = t.index order by t.place`
+          from ${asked} left join lateral (select entry from "${schema}".slots_${slots} where epoch = ${epoch} and index = t.index
+            limit 1) s on true order by t.place`
   }
 
   /**

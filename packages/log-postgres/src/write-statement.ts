@@ -94,8 +94,10 @@ function anyStatement(schema: string, boot: number, sequence: number, merged: Me
     for (const { slots: table } of directory.of(epoch).filter(({ to }) => to >= index)) {
       if (table === undefined) continue // its slots are reclaimed, so they are decided and are never truncated
       const keys = slotKeys.get(table)
-      // Postgres hashes the list of `not in`. `not exists` would be a join, and the session allows no hash joins.
-      const but = keys === undefined ? '' : ` and (s.epoch, s.index) not in (select * from ${keys})`
+      const but =
+        keys === undefined
+          ? ''
+          : ` and not exists (select from ${keys} as kept (epoch, index) where kept.epoch = s.epoch and kept.index = s.index)`
       parts.push(
         `cut${parts.length} as (delete from "${schema}".slots_${table} s using fence where s.epoch = ${parameter(epoch, 'bigint')} and s.index >= ${parameter(index, 'bigint')}${but})`,
       )

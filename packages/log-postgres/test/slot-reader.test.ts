@@ -41,11 +41,11 @@ it('a read of slices looks up only its own slots, even if its plan was made whil
   await using database = await testDatabase()
   const store = postgresLogStore({ connectionString: database.connectionString })
   await store.open('n1')
-  const read = (): Promise<unknown> => store.slices([{ epoch: 1, index: 1, offset: 0, length: 1 }])
+  const read = (index: number): Promise<unknown> => store.slices([{ epoch: 1, index, offset: 0, length: 1 }])
   await store.write([slot(1), { op: 'decidedThrough', epoch: 1, index: 1 }])
-  await read()
-  await store.write(Array.from({ length: 2000 }, (_, at) => slot(at + 2)))
-  for (let count = 0; count < 20; count++) await read()
+  await read(1)
+  await store.write([...Array.from({ length: 2000 }, (_, at) => slot(at + 2)), { op: 'decidedThrough', epoch: 1, index: 2001 }])
+  for (let count = 0; count < 20; count++) await read(2001)
   await store.close()
   // A backend reports its statistics a moment after its connection was closed.
   const statistics = `select idx_tup_read::int as read from pg_stat_user_indexes where relname = 'slots_1'`

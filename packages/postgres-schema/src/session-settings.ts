@@ -22,9 +22,6 @@ const sessionSettings: Readonly<Record<string, string>> = {
   plan_cache_mode: 'force_generic_plan',
   enable_seqscan: 'off',
   enable_bitmapscan: 'off',
-  // These two kinds of join read a whole index instead of looking up each row.
-  enable_hashjoin: 'off',
-  enable_mergejoin: 'off',
   jit: 'off',
   bytea_output: 'hex',
 }

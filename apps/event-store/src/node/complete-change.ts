@@ -11,21 +11,21 @@ export async function completeChange(change: Change, present: Configuration | un
 }
 
 async function completeProtocol(wanted: WantedProtocol, present: Configuration | undefined): Promise<WantedProtocol> {
-  const isSameProtocol = wanted.protocol === present?.protocol
-  if (isSameProtocol && wanted.protocolOptions === undefined) return wanted
-  const defaults = await askSupervisor(wanted.protocol)
-  const given = JSON.parse(wanted.protocolOptions ?? '{}') as object
-  const options = { ...defaults, ...given }
+  const { protocol, protocolOptions } = wanted
+  if (protocol !== present?.protocol) {
+    // Ask even if the operator gave options, because the question makes the supervisor start the package's server.
+    const options = await askSupervisor(protocol)
+    return protocolOptions !== undefined || options === undefined ? wanted : { ...wanted, protocolOptions: JSON.stringify(options) }
+  }
   // Options that differ only in the order of their keys count as the same.
-  if (isSameProtocol && isDeepStrictEqual(options, JSON.parse(present.protocolOptions)))
-    return { ...wanted, protocolOptions: present.protocolOptions }
-  return defaults === undefined ? wanted : { ...wanted, protocolOptions: JSON.stringify(options) }
+  const isSame = protocolOptions !== undefined && isDeepStrictEqual(JSON.parse(protocolOptions), JSON.parse(present.protocolOptions))
+  return isSame ? { ...wanted, protocolOptions: present.protocolOptions } : wanted
 }
 
 /**
- * Asks for the default options of a consensus package. A node's process sends this question to the supervisor that
- * `synod start` runs. The supervisor may start a server for the package before it answers. The messages are sent
- * as JSON over the Node.js IPC channel between parent and child process.
+ * Asks which options a consensus package should get if the operator specified none. A node's process sends this
+ * question to the supervisor that `synod start` runs. The supervisor may start a server for the package before it
+ * answers. The messages are sent as JSON over the Node.js IPC channel between parent and child process.
  */
 export interface OptionsQuestion {
   readonly optionsOf: string
