@@ -110,8 +110,14 @@ function withoutLost(nodes: readonly ObservedNode[], lost: readonly ObservedNode
   const setBack = left.filter(({ state }) => state === 'recovering')
   if (setBack.length > 0) return giveVotes(setBack, site)
   const [survivor] = left
-  // A node that is learning may have a complete store, so it is too early to fall back on a backup.
-  if (survivor === undefined) return lost.some(({ state }) => state === 'learning') ? [] : withoutSurvivor(nodes, site)
+  if (survivor === undefined) {
+    // A node that is learning may have a complete store, and only lack the consensus package.
+    const isLastResort = lost.some(({ state }) => state === 'learning')
+    return [
+      ...(isLastResort ? [{ what: 'Take the next step only if none of this helps.', commands: [] }] : []),
+      ...withoutSurvivor(nodes, site),
+    ]
+  }
   const force = `members force ${survivor.id} --without ${lost.map(({ id }) => id).join(' ')}`
   return [
     site.on(
@@ -135,7 +141,7 @@ function withoutLost(nodes: readonly ObservedNode[], lost: readonly ObservedNode
   ]
 }
 
-/** Returns the steps for a cluster in which every member is wiped or has diverged. */
+/** Returns the steps for a cluster in which every member is wiped, has no vote, or has diverged. */
 function withoutSurvivor(nodes: readonly ObservedNode[], site: Site): readonly Step[] {
   const [first, ...others] = nodes.filter(({ state }) => state === 'diverged')
   if (first === undefined)

@@ -25,7 +25,8 @@ async function completeProtocol(wanted: WantedProtocol, present: Configuration |
 /**
  * Asks which options a consensus package should get if the operator specified none. A node's process sends this
  * question to the supervisor that `synod start` runs. The supervisor may start a server for the package before it
- * answers. The messages are sent as JSON over the Node.js IPC channel between parent and child process.
+ * answers, so a node asks even if it does not need the answer. The messages are sent as JSON over the Node.js IPC
+ * channel between parent and child process.
  */
 export interface OptionsQuestion {
   readonly optionsOf: string

@@ -184,8 +184,8 @@ export class Supervisor {
   }
 
   /**
-   * Called when an operator switches the running cluster to a consensus package. Returns the defaults for the options
-   * that the operator left out. Starts JetStream if the package needs it.
+   * Called when an operator switches the running cluster to a consensus package. Returns the options that the package
+   * should get if the operator gave none. Starts JetStream if the package needs it.
    * @throws StartError, ServerError
    */
   async #optionsOf(name: string): Promise<Readonly<Record<string, unknown>> | undefined> {

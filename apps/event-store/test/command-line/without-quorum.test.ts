@@ -20,22 +20,19 @@ async function openNode(id: string, state: string, delayMs = 0): Promise<string>
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`
 }
 
-test.each([['limits'], ['limits', 'reset'], ['backup', '-']])(
-  '%s %s gives up after --timeout, and names the states',
-  async (...command) => {
-    const { code, err } = await runSynodHere([...command, '--timeout', '0.3'], [await openNode('n1', 'unavailable')])
-    expect(err).toMatch(/error: no node is serving: n1 is unavailable\. Start the nodes that are down/)
-    expect(code).toBe(69)
-  },
-)
+test.each(['limits', 'limits reset', 'backup -'])('%j gives up after --timeout, and names the states', async (command) => {
+  const { code, err } = await runSynodHere([...command.split(' '), '--timeout', '0.3'], [await openNode('n1', 'unavailable')])
+  expect(err).toMatch(/error: no node is serving: n1 is unavailable\. Start the nodes that are down/)
+  expect(code).toBe(69)
+})
 
 test('audit asks a node that is serving, even if another one answers first', async () => {
   const urls = [await openNode('n1', 'catchingUp'), await openNode('n2', 'serving', 100)]
   expect(await runSynodHere(['audit'], urls)).toMatchObject({ code: 0, out: expect.stringContaining('n2 asked to delete s'), err: '' })
 })
 
-test('if no node is serving, audit asks one that has a log, and warns that changes may be missing', async () => {
-  const urls = [await openNode('n1', 'wiped'), await openNode('n2', 'unavailable', 100)]
+test.each(['wiped', 'diverged'])('if no node is serving, audit prefers one that is not %s, and warns', async (state) => {
+  const urls = [await openNode('n1', state), await openNode('n2', 'unavailable', 100)]
   const { code, out, err } = await runSynodHere(['audit'], urls)
   expect({ code, out }).toEqual({ code: 0, out: expect.stringContaining('n2 asked to delete s') })
   expect(err).toContain('the newest changes may be missing')

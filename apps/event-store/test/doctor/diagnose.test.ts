@@ -268,13 +268,13 @@ describe('the doctor finds', () => {
     expect(commands(finding!).join('\n')).not.toMatch(/dropdb|rm -rf/)
   })
 
-  test('that nodes which cannot load their package need that package, and no backup', () => {
+  test('that nodes which cannot load their package need that package, and a backup only as a last resort', () => {
     const learning = (id: string): ObservedNode => node(id, { state: 'learning' })
     for (const n1 of [learning('n1'), down('n1')]) {
       const { steps } = diagnose(cluster({ n1, n2: learning('n2'), n3: learning('n3') }))[0]!
       const advice = steps.map(({ what }) => what).join('\n')
       expect(advice).toMatch(/n3 has no vote.*install the package/)
-      expect(advice).not.toMatch(/backup/)
+      expect(advice).toMatch(n1.state === 'learning' ? /only if none of this helps\.\nRestore a backup/ : /doctor again\.$/)
     }
   })
 

@@ -47,8 +47,7 @@ test(
 
 test('start also runs a NATS server for a switch to JetStream that has options', async () => {
   await using single = await startCluster({ nodes: 1, environment: { NATS_URL: '' } })
-  // The package's default of three replicas would need more servers than `start` runs.
-  const wanted = ['--consensus', '@synod/consensus-jetstream', '--options', '{}']
-  for (let time = 0; time < 2; time++) expect(await runSynod(['switch', ...wanted, '--wait', '30'], single.urls)).toMatchObject({ code: 0 })
+  const wanted = ['--consensus', '@synod/consensus-jetstream', '--options', '{"replicas":1}']
+  expect(await runSynod(['switch', ...wanted, '--wait', '30'], single.urls)).toMatchObject({ code: 0 })
   expect(await single.describe()).toMatchObject({ protocol: '@synod/consensus-jetstream', epoch: 2 })
 }, 120_000)

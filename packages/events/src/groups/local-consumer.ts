@@ -25,8 +25,8 @@ const windowFirst = 8
 export interface EventSource {
   hasEvents(consumer: LocalConsumer): boolean
   /**
-   * Returns events with a total size of up to `bytesMax`. If any events are waiting, returns at least one, even if it
-   * is larger than `bytesMax`.
+   * Returns events with a total size of up to `bytesMax`. If any visible events are waiting, returns at least one, even
+   * if it is larger than `bytesMax`.
    */
   takeEvents(consumer: LocalConsumer, bytesMax: number): readonly GroupEvent[]
 }

@@ -25,6 +25,13 @@ const actions: Readonly<Record<string, string>> = {
   setLimits: 'set the limits',
 }
 
+/** The states in which a node has a log, from the most reliable to the least. */
+const choices = [
+  { states: ['serving'], warning: undefined },
+  { states: ['catchingUp', 'unavailable', 'learning', 'recovering'], warning: 'the newest changes may be missing' },
+  { states: ['diverged'], warning: "that node's history differs from that of the others" },
+] as const
+
 /** The command `audit`. It reads the log backward until it has found enough changes. */
 export function audit(stream: string | undefined, options: AuditOptions): Promise<number> {
   return runCommand(options, async (run) => {
@@ -44,16 +51,20 @@ export function audit(stream: string | undefined, options: AuditOptions): Promis
   })
 }
 
-/** Returns the URL of a node that is serving. During an outage, settles for a node whose log may be out of date. */
+/** Returns the URL of a node that is serving. During an outage, settles for the best node that has a log. */
 async function nodeToAsk(urls: readonly string[], { signal, ask: send, note }: CommandRun): Promise<string> {
-  try {
-    return (await findNode(urls, signal, send, ['serving'])).url
-  } catch (error) {
-    if (!(error instanceof NoNodeError)) throw error
+  let failure: unknown
+  for (const { states, warning } of choices) {
+    try {
+      const { url } = await findNode(urls, signal, send, states)
+      if (warning !== undefined) note(`none of the nodes that were asked is serving, so this is the log of ${url}: ${warning}`)
+      return url
+    } catch (error) {
+      if (!(error instanceof NoNodeError)) throw error
+      failure = error
+    }
   }
-  const { url } = await findNode(urls, signal, send, ['serving', 'catchingUp', 'unavailable', 'learning', 'recovering', 'diverged'])
-  note(`none of the nodes that were asked is serving, so the newest changes may be missing from the log of ${url}`)
-  return url
+  throw failure
 }
 
 async function ask(

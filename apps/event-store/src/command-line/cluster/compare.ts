@@ -36,7 +36,7 @@ export function compare(one: string, other: string, options: CompareOptions): Pr
     const print = async (difference: object, text: string): Promise<void> =>
       output.line(options.json === true ? JSON.stringify(difference) : text)
     const readBoth = (range: PageRange): Promise<Page[]> =>
-      Promise.all([one, other].map((url) => keepTrying(options.timeout, run, () => readPage(url, range, run))))
+      Promise.all([one, other].map((url) => readPage(url, range, options.timeout, run)))
     // Find each node's last position now, and stop after the page that reaches the lower of the two. The pages
     // themselves do not show where to stop: a short page may just have reached its size limit, and an empty page may
     // never come while clients keep appending.
@@ -70,9 +70,18 @@ export function compare(one: string, other: string, options: CompareOptions): Pr
   })
 }
 
-async function readPage(url: string, range: PageRange, run: CommandRun): Promise<Page> {
-  const { ask, signal } = run
-  const { direction, from, limit } = range
+/** If the node runs out of time among events that it has to skip, the read continues where the node has stopped. */
+async function readPage(url: string, range: PageRange, timeout: number, run: CommandRun): Promise<Page> {
+  const answer = await keepTrying(timeout, run, () => askForPage(url, range, run))
+  if ('events' in answer) return answer
+  return readPage(url, { ...range, from: answer.considered + (range.direction === 'forward' ? 1 : -1) }, timeout, run)
+}
+
+async function askForPage(
+  url: string,
+  { direction, from, limit }: PageRange,
+  { ask, signal }: CommandRun,
+): Promise<Page | { readonly considered: number }> {
   const address = `${url}/events?direction=${direction}&limit=${limit}${from === undefined ? '' : `&from=${from}`}&consistency=local`
   const noAnswer = (error: unknown): never => {
     signal.throwIfAborted()
@@ -81,9 +90,8 @@ async function readPage(url: string, range: PageRange, run: CommandRun): Promise
   }
   const response = await ask(address, { signal }).catch(noAnswer)
   const body = await response.text().catch(noAnswer)
-  // The node has run out of time among events that it has to skip, and says where to continue.
   const considered = response.status === 503 ? /"considered":(\d+)/.exec(body)?.[1] : undefined
-  if (considered !== undefined) return readPage(url, { ...range, from: Number(considered) + (direction === 'forward' ? 1 : -1) }, run)
+  if (considered !== undefined) return { considered: Number(considered) }
   // A node that is starting answers 503. A proxy answers 502, 503 or 504 while its node is down.
   const Refusal = [502, 503, 504].includes(response.status) ? NoNodeError : InputError
   if (!response.ok) throw new Refusal(`${address} answered ${response.status}: ${body.slice(0, 500)}`)
