@@ -41,7 +41,7 @@ interface Delivered {
 
 /** An event that has been received but whose handler has not begun. */
 export interface WaitingDelivery {
-  /** Identifies the event. Its position alone does not: if the log has lost its end, another event takes that position. */
+  /** Identifies the event. The position is not enough, because positions are used again if the log loses its end. */
   readonly key: string
   /** The delivery of the stored event as a whole, used to acknowledge or reject it. */
   readonly delivery: GroupDelivery

@@ -13,8 +13,8 @@ export function plainBytes({ buffer, byteOffset, length }: Bytes): Bytes {
 }
 
 /**
- * Returns the same bytes in a form that is safe to pass to native code. Node 22 passes a null pointer for an array whose
- * buffer is empty. `crc32` then discards its running checksum, and SQLite stores NULL.
+ * Returns the same bytes in a form that is safe to pass to native code. Node 22 passes a null pointer for an array
+ * whose buffer is empty. `crc32` then discards its running checksum, and SQLite stores NULL.
  */
 export function nativeBytes(bytes: Bytes): Bytes {
   return bytes.length > 0 ? bytes : new Uint8Array(new ArrayBuffer(1), 0, 0)

@@ -170,8 +170,8 @@ export interface EventStore {
   append(request: AppendRequest, options?: { readonly signal?: AbortSignal }): Promise<Appended>
   readStream(stream: string, options: ReadOptions): Promise<readonly RecordedEvent[]>
   /**
-   * Returns an empty page only at the end. If the signal aborts during a long search through hidden events, this rejects
-   * with an UnfinishedReadError.
+   * Returns an empty page only at the end. If the signal aborts during a long search through hidden events, this
+   * rejects with an UnfinishedReadError.
    */
   readAll(options: ReadOptions): Promise<readonly RecordedEvent[]>
   /**

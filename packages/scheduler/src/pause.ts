@@ -1,8 +1,8 @@
 import type { Scheduler } from './scheduler.ts'
 
 /**
- * Resolves after this many milliseconds, or as soon as the signal aborts. It does not reject, so the caller has to check
- * the signal.
+ * Resolves after this many milliseconds, or as soon as the signal aborts. It does not reject, so the caller has to
+ * check the signal.
  */
 export function pause(scheduler: Scheduler, ms: number, signal?: AbortSignal): Promise<void> {
   if (signal?.aborted) return Promise.resolve()

@@ -127,7 +127,7 @@ function withoutLost(nodes: readonly ObservedNode[], lost: readonly ObservedNode
     ),
     ...lost.flatMap((node) => [
       // Do not empty a wiped node. It may just be connected to the wrong database, and its real database and its
-      // journal may still contain events and keys. A node that is learning can keep what it has copied.
+      // journal may still contain events and keys. So may the store of a node that is learning.
       ...(node.state === 'wiped' || node.state === 'learning' ? [] : site.empty(node)),
       site.on(
         survivor.id,

@@ -33,7 +33,7 @@ export interface EventLimits {
    * Limits the work for one page of a filtered read, or for the lookup of a condition. The work stops after this many
    * steps. Each type, tag and category has a list of the positions of its events (its postings). A lookup in such a
    * list is one step, and a fetch of a list from the read side counts as 32 steps. If the filter only has prefixes of
-   * stream names, each scanned position is one step. The same goes for a read without a filter that skips hidden events.
+   * stream names, each scanned position is one step. The same goes for a read without a filter.
    */
   readonly scanEventsMax: number
   /**
