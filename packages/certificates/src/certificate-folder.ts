@@ -81,7 +81,7 @@ export class CertificateFolder {
       )
     if (!certificate.checkPrivateKey(createPrivateKey(authority.key)))
       throw new CertificateError(`${this.authorityKey} is not the key of ${this.authority}: use the two files that were created together`)
-    const expiresAt = this.authorityExpiresAt
+    const expiresAt = new Date(certificate.validTo)
     if (expiresAt.getTime() < Date.now())
       throw new CertificateError(`${this.authority} expired on ${expiresAt.toISOString()}. To replace the authority, see docs/security.md`)
     const { issueCertificate } = await loadIssuer()

@@ -67,9 +67,9 @@ export async function createOwnAccess(data: string): Promise<OwnAccess> {
  * Returns the addresses at which other machines reach a server that listens on this host. IPv4 addresses come first. On
  * a machine without a network, returns the loopback address.
  */
-export function reachableHosts(host: string, interfaces = networkInterfaces()): readonly string[] {
+export function reachableHosts(host: string, listInterfaces = networkInterfaces): readonly string[] {
   if (host !== '0.0.0.0' && host !== '::') return [host]
-  const all = Object.values(interfaces).flatMap((addresses) => addresses ?? [])
+  const all = Object.values(listInterfaces()).flatMap((addresses) => addresses ?? [])
   const listening = all.filter(({ family }) => family === 'IPv4' || host === '::')
   const reachable = listening.filter(({ internal, address }) => !internal && !address.startsWith('fe80:'))
   if (reachable.length === 0) return ['127.0.0.1']

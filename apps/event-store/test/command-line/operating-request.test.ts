@@ -79,7 +79,7 @@ test.each([0.3, 1.001])('after --wait %d, the error describes the progress', asy
   const wanted = { path, body: {}, node: 'n2' } as const
   await expect(requestOperation(wanted, { nodes: [url], timeout: 5, wait }, run)).rejects.toMatchObject({
     code: 'not_done',
-    message: expect.stringMatching(`not done within ${wait} s.*n1 is unavailable`) as string,
+    message: expect.stringMatching(`not done within ${String(wait).replace('.', '\\.')} s.*n1 is unavailable`) as string,
   })
 })
 

@@ -15,5 +15,5 @@ test.each([
   ['::', ['fe80::1'], ['127.0.0.1']],
   ['::', ['2001:db8::1', '192.0.2.1'], ['192.0.2.1', '2001:db8::1']],
 ])('a server that listens on %s on a machine with the addresses %j is reached at %j', (host, addresses, expected) => {
-  expect(reachableHosts(host, interfacesWith(...addresses))).toEqual(expected)
+  expect(reachableHosts(host, () => interfacesWith(...addresses))).toEqual(expected)
 })

@@ -71,7 +71,7 @@ export class KnownPlaces {
 
   /**
    * Resolves once this node has applied everything that any node acknowledged before this call. Also resolves if this
-   * node cannot reach a quorum, and therefore cannot tell whether it is up to date.
+   * node cannot reach a quorum, and therefore cannot tell whether it is up to date. A recovering node keeps waiting.
    */
   async isCurrent(signal: AbortSignal): Promise<void> {
     const ending = AbortSignal.any([this.#closing.signal, signal])
