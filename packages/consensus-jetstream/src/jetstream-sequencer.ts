@@ -78,7 +78,6 @@ class JetstreamSequencer implements Sequencer {
   readonly #nats: NatsServers
   readonly #name: string
   readonly #connection: PersistentConnection
-  #servers: readonly string[]
   #link: Link | undefined
   #why: string
   #replies = 0
@@ -96,13 +95,12 @@ class JetstreamSequencer implements Sequencer {
         0,
         configuration.voters.findIndex(({ node }) => node === self),
       ) % servers.length
-    this.#servers = [...servers.slice(at), ...servers.slice(0, at)]
     this.#why = `this node has not reached a NATS server at ${servers.join(', ')} yet`
     const { answerMsMax } = options
     this.#connection = new PersistentConnection({
       name: `synod ${self}`,
       dial: { pingMs: answerMsMax, dialMsMax: answerMsMax, ...nats.credentials },
-      servers: () => this.#servers,
+      servers: [...servers.slice(at), ...servers.slice(0, at)],
       onOpen: (connection) => this.#onOpen(connection),
       onClosed: (connection) => this.#onClosed(connection),
       onFailed: (error) => this.#onFailed(error),
@@ -147,7 +145,7 @@ class JetstreamSequencer implements Sequencer {
     } catch (error) {
       link.leaderlessSince = isLeaderMissing(error) || isUnserved(error) ? (link.leaderlessSince ?? performance.now()) : undefined
       const hasWaited = performance.now() - (link.leaderlessSince ?? Infinity) > leaderlessMsMax
-      if (hasWaited && this.#servers.length > 1) void link.connection.close()
+      if (hasWaited && this.#nats.servers.length > 1) void link.connection.close()
       throw error
     }
   }
@@ -190,8 +188,6 @@ class JetstreamSequencer implements Sequencer {
   #onClosed(connection: NatsConnection): void {
     this.#link = undefined
     this.#why = `the connection to NATS at ${connection.getServer()} was lost`
-    // The next attempt starts with a different server.
-    this.#servers = [...this.#servers.slice(1), ...this.#servers.slice(0, 1)]
   }
 
   /**

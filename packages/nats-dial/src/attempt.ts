@@ -89,6 +89,8 @@ export class Attempt {
         ...(password !== undefined && { pass: password }),
         ...(token !== undefined && { token }),
       })
+      // An earlier server may have been unreachable, and nats.js leaves the socket to that server open.
+      for (const socket of this.#sockets) if (socket.connecting) socket.destroy()
       return this.#opened
     } catch (error) {
       this.abandon()

@@ -3,6 +3,9 @@
  *
  *   pausing ──▶ connecting ──▶ open
  *      ▲────────────┴─ lost, silent, refused ─┘
+ *
+ * Each attempt begins with the next server in the list. Within an attempt, nats.js skips a server that is down, but
+ * not one that answers and then fails, for example because it has too many connections.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { NatsConnection } from '@nats-io/transport-node'
@@ -12,8 +15,8 @@ export interface PersistentConnectionOptions {
   /** The client's name, which the server shows. */
   readonly name: string
   readonly dial: DialOptions
-  /** Returns the servers for the next attempt, in the order in which they are tried. */
-  readonly servers: () => readonly string[]
+  /** The servers, in the order in which the first attempt tries them. */
+  readonly servers: readonly string[]
   /** Called when a connection is open. Returns false if the connection cannot be used and has to be closed. */
   readonly onOpen: (connection: NatsConnection) => boolean
   /** Called when an open connection has been lost or closed. */
@@ -69,8 +72,8 @@ export class PersistentConnection {
   async #run(): Promise<void> {
     const { signal } = this.#closing
     const { name, dial, servers, onFailed } = this.#options
-    for (let failures = 0; !signal.aborted;) {
-      const attempt = new Attempt(servers(), name, dial)
+    for (let failures = 0, first = 0; !signal.aborted; first = (first + 1) % servers.length) {
+      const attempt = new Attempt([...servers.slice(first), ...servers.slice(0, first)], name, dial)
       this.#attempt = attempt
       const startedAt = performance.now()
       const connection = await attempt.connection.catch((error: unknown) => {

@@ -1,8 +1,8 @@
 import { once } from 'node:events'
-import { createServer, type AddressInfo, type Server, type Socket } from 'node:net'
+import { createServer, Socket, type AddressInfo, type Server } from 'node:net'
 import { Attempt } from '@synod/nats-dial'
 import { startNats } from '@synod/local-servers'
-import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 
 const options = { pingMs: 100, dialMsMax: 200 }
 
@@ -43,4 +43,16 @@ test('tries the next server, and closes its connection when it is abandoned', as
   await connection.flush()
   attempt.abandon()
   await connection.closed()
+})
+
+test('a successful attempt closes the socket to an earlier server that it could not reach', async () => {
+  await using nats = await startNats()
+  // The first socket waits for its address forever, so it is in the same state as one whose packets are dropped.
+  const connect = vi.spyOn(Socket.prototype, 'connect').mockImplementationOnce(function (this: Socket) {
+    return this.connect({ host: 'nats.invalid', port: 4222, lookup: () => {} })
+  })
+  onTestFinished(() => connect.mockRestore())
+  const connection = await new Attempt([address(), `127.0.0.1:${nats.port}`], 'test', { ...options, dialMsMax: 2000 }).connection
+  await connection.close()
+  expect(connect.mock.contexts[0]).toMatchObject({ destroyed: true })
 })

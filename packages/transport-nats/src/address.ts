@@ -3,9 +3,9 @@
  *
  *   nats://host:port[,host:port…]/subject      nats://10.0.0.9:4222,10.0.0.10:4222/synod.orders.n1
  *
- * A node connects to the servers in its own address, and tries them in the given order. From the address of a peer, it
- * uses only the subject. So nodes may use different servers of one NATS cluster. The user, password or token for the
- * servers belongs in the options, never in an address.
+ * A node connects to the servers in its own address, and tries them in turn. From the address of a peer, it uses only
+ * the subject. So nodes may use different servers of one NATS cluster. The user, password or token for the servers
+ * belongs in the options, never in an address.
  */
 import { TransportError } from '@synod/transport'
 import type { NodeId } from '@synod/codec'

@@ -43,7 +43,7 @@ export class ServerConnection {
     this.#connection = new PersistentConnection({
       name: `synod ${self}`,
       dial: options.options,
-      servers: () => address.servers,
+      servers: address.servers,
       onOpen: (connection) => this.#onOpen(connection),
       onClosed: () => {
         counters.connectionsClosed++
@@ -77,7 +77,9 @@ export class ServerConnection {
   publish(subject: string, message: Bytes): boolean {
     const connection = this.#connection.current
     if (connection === undefined || connection.isClosed()) return false
-    if (message.length > this.#readPayloadBytes(connection)) return false
+    // The server's operator can change the limit while the connection is open.
+    this.#payloadBytes = payloadBytesOf(connection)
+    if (message.length > this.#payloadBytes) return false
     connection.publish(subject, message)
     return true
   }
@@ -101,12 +103,13 @@ export class ServerConnection {
 
   #onOpen(connection: NatsConnection): boolean {
     const { counters, seldom, self, address, onUp } = this.#with
-    const payloadBytes = this.#readPayloadBytes(connection)
+    const payloadBytes = payloadBytesOf(connection)
     if (payloadBytes < payloadBytesMin) {
       const server = `NATS at ${connection.getServer()}`
       seldom.say('payload', `${self}: ${server} only accepts messages of up to ${payloadBytes} bytes: raise its max_payload`)
       return false
     }
+    this.#payloadBytes = payloadBytes
     this.#openings++
     counters.connectionsOpened++
     connection.subscribe(address.subject, { callback: (error, message) => this.#onMessage(connection, error, message) })
@@ -142,9 +145,8 @@ export class ServerConnection {
       seldom.say('dial', `NATS at ${servers} refuses the credentials of ${self}: correct user, password or token in transport.options`)
     else seldom.say('dial', `${self} cannot connect to NATS at ${servers} (${reason}), and keeps trying`)
   }
+}
 
-  #readPayloadBytes(connection: NatsConnection): number {
-    this.#payloadBytes = Math.min(connection.info?.max_payload ?? payloadBytesUsual, payloadBytesMax)
-    return this.#payloadBytes
-  }
+function payloadBytesOf(connection: NatsConnection): number {
+  return Math.min(connection.info?.max_payload ?? payloadBytesUsual, payloadBytesMax)
 }
