@@ -36,7 +36,7 @@ export function peerCountersFromZero() {
     linksSilent: 0,
     /**
      * How many times a message to the peer's subject was refused. Either a different node listens on that subject, or
-     * the peer does not know this node.
+     * the peer does not know this node, or the peer expects this node on another subject.
      */
     linksMisdirected: 0,
   }
@@ -56,7 +56,7 @@ export function countersFromZero() {
     dialsFailed: 0,
     /** Messages that cannot be decoded. */
     messagesMalformed: 0,
-    /** Messages from a node that is not a peer. */
+    /** Messages from a node that is not a peer, and greetings in a peer's name from a subject that is not the peer's. */
     messagesFromStrangers: 0,
     /** Messages for another node. */
     messagesMisaddressed: 0,

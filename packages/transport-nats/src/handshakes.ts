@@ -30,6 +30,8 @@ export interface HandshakesOptions {
   readonly onBegun: (session: Session) => void
   /** Called when a handshake begun by a peer succeeds. `first` is the peer's first message. */
   readonly onAccepted: (session: Session, first: HandshakeMessage) => void
+  /** Called when this node refuses the peer's certificate in a handshake that this node has begun. */
+  readonly onDistrusted: (peer: NodeId, why: string) => void
   readonly warn: (message: string) => void
 }
 
@@ -78,7 +80,7 @@ export class Handshakes {
     const former = this.#begun.get(peer)
     if (former?.isDone === false && (former.life !== undefined || (!isThere && former.subject === subject))) return
     if (former !== undefined) this.#end(this.#begun, peer)
-    const { credentials, answerTo, send, onBegun, warn } = this.#with
+    const { credentials, answerTo, send, onBegun, onDistrusted, warn } = this.#with
     const id = randomBytes(sessionBytes).toString('hex')
     const stream = new MessageStream((part) => send(peer, subject, { id, answerTo, part }))
     const begun: Begun = { id, subject, stream, isDone: false, timer: setTimeout(() => this.#end(this.#begun, peer), handshakeMs) }
@@ -88,7 +90,9 @@ export class Handshakes {
     const socket = connect({ socket: stream, ...tlsClientOptions(credentials, peer), servername: id })
     socket.on('error', (error) => {
       const why = explainTlsError(error, peer)
-      if (why !== undefined) warn(`tried to reach ${peer} at ${subject}: ${why}`)
+      if (why === undefined) return
+      onDistrusted(peer, why)
+      warn(`tried to reach ${peer} at ${subject}: ${why}`)
     })
     socket.once('secureConnect', () => {
       begun.isDone = true

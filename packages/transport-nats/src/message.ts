@@ -23,7 +23,7 @@ import { sealBytes, sessionBytes } from './session.ts'
 const magic = 0x5359_4e6e
 const version = 1
 const kinds = ['frames', 'hello', 'answer', 'bye', 'handshake'] as const
-const verdicts = ['welcome', 'wrongAddress', 'notAPeer'] as const
+const verdicts = ['welcome', 'wrongAddress', 'notAPeer', 'notYou'] as const
 const lengthBytes = 4
 
 /**

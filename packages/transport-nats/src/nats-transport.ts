@@ -53,6 +53,7 @@ const refusalsMax = 16
 
 type KnownMessage = Exclude<Message, { kind: 'otherVersion' }>
 type Incoming<Kind extends Message['kind']> = Extract<Message, { kind: Kind }>
+type Question = Incoming<'hello' | 'handshake'>
 
 class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
   readonly server: ServerConnection
@@ -178,8 +179,11 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
       onAccepted: (session, { from, to, answerTo, life }) => {
         this.#sessions.add(session)
         this.#answer({ from, to, answerTo }, 'welcome', session)
-        this.links.get(from)?.onHandshake(life)
+        const link = this.links.get(from)
+        link?.onListening(life, answerTo)
+        link?.onHandshake(life)
       },
+      onDistrusted: (peer, why) => this.links.get(peer)?.onRefusal(why),
       warn: (message) => this.#seldom.say(`${this.self} ${message}`),
     })
   }
@@ -196,8 +200,9 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
     const link = this.links.get(message.from)
     // Handle refusals before rejecting unknown senders. If this node has the wrong address for a peer, the refusal can
     // come from a node that is not a peer.
-    if (message.kind === 'answer' && message.verdict !== 'welcome') return this.#onRefusal(message)
+    if (message.kind === 'answer' && message.verdict !== 'welcome') return this.#onRefusal(message, message.verdict)
     if (link === undefined) return this.#onStranger(message)
+    if (isQuestion(message) && !link.hasSubject(message.answerTo)) return this.#onCopy(message)
     if (message.kind === 'frames') this.#onFrames(message, link, received.length)
     else if (message.kind === 'hello') this.#onHello(message, link, session)
     else if (message.kind === 'answer') link.onAnswer(message.life, session)
@@ -250,6 +255,7 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
    */
   #onHello(hello: Incoming<'hello'>, link: PeerLink, session: Session | undefined): void {
     this.#answer(hello, 'welcome', session)
+    link.onListening(hello.life, hello.answerTo)
     if (!link.isUp) link.hello()
   }
 
@@ -267,7 +273,19 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
     if (isQuestion(message)) this.#answer(message, 'notAPeer')
   }
 
-  #answer({ from, to, answerTo }: Pick<Incoming<'hello'>, 'from' | 'to' | 'answerTo'>, verdict: Verdict, session?: Session): void {
+  /**
+   * Refuses a process that has a peer's name, but does not listen on the peer's subject. It may be running on a copy of
+   * the peer's data, and so may have the peer's certificate. It sends no frames as long as it is not welcomed.
+   */
+  #onCopy(question: Question): void {
+    const { from, answerTo } = question
+    this.counts.messagesFromStrangers++
+    const what = `${this.self} ignores a process on ${answerTo} that claims to be ${from}`
+    this.#seldom.say('copy', `${what}: stop it if it is a copy, or correct the address of ${from} in the config of ${this.self}`)
+    this.#answer(question, 'notYou')
+  }
+
+  #answer({ from, to, answerTo }: Pick<Question, 'from' | 'to' | 'answerTo'>, verdict: Verdict, session?: Session): void {
     if (verdict !== 'welcome' && ++this.#refusals > refusalsMax) return
     const answer = encodeAnswer(this.#headTo(from), verdict, to)
     this.server.publish(answerTo, session?.seal(answer) ?? answer)
@@ -277,20 +295,23 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
     return { from: this.self, to, life: this.#life, link: this.server.number }
   }
 
-  #onRefusal({ from, verdict, wanted }: Incoming<'answer'>): void {
+  #onRefusal({ from, wanted }: Incoming<'answer'>, verdict: Exclude<Verdict, 'welcome'>): void {
     const link = this.links.get(wanted)
     if (link === undefined) return
+    const { self } = this
+    const why = {
+      notAPeer: `${from} does not know ${self}: add ${self} to its config`,
+      wrongAddress: `${from} answered instead: correct the address of ${wanted} in the config of ${self}`,
+      notYou: `${from} expects ${self} on another subject: stop this process if it is a copy, or correct the address of ${self} in the config of ${from}`,
+    }[verdict]
     link.counters.linksMisdirected++
-    const why =
-      verdict === 'notAPeer'
-        ? `${from} does not know ${this.self}: add ${this.self} to its config`
-        : `${from} answered instead: correct the address of ${wanted} in the config of ${this.self}`
-    this.#seldom.say(`refused by ${wanted}`, `${this.self} tried to reach ${wanted}: ${why}`)
+    link.onRefusal(why)
+    this.#seldom.say(`refused by ${wanted}`, `${self} tried to reach ${wanted}: ${why}`)
   }
 }
 
 /** Whether the sender expects an answer. */
-function isQuestion(message: KnownMessage): message is Incoming<'hello'> | Incoming<'handshake'> {
+function isQuestion(message: KnownMessage): message is Question {
   return message.kind === 'hello' || (message.kind === 'handshake' && message.answerTo !== '')
 }
 

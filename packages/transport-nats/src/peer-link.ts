@@ -61,6 +61,7 @@ export class PeerLink implements Link<string> {
   #answeredBy = 0
   #answered = false
   #probesMissed = 0
+  #refusal: string | undefined
 
   constructor(options: PeerLinkOptions) {
     this.#with = options
@@ -83,6 +84,14 @@ export class PeerLink implements Link<string> {
     this.#subjects = subjects
     this.#turn = turn
     return true
+  }
+
+  hasSubject(subject: string): boolean {
+    return this.#subjects.includes(subject)
+  }
+
+  get refusal(): string | undefined {
+    return this.#refusal
   }
 
   get isUp(): boolean {
@@ -155,6 +164,19 @@ export class PeerLink implements Link<string> {
   }
 
   /**
+   * Called when an instance of the peer has named the subject on which it listens. An answer does not name it. So after
+   * a late answer, the link may be up although it has already moved on to another subject.
+   */
+  onListening(life: number, subject: string): void {
+    const turn = this.#subjects.indexOf(subject)
+    if (turn >= 0 && (!this.#up || life === this.#answeredBy)) this.#turn = turn
+  }
+
+  onRefusal(why: string): void {
+    if (!this.#up) this.#refusal = why
+  }
+
+  /**
    * Called when a handshake that the peer began has succeeded. If the link is down, or the peer is a new process, this
    * node begins its own handshake.
    */
@@ -203,6 +225,7 @@ export class PeerLink implements Link<string> {
     this.#probesMissed = 0
     if (this.#up) return
     this.#up = true
+    this.#refusal = undefined
     this.counters.linksOpened++
     this.#with.onState('up')
   }

@@ -1,7 +1,7 @@
 import { startNats, type NatsServer } from '@synod/local-servers'
 import { TransportError } from '@synod/transport'
 import { transport } from '@synod/transport-nats'
-import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest'
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { addressesAt, atPort, counted, echoed, Nodes, subjectOf } from './nodes.ts'
 
 let server: NatsServer
@@ -80,6 +80,38 @@ describe('an address', () => {
     await nodes.openEcho('n2', { addresses: several, options })
     await echoed(n1, 'n2')
   })
+
+  test.each([
+    ['refuses the credentials', { credentials: { token: 'a token' } }],
+    ['accepts only small messages', { payloadBytesMax: 4096 }],
+    ['forbids the subject', { credentials: { user: 'u', password: 'p', subjects: ['other.>'] } }],
+  ])('the second server is used if the first one %s', async (_what, settings) => {
+    await using first = await startNats(settings)
+    nodes = new Nodes(addressesAt(server.port, 'n1', 'n2'))
+    const both = nodes.addresses.get('n1')!.replace('//', `//127.0.0.1:${first.port},`)
+    const n1 = await nodes.open('n1', { addresses: new Map([...nodes.addresses, ['n1', both]]), options: { user: 'u', password: 'p' } })
+    expect(n1.frameBytesMax).toBeGreaterThan(4096)
+    await nodes.openEcho('n2')
+    await echoed(n1, 'n2')
+  })
+
+  test('a late answer from one subject of a peer does not leave the link on the other subject', async () => {
+    nodes = new Nodes(addressesAt(server.port, 'n1', 'n2'))
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
+    onTestFinished(() => void vi.useRealTimers())
+    const n2 = await nodes.open('n2')
+    const n1 = await nodes.open('n1')
+    await vi.waitUntil(() => n1.counters()['linksOpened'] === 1, 10_000)
+    n1.disconnect('n2')
+    n1.connect('n2', [nodes.addresses.get('n2')!, `${nodes.addresses.get('n2')}-outdated`])
+    // This tick moves the link to the second subject before the answer from the first one arrives. No tick follows.
+    vi.advanceTimersByTime(1000)
+    vi.useRealTimers()
+    await vi.waitFor(() => {
+      n1.send('n2', Uint8Array.of(1))
+      expect(n2.counters()['droppedNoListener']).toBeGreaterThan(0)
+    }, 10_000)
+  })
 })
 
 describe('a wrong address', () => {
@@ -99,9 +131,12 @@ describe('a wrong address', () => {
     expect(n1.counters()).toMatchObject({ droppedUnreachable: 1 })
     expect(heard).toEqual([])
     const subject = subjectOf(nodes.addresses, 'n3')
+    await counted(n3, { linksMisdirected: 1 })
     expect(warned.toSorted()).toEqual([
+      expect.stringMatching(/^n1 ignores a process on .* that claims to be n3/),
       'n1 tried to reach n2: n3 answered instead: correct the address of n2 in the config of n1',
       `n3 gets messages for n2 on ${subject}: correct the address of n2 in the config of n1`,
+      expect.stringMatching(/^n3 tried to reach n1: n1 expects n3 on another subject/),
     ])
   })
 
@@ -117,16 +152,17 @@ describe('a wrong address', () => {
     expect(warned.join('\n')).toMatch(/n1 gets messages from n9, which is not a peer/)
   })
 
-  test('a subject without a node is like a peer that is down, but only in this direction', async () => {
+  test('a subject without a node is like a peer that is down, and the peer is told what to correct', async () => {
     nodes = new Nodes(addressesAt(server.port, 'n1', 'n2'))
     const wrong = new Map([...nodes.addresses, ['n2', `${nodes.addresses.get('n2')}-wrong`]])
     const n1 = await nodes.open('n1', { addresses: wrong, options: { pingMs: 100 } })
-    const n2 = await nodes.open('n2', { options: { pingMs: 100 } })
-    await counted(n2, { linksOpened: 1 })
+    const warned: string[] = []
+    const n2 = await nodes.open('n2', { options: { pingMs: 100 }, warn: (message) => warned.push(message) })
+    await counted(n2, { linksMisdirected: 1 })
     n1.send('n2', Uint8Array.of(1))
-    expect(n1.counters()).toMatchObject({ droppedUnreachable: 1, linksOpened: 0 })
     n2.send('n1', Uint8Array.of(1))
-    await counted(n1, { droppedNoListener: 1 })
+    for (const node of [n1, n2]) expect(node.counters()).toMatchObject({ droppedUnreachable: 1, linksOpened: 0 })
+    expect(warned).toEqual([expect.stringMatching(/^n2 tried to reach n1: .*correct the address of n2 in the config of n1/)])
   })
 })
 

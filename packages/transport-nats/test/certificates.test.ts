@@ -86,7 +86,7 @@ test('with certificates, nobody else can send, read, change or repeat a message'
 })
 
 test('a node with the certificate of another one is refused, and both operators learn why', async () => {
-  await open('n1', certificates.of('n1'))
+  const n1 = await open('n1', certificates.of('n1'))
   const files = certificates.of('n3')
   const n3 = await open('n3', { isRequired: true, nameOf: (node) => files.nameOf(node), current: () => certificates.of('n2').current() })
   await vi.waitFor(() => {
@@ -94,6 +94,29 @@ test('a node with the certificate of another one is refused, and both operators 
     expect(warned.join('\n')).toMatch(/n1 tried to reach n3 at .*: its certificate names synod:.*n2 instead of synod:.*n3/)
   }, 10_000)
   expect(n3.counters()).toMatchObject({ linksOpened: 0, framesReceived: 0 })
+  expect(n1.refusals?.().get('n3')).toMatch(/^its certificate names/)
+  await n3.close()
+  await open('n3', files)
+  await echoed(n1, 'n3')
+  expect(n1.refusals?.()).toEqual(new Map())
+})
+
+test.each(['with', 'without'])('a copy of a member on another subject is ignored, %s certificates', async (how) => {
+  const credentialsOf = (node: string) => (how === 'with' ? { credentials: certificates.of(node) } : {})
+  const warn = (message: string): void => void warned.push(message)
+  const n1 = await nodes.open('n1', { warn, ...credentialsOf('n1') })
+  await nodes.openEcho('n2', credentialsOf('n2'))
+  await echoed(n1, 'n2')
+  const addresses = new Map([...nodes.addresses, ['n2', `${nodes.addresses.get('n2')}-copy`]])
+  const copy = await nodes.open('n2', { warn, addresses, ...credentialsOf('n2') })
+  await counted(copy, { linksMisdirected: 1 })
+  expect(copy.refusals?.().get('n1')).toMatch(/^n1 expects n2 on another subject/)
+  expect(copy.counters()).toMatchObject({ linksOpened: 0 })
+  expect(n1.counters()).toMatchObject({ linksClosed: 0 })
+  expect(warned).toEqual([
+    expect.stringMatching(/^n1 ignores a process on .*n2-copy that claims to be n2/),
+    expect.stringMatching(/^n2 tried to reach n1: n1 expects n2 on another subject/),
+  ])
 })
 
 test('a member cannot replace the session of two other members', async () => {
@@ -111,7 +134,7 @@ test('a member cannot replace the session of two other members', async () => {
   ids.delete('')
   expect(ids.size).toBeGreaterThan(0)
 
-  const answerTo = `${subject}.answers`
+  const answerTo = subjectOf(nodes.addresses, 'n3')
   for (const id of ids) {
     const answered = Promise.withResolvers<void>()
     const stream = new MessageStream((part) =>
@@ -119,9 +142,9 @@ test('a member cannot replace the session of two other members', async () => {
     )
     const answers = stranger.subscribe(answerTo, {
       callback(_, { data }) {
-        const part = readHandshake(data.slice())?.part
-        if (part === undefined) answered.resolve()
-        else stream.push(part)
+        const handshake = readHandshake(data.slice())
+        if (sessionOf(data.slice()) === id) answered.resolve()
+        else if (handshake?.id === id) stream.push(handshake.part)
       },
     })
     const socket = connectTls({ socket: stream, ...tlsClientOptions(certificates.of('n3'), 'n2'), servername: id })
@@ -211,6 +234,7 @@ test('an unanswered handshake does not hold up the next subject of the peer', as
     send: (_to, subject) => subjects.push(subject),
     onBegun: () => {},
     onAccepted: () => {},
+    onDistrusted: () => {},
     warn: (message) => warned.push(message),
   })
   onTestFinished(() => handshakes.abandon())

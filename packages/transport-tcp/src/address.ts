@@ -14,7 +14,7 @@ export interface Address {
  * `invalid_options` whose message names the node.
  */
 export function parseAddress(node: NodeId, text: string): Address {
-  const parts = /^(?:\[([0-9a-fA-F:.%a-z]+)\]|([^\s:[\]/@]+)):(\d{1,5})$/.exec(text)
+  const parts = /^(?:\[([0-9a-fA-F:.%a-z]+)\]|([^\s\p{Cc}:[\]/@]+)):(\d{1,5})$/u.exec(text)
   const port = Number(parts?.[3])
   const host = parts?.[1] ?? parts?.[2]
   if (host !== undefined && port >= 1 && port <= 65_535) return { host, port, text }

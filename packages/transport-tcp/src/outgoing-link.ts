@@ -107,10 +107,6 @@ export class OutgoingLink implements Link<Address> {
     return this.#addresses
   }
 
-  /**
-   * A message for the operator that says why the link could not be opened although the peer answered. It describes the
-   * latest such attempt. Undefined while the link is up.
-   */
   get refusal(): string | undefined {
     return this.#refusal
   }

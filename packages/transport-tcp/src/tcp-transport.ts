@@ -95,10 +95,6 @@ class TcpTransport extends LinkedTransport<Address, OutgoingLink, PeerCounters> 
     super.disconnect(peer)
   }
 
-  refusals(): ReadonlyMap<NodeId, string> {
-    return new Map([...this.links].flatMap(([peer, { refusal }]) => (refusal === undefined ? [] : [[peer, refusal]])))
-  }
-
   protected parseAddress(peer: NodeId, text: string): Address {
     return parseAddress(peer, text)
   }

@@ -172,7 +172,7 @@ describe('addresses', () => {
     await echoed(n1, 'n2')
   })
 
-  test.each(['', 'n1', ':7001', 'n1:', 'n1:0', 'n1:65536', 'n1:7001:7002', 'http://n1:7001', '::1:7001', 'a b:1', 'n1:7e3'])(
+  test.each(['', 'n1', ':7001', 'n1:', 'n1:0', 'n1:65536', 'n1:7001:7002', 'http://n1:7001', '::1:7001', 'a b:1', 'a\0b:1', 'n1:7e3'])(
     'the address %j is refused, and the error names it',
     async (address) => {
       const opening = transport.open({ self: 'n1', addresses: new Map([['n1', address]]) })

@@ -12,6 +12,11 @@ export interface Link<A> {
   readonly isUp: boolean
   /** Whether the peer has proven who it is. */
   readonly isProven: boolean
+  /**
+   * A message for the operator that says why the link could not be opened although the peer answered. It describes the
+   * latest such attempt. Undefined while the link is up.
+   */
+  readonly refusal: string | undefined
   /** The number of bytes queued for the peer. */
   readonly queueBytes: number
   /**
@@ -147,6 +152,10 @@ export abstract class LinkedTransport<A, L extends Link<A>, C extends { framesRe
         { ...this.#peerCounters.get(peer), linked: Number(isUp), proven: Number(isProven), queueBytes, queueBytesMax },
       ]),
     )
+  }
+
+  refusals(): ReadonlyMap<NodeId, string> {
+    return new Map([...this.links].flatMap(([peer, { refusal }]) => (refusal === undefined ? [] : [[peer, refusal]])))
   }
 
   close(): Promise<void> {

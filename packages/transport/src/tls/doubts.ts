@@ -22,8 +22,8 @@ export function issuerDoubt(code: string): string {
  * Explains why this node refused the certificate of a peer, and says what to do. Returns undefined if the handshake
  * failed for another reason.
  */
-export function explainTlsError({ code, message }: NodeJS.ErrnoException, peer: NodeId): string | undefined {
+export function explainTlsError({ code, message, syscall }: NodeJS.ErrnoException, peer: NodeId): string | undefined {
   if (code === undefined) return `${message}. Correct the address of ${peer}, or give ${peer} its own certificate`
-  if (code === 'ECONNRESET' || code.startsWith('ERR_SSL_')) return undefined
+  if (syscall !== undefined || code === 'ECONNRESET' || code.startsWith('ERR_SSL_')) return undefined
   return `${issuerDoubt(code)}. Make a new one with "synod certificates node"`
 }
