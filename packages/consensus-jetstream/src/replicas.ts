@@ -100,6 +100,11 @@ export class Replicas {
     return heard.length + 1 >= this.#majority
   }
 
+  /** Whether there are other voters, and none of them has answered since the loglet was opened. */
+  get isUnanswered(): boolean {
+    return this.#peers.size > 0 && this.#peers.values().every(({ heardAt }) => heardAt === -Infinity)
+  }
+
   /**
    * Whether a majority of the voters have the same entries as this node, or are making progress in catching up with it.
    */

@@ -7,6 +7,7 @@
 import { pause, type Scheduler } from '@synod/scheduler'
 import { MismatchError, type EntryOrder, type Taken } from './entry-order.ts'
 import { SequencerError, type SequencedMessage, type Sequencer } from './sequencer.ts'
+import { UnknownVersionError } from './stream-message.ts'
 
 export interface StreamFollowerOptions {
   readonly sequencer: Sequencer
@@ -148,7 +149,7 @@ export class StreamFollower {
     }
   }
 
-  /** Processes messages up to the first mismatch. `order` has counted the ones before it, so they must be handed on. */
+  /** Processes messages up to the first bad one. `order` has counted the ones before it, so they must be handed on. */
   #take(messages: readonly SequencedMessage[]): { readonly taken: Taken[]; readonly isIntact: boolean } {
     const taken: Taken[] = []
     try {
@@ -159,8 +160,10 @@ export class StreamFollower {
       }
       return { taken, isIntact: true }
     } catch (error) {
-      if (!(error instanceof MismatchError)) throw error
-      this.#mismatches.add(error.sequence)
+      if (error instanceof MismatchError) this.#mismatches.add(error.sequence)
+      // Reading ends here until the node is restarted. The node keeps running, so that an operator can end the epoch.
+      else if (error instanceof UnknownVersionError) this.stop()
+      else throw error
       this.#why = error.message
       return { /* @fault stream-entries-before-gap-dropped */ taken, isIntact: false }
     }

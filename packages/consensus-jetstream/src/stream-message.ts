@@ -26,6 +26,8 @@ export interface StreamMessage extends Publisher {
   readonly bytes: Bytes
 }
 
+export class UnknownVersionError extends Error {}
+
 const mark = 0xd5
 const version = 1
 /** The maximum size of a message's header, in bytes. */
@@ -45,15 +47,15 @@ export function encodeMarker(publisher: Publisher, number: number): Bytes {
 }
 
 /**
- * Decodes a message from the stream. Returns undefined if it was not published by a node. Throws an Error if its format
- * version is not the one that this node uses. The message cannot simply be skipped, because this node would then have
- * different entries from the nodes that can read it.
+ * Decodes a message from the stream. Returns undefined if it was not published by a node. Throws an UnknownVersionError
+ * if its format version is not the one that this node uses. The message cannot simply be skipped, because this node
+ * would then have different entries from the nodes that can read it.
  */
 export function decodeMessage(data: Bytes): StreamMessage | undefined {
   if (data[0] !== mark) return undefined
   if (data[1] !== version)
-    throw new Error(
-      `the stream contains a message of version ${data[1]}, but this node can only read version ${version}: run the same version of Synod as the other nodes`,
+    throw new UnknownVersionError(
+      `the stream contains a message of version ${data[1]}, but this node can only read version ${version}: run the same version of Synod as the other nodes. If no node can read the message, force a new epoch with synod members force`,
     )
   return unlessMalformed(() => {
     const reader = new ByteReader(data.subarray(2))

@@ -307,3 +307,30 @@ test('quorumDisk: repeated offers do not fill the stream while the other nodes c
   stream.heal()
   await everywhere(2)
 })
+
+test('with durability external, a process that no peer answers publishes nothing, because it may be a copy', async () => {
+  await open('external')
+  for (const id of cluster.members) await cluster.crash(id)
+  await cluster.startNode('n1')
+  await cluster.scheduler.run(5000)
+  expect(why('n1')).toMatch(/^no other voter has answered/)
+  expect(await cluster.node('n1').loglet.offer(Uint8Array.of(1))).toBe('refused')
+  await cluster.startNode('n2')
+  await cluster.until(() => why('n1') === undefined)
+  await cluster.crash('n2')
+  await cluster.scheduler.run(5000)
+  await decide('n1', 'a')
+})
+
+test('a message of an unknown version makes the nodes unavailable, but they keep running, so that the epoch can be ended', async () => {
+  await open('quorumDisk')
+  await cluster.crash('n3')
+  await decide('n1', 'a')
+  stream.add(Uint8Array.of(0xd5, 2))
+  await cluster.startNode('n3')
+  await cluster.scheduler.run(5000)
+  for (const id of cluster.members) {
+    expect(why(id)).toMatch(/a message of version 2, .*synod members force/)
+    expect(texts(id)).toEqual(['a'])
+  }
+})
