@@ -62,6 +62,12 @@ export class ClusterConnections implements ConnectionOwner {
   readonly #ticker: Ticker
   readonly #counters: ClientCounters
   readonly #addresses: AddressBook
+  /**
+   * For each node that could not handle a request, the tick until which it gets requests only if no other node is
+   * available. The key is the node's id, so a new connection to that node is avoided too.
+   */
+  readonly #suspectUntil = new Map<string | undefined, number>()
+  /** The cluster of the first node that was serving. A node that is not serving may have a wrong id in its config. */
   #cluster: string | undefined
   #leader: string | undefined
   /** How many topology messages have arrived so far, on all connections. */
@@ -105,9 +111,8 @@ export class ClusterConnections implements ConnectionOwner {
    * because the leader has the most work.
    */
   any(): NodeConnection | undefined {
-    const { now } = this.#ticker
     const best = this.#best(
-      (connection) => (connection.isServing ? 4 : 0) + (connection.suspectUntil <= now ? 2 : 0) + (this.#isLeader(connection) ? 0 : 1),
+      (connection) => (connection.isServing ? 4 : 0) + (this.#isSuspect(connection) ? 0 : 2) + (this.#isLeader(connection) ? 0 : 1),
     )
     if (best === undefined) this.dial()
     return best
@@ -116,7 +121,7 @@ export class ClusterConnections implements ConnectionOwner {
   /** Notes that a node could not handle a request. Other nodes are preferred for a while. */
   suspect(connection: NodeConnection, problem: string): void {
     this.#lastProblem = `${connection.url}: ${problem}`
-    connection.suspectUntil = this.#ticker.now + suspectTicks
+    this.#avoid(connection)
     this.#refresh()
     this.dial()
   }
@@ -162,15 +167,10 @@ export class ClusterConnections implements ConnectionOwner {
   }
 
   onTopology(connection: NodeConnection, topology: Topology, before: Topology | undefined): void {
+    if (topology.isServing) this.#cluster ??= topology.cluster
+    if (this.#cluster !== undefined) this.#dropOtherClusters()
     const address = this.#addresses.get(connection.url)
     if (address?.connection !== connection) return
-    this.#cluster ??= topology.cluster
-    if (topology.cluster !== this.#cluster) {
-      return this.#drop(
-        address,
-        `${connection.url}: it belongs to cluster ${topology.cluster}, not ${this.#cluster}: correct the list of nodes`,
-      )
-    }
     const twin = this.#addresses
       .connections()
       .find((other) => other !== connection && other.isOpen && other.topology?.node === topology.node)
@@ -182,7 +182,7 @@ export class ClusterConnections implements ConnectionOwner {
     connection.topologyNumber = ++this.#topologies
     this.#lastProblem = this.#addresses.learn(topology.members, topology.isServing) ?? this.#lastProblem
     const servesAgain = topology.isServing && before?.isServing !== true
-    if (servesAgain) connection.suspectUntil = 0
+    if (servesAgain && before !== undefined) this.#suspectUntil.delete(topology.node)
     this.#changed(servesAgain)
   }
 
@@ -193,12 +193,21 @@ export class ClusterConnections implements ConnectionOwner {
     if (address?.connection === connection) {
       address.connection = undefined
       if (!this.#isClosed) this.#onLost(address, problem, connection.topology !== undefined)
+      if (requests.length > 0) this.#avoid(connection)
       address.denial = connection.wasUnauthenticated ? problem : undefined
     }
     this.#refresh()
     for (const request of requests) request.onLost()
     this.#checkDenied()
     this.#changed(false)
+  }
+
+  #dropOtherClusters(): void {
+    for (const address of this.#addresses.all()) {
+      const cluster = address.connection?.topology?.cluster
+      if (cluster !== undefined && cluster !== this.#cluster)
+        this.#drop(address, `${address.url}: it belongs to cluster ${cluster}, not ${this.#cluster}: correct the list of nodes`)
+    }
   }
 
   #connect(address: Address): void {
@@ -257,7 +266,7 @@ export class ClusterConnections implements ConnectionOwner {
   /** The node for appends. Undefined if there is none, or if that node has had a problem recently. */
   get #trustedTarget(): NodeConnection | undefined {
     const target = this.#servingTarget
-    return target !== undefined && target.suspectUntil > this.#ticker.now ? undefined : target
+    return target !== undefined && this.#isSuspect(target) ? undefined : target
   }
 
   /** Whether the client already has all connections that it needs. */
@@ -289,6 +298,14 @@ export class ClusterConnections implements ConnectionOwner {
     }
   }
 
+  #avoid({ topology }: NodeConnection): void {
+    this.#suspectUntil.set(topology?.node, this.#ticker.now + suspectTicks)
+  }
+
+  #isSuspect({ topology }: NodeConnection): boolean {
+    return (this.#suspectUntil.get(topology?.node) ?? 0) > this.#ticker.now
+  }
+
   #isLeader({ topology }: NodeConnection): boolean {
     return this.#leader !== undefined && topology?.node === this.#leader
   }
@@ -300,12 +317,11 @@ export class ClusterConnections implements ConnectionOwner {
   }
 
   #refresh(): void {
-    const { now } = this.#ticker
     // Trust the newest topology from a node that is serving requests. A node that is cut off may name an old leader.
     const newest = this.#best((connection) => connection.topologyNumber + (connection.isServing ? this.#topologies : 0))
     if (newest !== undefined) this.#leader = newest.topology?.leader
     this.#servingTarget = this.#best((connection) =>
-      connection.isServing ? 1 + (connection.suspectUntil <= now ? 2 : 0) + (this.#isLeader(connection) ? 1 : 0) : -1,
+      connection.isServing ? 1 + (this.#isSuspect(connection) ? 0 : 2) + (this.#isLeader(connection) ? 1 : 0) : -1,
     )
   }
 

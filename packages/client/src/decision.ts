@@ -91,7 +91,7 @@ export interface AppendedEvents {
 /** The parts of a client that a decision uses. */
 export interface DecisionStore {
   /** A conflict is not retried once the decision has been running for this long. */
-  readonly timeoutMilliseconds: number
+  readonly timeoutMs: number
   append(request: AppendRequest, signal: AbortSignal | undefined): Promise<AppendedEvents>
   /**
    * Calls `take` with each event. Returns the revision of the stream's last event, even if the client skips that event
@@ -120,7 +120,7 @@ export async function runDecision<S>(
     throw new InvalidArgumentError('attemptsMax must be a positive integer')
   const ids = id === undefined ? undefined : new DecisionIds(id)
   const isStream = typeof source === 'string'
-  const end = performance.now() + store.timeoutMilliseconds
+  const end = performance.now() + store.timeoutMs
   for (let attempts = 1; ; attempts++) {
     const folding = new Folding({ initialState, evolve }, ids)
     // This is the last revision of the stream, or the last position that the query has considered.

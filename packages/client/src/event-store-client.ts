@@ -84,14 +84,14 @@ export class EventStoreClient extends StreamCalls implements Client {
     const shared = { ticker: this.#ticker, connections: this.#connections, counters: this.#counters }
     const serving = (): NodeConnection | undefined => this.#connections.serving()
     const appends = {
-      timeoutMilliseconds: limits.appendTimeout,
+      timeoutMs: limits.appendTimeout,
       inFlightMax: limits.appendsInFlightMax,
       bytesInFlightMax: limits.appendBytesInFlightMax,
       waitingMax: limits.appendsWaitingMax,
       bytesWaitingMax: limits.appendBytesWaitingMax,
     }
     const reads = {
-      timeoutMilliseconds: limits.readTimeout,
+      timeoutMs: limits.readTimeout,
       inFlightMax: pagesInFlightMax,
       bytesInFlightMax: Infinity,
       waitingMax: pagesWaitingMax,
@@ -141,7 +141,7 @@ export class EventStoreClient extends StreamCalls implements Client {
 
   decide<S>(source: string | EventQuery, decider: StreamDecider<S> | QueryDecider<S>, options: DecideOptions = {}): Promise<Decided<S>> {
     const store = {
-      timeoutMilliseconds: this.#limits.appendTimeout,
+      timeoutMs: this.#limits.appendTimeout,
       append: this.#appends.appendAndRead.bind(this.#appends),
       streamInfo: this.streamInfo.bind(this),
       readStream: this.#reads.readStream.bind(this.#reads),

@@ -68,7 +68,7 @@ export class EventSubscription extends LongRequest<StoredRecord | Note, Subscrip
         return this.#onNote(note, reached)
       }
       default:
-        this.violate(`it answered a subscription with a message of kind ${answer.kind}`)
+        this.violate(`it answered with a message of kind ${answer.kind}`)
     }
   }
 

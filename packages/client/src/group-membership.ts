@@ -127,7 +127,7 @@ export class GroupMembership extends LongRequest<Delivered, WaitingDelivery> {
         for (const position of answer.positions) this.#onOutcome(answer.generation, position, answer.kind === 'settled')
         return
       default:
-        this.violate(`it answered a consumer with a message of kind ${answer.kind}`)
+        this.violate(`it answered with a message of kind ${answer.kind}`)
     }
   }
 

@@ -88,11 +88,6 @@ export class NodeConnection {
   /** The address of the node's HTTP API. */
   readonly url: string
   /**
-   * The tick until which this node is avoided: requests go to it only if no other node is available. Set when the node
-   * could not handle a request.
-   */
-  suspectUntil = 0
-  /**
    * The sequence number of the newest topology message on this connection. The numbers come from one counter that all
    * connections share.
    */

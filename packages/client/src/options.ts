@@ -107,7 +107,7 @@ export function toTokenSource(token: unknown): (() => Promise<string>) | undefin
   if (token === undefined) return undefined
   if (typeof token === 'function') return async () => checkToken(await (token as () => unknown)())
   const checked = checkToken(token)
-  return () => Promise.resolve(checked)
+  return async () => checked
 }
 
 /** Validates a token. The error messages must not contain the token. */
@@ -132,10 +132,11 @@ export function toNode(node: unknown): string {
   if (url === null || (url.protocol !== 'http:' && url.protocol !== 'https:')) {
     throw new InvalidArgumentError(`a node is an http or https URL such as http://127.0.0.1:2113, not ${JSON.stringify(node)}`)
   }
+  // These credentials would not reach the other nodes, whose addresses the client learns from the cluster.
   if (url.username !== '' || url.password !== '') {
     throw new InvalidArgumentError(
-      `the address of ${url.host} contains a user name or a password, which would not reach the other nodes: pass a token instead, as connect({ nodes, token })`,
+      `the address of ${url.host} contains a user name or a password: pass a token instead, as connect({ nodes, token })`,
     )
   }
-  return `${url.protocol}//${url.host}${url.pathname.replace(/\/+$/, '')}`
+  return url.origin + url.pathname.replace(/\/+$/, '')
 }

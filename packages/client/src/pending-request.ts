@@ -81,10 +81,9 @@ export abstract class PendingRequest<T> implements ConnectionRequest {
     if (isRefused && !isRetryable(answer.code)) return this.deny(toClientError(answer, this.#subject))
     if (this.accept(answer)) return
     const problem = isRefused ? `${answer.code}: ${answer.message}` : `it answered with a message of kind ${answer.kind}`
-    // A busy node has certainly not carried out the request, so there is no doubt. Being busy is not a fault, so the
-    // client does not avoid that node either.
+    // A busy node has certainly not carried out the request, so there is no doubt.
     if (!this.wasBusy) this.onDoubt(problem)
-    if (!this.#isSettled) this.lane?.onRefused(this, this.wasBusy ? undefined : problem)
+    if (!this.#isSettled) this.lane?.onRefused(this, problem, this.wasBusy)
   }
 
   /** The abort signal's listener. */

@@ -14,7 +14,7 @@ import { RequestQueue } from './request-queue.ts'
 import type { Ticker } from './ticker.ts'
 
 interface LaneLimits {
-  readonly timeoutMilliseconds: number
+  readonly timeoutMs: number
   readonly inFlightMax: number
   readonly bytesInFlightMax: number
   readonly waitingMax: number
@@ -32,6 +32,8 @@ export interface LaneOptions {
 
 const restMillisecondsMin = 25
 const restMillisecondsMax = 1000
+/** A busy node is avoided after this many pauses in which no request was answered. They take about a second in all. */
+const busyRestsMax = 6
 
 export class RequestLane {
   readonly #options: LaneOptions
@@ -79,7 +81,7 @@ export class RequestLane {
       return
     }
     request.lane = this
-    request.dueTick = ticker.after(limits.timeoutMilliseconds)
+    request.dueTick = ticker.after(limits.timeoutMs)
     if (isRenewalDue(++this.#submitted, this.#open.size)) this.#open = new Set(this.#open)
     this.#open.add(request)
     this.#waiting.push(request)
@@ -109,7 +111,7 @@ export class RequestLane {
   tick(): void {
     for (const request of this.#open) {
       if (request.dueTick > this.#options.ticker.now) return
-      request.fail(request.timeoutError(`within ${this.#options.limits.timeoutMilliseconds} ms${this.#options.connections.why}`))
+      request.fail(request.timeoutError(`within ${this.#options.limits.timeoutMs} ms${this.#options.connections.why}`))
     }
   }
 
@@ -156,8 +158,11 @@ export class RequestLane {
     this.#options.counters.retries++
   }
 
-  /** Sends the request again after a pause. If its node has a `problem`, other nodes are preferred for a while. */
-  onRefused(request: PendingRequest<unknown>, problem: string | undefined): void {
+  /**
+   * Sends the request again after a pause, and prefers other nodes for a while. Being busy is not a fault, so a busy
+   * node is avoided only if it stays busy.
+   */
+  onRefused(request: PendingRequest<unknown>, problem: string, isBusy: boolean): void {
     const { connection } = request
     request.isAnswered = false
     this.#resting.push(request)
@@ -165,7 +170,7 @@ export class RequestLane {
     this.#options.counters.retries++
     if (connection === undefined) return
     this.#leave(request, connection)
-    if (problem !== undefined) this.#options.connections.suspect(connection, problem)
+    if (!isBusy || this.#rests > busyRestsMax) this.#options.connections.suspect(connection, problem)
   }
 
   #hasRoom(bytes: number): boolean {

@@ -74,6 +74,16 @@ describe('finding nodes', { concurrent: true }, () => {
     await stranger.end()
   })
 
+  it('does not take its cluster from a node that is not serving, because the config of that node may be wrong', async ({ world }) => {
+    const [good, wrong] = await world.nodes(2)
+    wrong!.cluster = 'typo'
+    wrong!.isServing = false
+    const client = world.client([wrong!], { appendTimeout: 10_000 })
+    await client.append('a', event)
+    expect(client.status().cluster).toBe('c')
+    expect(client.status().connections.filter(({ state }) => state === 'open')).toMatchObject([{ url: good.url }])
+  })
+
   it('opens one connection to each node, however many addresses the node has', async ({ world }) => {
     const [node] = await world.nodes(1)
     // The client cannot know that both addresses lead to the same node.
@@ -187,6 +197,31 @@ describe('retrying', { concurrent: true }, () => {
     }
     await client.append('a', event)
     expect(nodes[0].store.stream('a')).toHaveLength(3)
+  })
+
+  it('tries another node if the leader stays busy', async ({ world }) => {
+    const [leader, follower] = await world.nodes(2)
+    leader.intercept = (message, connection) => {
+      if (message.kind === 'append') connection.refuse(message.request, 'busy')
+      return message.kind === 'append'
+    }
+    await world.client([leader], { appendTimeout: 10_000 }).append('a', event)
+    expect(leader.messages('append').length).toBeGreaterThan(3)
+    expect(follower!.messages('append')).toHaveLength(1)
+  })
+
+  it('avoids a leader that has lost a request, even if it greets on a new connection', async ({ world }) => {
+    const [leader] = await world.nodes(2)
+    leader.intercept = (message, connection) => {
+      if (message.kind === 'append') connection.socket.close(1013)
+      return message.kind === 'append'
+    }
+    const client = world.client([leader])
+    await client.append('a', event)
+    await until(() => expect(client.status().connections.some(({ isLeader }) => isLeader)).toBe(true))
+    const { length } = leader.messages('append')
+    await client.append('a', event)
+    expect(leader.messages('append')).toHaveLength(length)
   })
 
   it('pings a silent node, and then gives up on it', async ({ world }) => {

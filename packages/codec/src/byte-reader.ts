@@ -62,16 +62,16 @@ export class ByteReader {
     this.#take(length)
   }
 
-  bytes(max = Number.MAX_SAFE_INTEGER): Bytes {
+  bytes(max = Infinity): Bytes {
     return this.raw(this.#length(max))
   }
 
-  string(max = Number.MAX_SAFE_INTEGER): string {
+  string(max = Infinity): string {
     return decodeText(this.bytes(max))
   }
 
   /** Like `string`, but faster for short texts that occur repeatedly, such as the names of nodes, streams and types. */
-  name(max = Number.MAX_SAFE_INTEGER): string {
+  name(max = Infinity): string {
     return decodeName(this.#bytes, this.#take(this.#length(max)), this.#at)
   }
 

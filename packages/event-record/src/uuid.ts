@@ -30,7 +30,7 @@ export function formatUuid(bytes: Bytes, from = 0): string {
   let to = 0
   for (let at = 0; at < 16; at++) {
     if (at === 4 || at === 6 || at === 8 || at === 10) to++ // the hyphen is already there
-    const byte = bytes[from + at] ?? 0
+    const byte = bytes[from + at]!
     codes[to++] = hexCodes[byte >> 4]!
     codes[to++] = hexCodes[byte & 15]!
   }
@@ -44,8 +44,8 @@ export function drawUuid(): Bytes {
     drawn = 0
   }
   const bytes = pool.slice(drawn * 16, ++drawn * 16)
-  bytes[6] = ((bytes[6] ?? 0) & 0x0f) | 0x40
-  bytes[8] = ((bytes[8] ?? 0) & 0x3f) | 0x80
+  bytes[6] = (bytes[6]! & 0x0f) | 0x40
+  bytes[8] = (bytes[8]! & 0x3f) | 0x80
   return bytes
 }
 

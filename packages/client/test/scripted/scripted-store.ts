@@ -35,10 +35,8 @@ export class ScriptedStore {
       if (isAsExpected(expected, length)) continue
       violations.push({ kind: 'revision', stream, expected, actual: length === 0 ? 'noStream' : length - 1 })
     }
-    const match = this.events.find(
-      (event) =>
-        event.position > (condition?.after ?? 0) && passes(event, condition?.failIfEventsMatch ?? { items: [{ types: ['none'] }] }),
-    )
+    const match =
+      condition && this.events.find((event) => event.position > (condition.after ?? 0) && passes(event, condition.failIfEventsMatch))
     const code = violations.length > 0 ? 'wrong_expected_revision' : 'condition_failed'
     if (match !== undefined) violations.push({ kind: 'condition', position: match.position })
     if (violations.length > 0) return { kind: 'refused', request, code, message: 'no', details: JSON.stringify({ violations }) }
@@ -90,8 +88,12 @@ export class ScriptedStore {
   }
 }
 
+/** Each record is decoded only once, because every condition is compared with all events. */
+const decoded = new WeakMap<Bytes, ReturnType<typeof decodeRecord>>()
+
 export function passes({ stream, record }: StoredRecord, { items = [], prefixes = [], categories = [] }: EventFilter): boolean {
-  const { type, tags } = decodeRecord(record)
+  if (!decoded.has(record)) decoded.set(record, decodeRecord(record))
+  const { type, tags } = decoded.get(record)!
   const matches = (item: QueryItem): boolean =>
     (item.types === undefined || item.types.includes(type)) && (item.tags ?? []).every((tag) => tags.includes(tag))
   return (
