@@ -8,6 +8,20 @@ import type { Ask } from './credentials.ts'
  * takes two seconds, and the node may wait 1.5 seconds for peers that hang.
  */
 const answerMilliseconds = 5000
+/**
+ * How long to wait for a better answer after one from a node that is not serving. A node that is cut off may answer at
+ * once, while the others wait 1.5 seconds for it.
+ */
+const betterAnswerMilliseconds = 2500
+
+/** The states in which a node has a log, from the least reliable to the most reliable. */
+export const statesWithLog = ['diverged', 'recovering', 'learning', 'unavailable', 'catchingUp', 'serving']
+
+interface FoundNode {
+  readonly url: string
+  readonly state: ClusterNode['state']
+  readonly answer: ClusterAnswer
+}
 
 export const refusalShape = z.object({ code: z.string(), message: z.string() })
 
@@ -24,42 +38,45 @@ export function askWith(token: string | undefined): Ask {
 }
 
 /**
- * Sends `GET /cluster` to all of these URLs, and returns the first answer.
+ * Sends `GET /cluster` to all of these URLs, and returns the first answer from a node that is serving. If there is
+ * none, returns the answer from the node with the most reliable log.
  * @throws NoNodeError, or the error from `ask` if a node refuses the request
  */
 export async function describeCluster(urls: readonly string[], signal: AbortSignal, ask: Ask = fetch): Promise<ClusterAnswer> {
   return (await findNode(urls, signal, ask)).answer
 }
 
-/** Like `describeCluster`, but also returns the URL that answered. `states` limits which nodes count as answering. */
-export async function findNode(
-  urls: readonly string[],
-  signal: AbortSignal,
-  ask: Ask,
-  states?: readonly ClusterNode['state'][],
-): Promise<{ readonly url: string; readonly answer: ClusterAnswer }> {
-  const asked = urls.map(async (url) => {
-    const response = await ask(`${url}/cluster`, { signal: AbortSignal.any([signal, AbortSignal.timeout(answerMilliseconds)]) })
-    if (!response.ok) throw new Error((await refusalIn(response))?.message ?? `the response has status ${response.status}`)
-    const answer = clusterShape.parse(await response.json())
-    // A node that is not a member does not list itself.
-    const state = answer.nodes.find(({ id }) => id === answer.id)?.state ?? 'learning'
-    if (states?.includes(state) === false) throw new NoNodeError(`${answer.id} is ${state}: name other nodes with --nodes`)
-    return { url, answer }
+/** Like `describeCluster`, but also says which node has answered. */
+export async function findNode(urls: readonly string[], signal: AbortSignal, ask: Ask): Promise<FoundNode> {
+  const found: FoundNode[] = []
+  const enough = new AbortController()
+  let patience: NodeJS.Timeout | undefined
+  const outcomes = await Promise.allSettled(
+    urls.map(async (url) => {
+      const node = await askNode(url, AbortSignal.any([signal, enough.signal]), ask)
+      found.push(node)
+      if (node.state === 'serving') enough.abort()
+      patience ??= setTimeout(() => enough.abort(), betterAnswerMilliseconds)
+    }),
+  )
+  clearTimeout(patience)
+  signal.throwIfAborted()
+  const [best] = found.toSorted((one, other) => statesWithLog.indexOf(other.state) - statesWithLog.indexOf(one.state))
+  if (best !== undefined) return best
+  const errors = outcomes.flatMap((outcome) => (outcome.status === 'rejected' ? [outcome.reason as Error] : []))
+  const refused = errors.find((error) => error instanceof CommandError)
+  if (refused !== undefined) throw refused
+  const [first] = errors
+  const why = (first?.cause as Error | undefined)?.message ?? first?.message
+  throw new NoNodeError(`no node answers at ${urls.join(', ')} (${why}): start a node there, or name other nodes with --nodes`, {
+    cause: new AggregateError(errors),
   })
-  try {
-    return await Promise.any(asked)
-  } catch (error) {
-    signal.throwIfAborted()
-    const errors = (error as AggregateError).errors as readonly Error[]
-    // Report a refusal rather than a node in the wrong state, because asking again would not help.
-    const answered = errors.filter((one) => one instanceof CommandError)
-    const refused = answered.find((one) => !(one instanceof NoNodeError)) ?? answered[0]
-    if (refused !== undefined) throw refused
-    const [first] = errors
-    const why = (first?.cause as Error | undefined)?.message ?? first?.message
-    throw new NoNodeError(`no node answers at ${urls.join(', ')} (${why}): start a node there, or name other nodes with --nodes`, {
-      cause: error,
-    })
-  }
+}
+
+async function askNode(url: string, signal: AbortSignal, ask: Ask): Promise<FoundNode> {
+  const response = await ask(`${url}/cluster`, { signal: AbortSignal.any([signal, AbortSignal.timeout(answerMilliseconds)]) })
+  if (!response.ok) throw new Error((await refusalIn(response))?.message ?? `the response has status ${response.status}`)
+  const answer = clusterShape.parse(await response.json())
+  // A node that is not a member does not list itself.
+  return { url, answer, state: answer.nodes.find(({ id }) => id === answer.id)?.state ?? 'learning' }
 }

@@ -42,3 +42,9 @@ test('audit says so if the only node that answers has no log', async () => {
   const { code, err } = await runSynodHere(['audit', '--timeout', '0.3'], ['http://127.0.0.1:1', await openNode('n1', 'wiped')])
   expect({ code, err }).toEqual({ code: 69, err: expect.stringContaining('error: n1 is wiped: name other nodes with --nodes') })
 })
+
+test('status shows what a serving node sees, even if a node that is cut off answers first', async () => {
+  const urls = [await openNode('n1', 'unavailable'), await openNode('n2', 'serving', 100)]
+  const { out } = await runSynodHere(['status', '--once', '--json'], urls)
+  expect(JSON.parse(out)).toMatchObject({ nodes: [{ id: 'n2', state: 'serving' }] })
+})

@@ -1,7 +1,7 @@
 import type { z } from 'zod'
 import { auditShape } from '../../node/http/routes/audit-route.ts'
 import { InputError, NoNodeError } from '../command-errors.ts'
-import { findNode } from '../describe-cluster.ts'
+import { findNode, statesWithLog } from '../describe-cluster.ts'
 import { keepTrying } from '../keep-trying.ts'
 import { printable } from '../terminal/printable.ts'
 import { runCommand, type ClusterOptions, type CommandRun } from '../run-command.ts'
@@ -25,13 +25,6 @@ const actions: Readonly<Record<string, string>> = {
   setLimits: 'set the limits',
 }
 
-/** The states in which a node has a log, from the most reliable to the least. */
-const choices = [
-  { states: ['serving'], warning: undefined },
-  { states: ['catchingUp', 'unavailable', 'learning', 'recovering'], warning: 'the newest changes may be missing' },
-  { states: ['diverged'], warning: "that node's history differs from that of the others" },
-] as const
-
 /** The command `audit`. It reads the log backward until it has found enough changes. */
 export function audit(stream: string | undefined, options: AuditOptions): Promise<number> {
   return runCommand(options, async (run) => {
@@ -53,18 +46,11 @@ export function audit(stream: string | undefined, options: AuditOptions): Promis
 
 /** Returns the URL of a node that is serving. During an outage, settles for the best node that has a log. */
 async function nodeToAsk(urls: readonly string[], { signal, ask: send, note }: CommandRun): Promise<string> {
-  let failure: unknown
-  for (const { states, warning } of choices) {
-    try {
-      const { url } = await findNode(urls, signal, send, states)
-      if (warning !== undefined) note(`none of the nodes that were asked is serving, so this is the log of ${url}: ${warning}`)
-      return url
-    } catch (error) {
-      if (!(error instanceof NoNodeError)) throw error
-      failure = error
-    }
-  }
-  throw failure
+  const { url, state, answer } = await findNode(urls, signal, send)
+  if (!statesWithLog.includes(state)) throw new NoNodeError(`${answer.id} is ${state}: name other nodes with --nodes`)
+  const warning = state === 'diverged' ? "that node's history differs from that of the others" : 'the newest changes may be missing'
+  if (state !== 'serving') note(`none of the nodes that were asked is serving, so this is the log of ${url}: ${warning}`)
+  return url
 }
 
 async function ask(

@@ -96,7 +96,7 @@ interface Count {
   readonly appended: number | null
 }
 
-/** Asks all nodes for `GET /cluster`, takes the first answer, and computes the rates since the previous request. */
+/** Asks all nodes for `GET /cluster`, takes the best answer, and computes the rates since the previous request. */
 class ClusterStatus {
   readonly #urls: readonly string[]
   readonly #run: Pick<CommandRun, 'ask' | 'signal'>
