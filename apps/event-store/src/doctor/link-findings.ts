@@ -1,7 +1,7 @@
 /** Finds members that are running but not connected, and other processes that answer at a member's address. */
 import type { Checkup } from '../node/http/json/checkup-json.ts'
 import { quoteForShell } from '../quote-for-shell.ts'
-import type { Finding } from './finding.ts'
+import type { Finding, Step } from './finding.ts'
 import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'
 import { listed, type Site } from './site.ts'
 
@@ -101,16 +101,20 @@ function notConnected({ node, peer, link }: Missing, site: Site): Finding {
     about,
     what,
     meaning: `${node.id} gets no answer at ${address}, although ${peer.id} listens there. A firewall or a network fault blocks the connection.`,
-    steps: [
-      site.on(
-        node.id,
-        'find out where the connection is blocked:',
-        `nc -vz ${address
-          .replace(/[[\]]/g, '')
-          .split(/:(?=\d+$)/)
-          .map(quoteForShell)
-          .join(' ')}`,
-      ),
-    ],
+    steps: address.startsWith('nats://')
+      ? [node, peer].map((each) => checkServers(each, site))
+      : [site.on(node.id, 'find out where the connection is blocked:', probe(address))],
   }
+}
+
+/** Over NATS, the nodes do not connect to each other. Each one connects to the servers in its own address. */
+function checkServers({ id, checkup }: ObservedNode, site: Site): Step {
+  const servers = checkup?.address.split('/')[2]?.split(',') ?? []
+  return site.on(id, `check that ${id} can reach its NATS servers, and that they reach the other servers:`, ...servers.map(probe))
+}
+
+/** Returns the command that tries to connect to `host:port`. */
+function probe(address: string): string {
+  const hostAndPort = address.replace(/[[\]]/g, '').split(/:(?=\d+$)/)
+  return `nc -vz ${hostAndPort.map(quoteForShell).join(' ')}`
 }

@@ -1,7 +1,7 @@
 /** Finds out why no node accepts appends. If the cluster still accepts appends, reports the nodes that are missing. */
 import { quoteForShell } from '../quote-for-shell.ts'
 import type { Finding, Step } from './finding.ts'
-import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'
+import { hasBrokenEpoch, type ObservedCluster, type ObservedNode } from './observe-cluster.ts'
 import { listed, type Site } from './site.ts'
 
 /** States in which a node has no valid store or no vote, so starting it does not help. */
@@ -78,6 +78,8 @@ function noQuorum(nodes: readonly ObservedNode[], down: readonly ObservedNode[],
       // recover their lost writes from that quorum.
       steps: [...harmless, ...site.keepHistory(setBack.slice(0, missing).map(({ id }) => id))],
     }
+  const broken = nodes.filter(hasBrokenEpoch)
+  if (nodes.length - broken.length < quorum) return { ...common, ...endBrokenEpoch(broken[0]!, down, site) }
   return {
     ...common,
     meaning:
@@ -88,6 +90,17 @@ function noQuorum(nodes: readonly ObservedNode[], down: readonly ObservedNode[],
       down.length > 0
         ? [...site.start(...down.map(({ id }) => id)), ...harmless]
         : [{ what: 'Look at what each node says about its state:', commands: [site.synod('status --once')] }],
+  }
+}
+
+function endBrokenEpoch(node: ObservedNode, down: readonly ObservedNode[], site: Site): Pick<Finding, 'meaning' | 'steps'> {
+  const force = site.synod(`members force ${node.id}`, node)
+  return {
+    meaning: `The nodes do not continue on their own. ${node.id} says: ${node.why}.`,
+    steps: [
+      ...(down.length > 0 ? site.start(...down.map(({ id }) => id)) : []),
+      site.on(node.id, 'end the epoch by force. First read docs/reconfiguration.md#a-majority-is-lost:', force),
+    ],
   }
 }
 

@@ -1,6 +1,6 @@
 /** Uses the state that a node reports to find out what is wrong with its store. */
 import type { Finding, FindingName, Step } from './finding.ts'
-import type { ObservedCluster, ObservedNode } from './observe-cluster.ts'
+import { hasBrokenEpoch, type ObservedCluster, type ObservedNode } from './observe-cluster.ts'
 import type { Site } from './site.ts'
 
 interface Explained {
@@ -62,6 +62,13 @@ const explained: Readonly<Record<string, Explained>> = {
   },
 }
 
+const brokenEpoch: Explained = {
+  name: 'notServing',
+  what: 'has read entries that the stream has lost, and takes no part in consensus.',
+  meaning: 'A restart does not help.',
+  steps: (node, site) => site.learnAgain(node),
+}
+
 /** Nothing can be done about these states until the cluster has a quorum. */
 const needsQuorum = new Set(['unavailable', 'wiped', 'diverged', 'learning'])
 
@@ -75,7 +82,7 @@ const temporaryStates: Readonly<Record<string, string>> = {
 export function storeFindings({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
   const serving = nodes.find(({ state }) => state === 'serving')
   return nodes.flatMap((node) => {
-    const found = explained[node.state] ?? explainTemporary(node)
+    const found = hasBrokenEpoch(node) ? brokenEpoch : (explained[node.state] ?? explainTemporary(node))
     if (found === undefined || (serving === undefined && needsQuorum.has(node.state))) return []
     const { name, what, meaning, steps } = found
     const why = node.why === undefined || name === 'storeLost' ? '' : ` The node says: ${node.why}.`

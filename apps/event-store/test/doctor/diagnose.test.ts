@@ -316,6 +316,21 @@ describe('the doctor finds', () => {
     expect(diagnose(cluster({ n1, n3 })).flatMap(commands)).toEqual(['nc -vz fd00::3 7001'])
   })
 
+  test('a missing link over NATS, for which it checks the connections of both nodes to their servers', () => {
+    const [first, third] = ['nats://one:4222,two:4222/synod.n1', 'nats://three:4222/synod.n3']
+    const n1 = node('n1', { checkup: checkup('n1', { address: first, links: linksTo('n3', { addresses: [third] }) }) })
+    const n3 = node('n3', { checkup: checkup('n3', { address: third }) })
+    expect(diagnose(cluster({ n1, n3 })).flatMap(commands)).toEqual(['nc -vz one 4222', 'nc -vz two 4222', 'nc -vz three 4222'])
+  })
+
+  test('a broken epoch, which neither a restart nor waiting repairs', () => {
+    const broken = (id: string): ObservedNode => node(id, { state: 'unavailable', why: `epoch 1 is broken at ${id}: the stream is gone` })
+    expect(diagnose(cluster({ n3: broken('n3') })).flatMap(commands)).toContainEqual(expect.stringContaining('members replace n3'))
+    const [finding] = diagnose(cluster({ n1: node('n1', unavailable), n2: broken('n2'), n3: broken('n3') }))
+    expect(finding!.meaning).toMatch(/do not continue on their own.*the stream is gone/)
+    expect(commands(finding!)).toEqual(['synod members force n2 --nodes http://10.0.0.2:2113'])
+  })
+
   test('a node that has moved, once, although neither side finds the other', () => {
     const moved = checkup('n3', { address: '10.0.0.9:7001', links: linksTo('n1', { why: 'n1 cannot reach n3' }) })
     const observed = cluster({
