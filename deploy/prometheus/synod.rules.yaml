@@ -133,6 +133,6 @@ groups:
         labels: { severity: ticket }
         annotations: { summary: 'The certificate of {{ $labels.instance }} expires within 30 days' }
       - alert: SynodStrangers
-        expr: increase(synod_frames_refused_total{reason=~"stranger|impostor|cluster|doppelganger|misaddressed"}[5m]) > 0
+        expr: increase(synod_frames_refused_total{reason=~"stranger|impostor|cluster|doppelganger|misaddressed|transport"}[5m]) > 0
         labels: { severity: ticket }
         annotations: { summary: '{{ $labels.instance }} receives messages from a process that is not a member' }

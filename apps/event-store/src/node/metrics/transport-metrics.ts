@@ -31,13 +31,10 @@ export const transportMetrics: readonly SampledMetric[] = [
   ),
   {
     name: 'synod_frames_refused_total',
-    help: 'Frames that were received and ignored, by reason: from a stranger, another cluster or an earlier boot, malformed, and others. Absent until it happens.',
+    help: 'Frames that were received and ignored, by reason: from a stranger, another cluster or an earlier boot, malformed, and others. The reason transport counts the greetings and messages of strangers that the transport has refused.',
     type: 'counter',
     labels: ['reason'],
-    read: ({ counters: { log } }) =>
-      Object.entries(log)
-        .filter(([name]) => name.startsWith('dropped_'))
-        .map(([name, value]) => [{ reason: name.slice('dropped_'.length) }, value]),
+    read: ({ counters }) => refusedFrames(counters),
     shows: [],
   },
 ]
@@ -76,6 +73,17 @@ function droppedFrames(transport: NodeCounters['transport'], peers: NodeCounters
     if (!hasPeer) found.push([{ peer: '', reason }, all])
   }
   return found
+}
+
+function refusedFrames({ log, transport }: NodeCounters): [Labels, number][] {
+  // The alert SynodStrangers uses these reasons. They begin at 0, because Prometheus does not count the first value of a
+  // series as an increase.
+  const counts: Record<string, number> = { stranger: 0, impostor: 0, cluster: 0, doppelganger: 0, misaddressed: 0 }
+  for (const [name, count] of Object.entries(log)) if (name.startsWith('dropped_')) counts[name.slice('dropped_'.length)] = count
+  // The log never sees a sender that the transport has refused. The first counter is from TCP, and the others from NATS.
+  const { strangersRefused = 0, messagesFromStrangers = 0, messagesMisaddressed = 0 } = transport
+  counts['transport'] = strangersRefused + messagesFromStrangers + messagesMisaddressed
+  return Object.entries(counts).map(([reason, count]) => [{ reason }, count])
 }
 
 function ofPeers(name: string): SampledMetric['read'] {
