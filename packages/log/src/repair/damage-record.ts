@@ -12,7 +12,7 @@ export interface DamagedPart {
 
 export class DamageRecord {
   readonly counters = { damagedSlots: 0, repairedSlots: 0 }
-  /** The damaged parts that no peer could provide, by name. They are remembered so that each is counted once. */
+  /** The damaged parts that could not be repaired, by name. They are remembered so that each is counted once. */
   readonly #lost = new Map<string, DamagedPart>()
 
   /** A message for the operator that describes the damage. Undefined if none was found. */
@@ -24,7 +24,7 @@ export class DamageRecord {
     return `${damagedSlots} slots of its log were found damaged ${rest}: check its disk`
   }
 
-  /** Records that no peer could provide the part. Returns false if that was already known. */
+  /** Records that the part could not be repaired. Returns false if that was already known. */
   onLost(part: DamagedPart): boolean {
     if (this.#lost.has(part.name)) return false
     this.#lost.set(part.name, part)

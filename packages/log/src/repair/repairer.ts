@@ -95,8 +95,14 @@ export class Repairer {
       if (slot.index > decidedThrough(epoch) || (await this.#isSound(epoch, slot.index))) break
       slots.push(slot)
     }
-    // @fault damaged-slot-stays
-    await store.repair(epoch, slots)
+    try {
+      // @fault damaged-slot-stays
+      await store.repair(epoch, slots)
+    } catch (error) {
+      const reason = `the store cannot write the copy from ${fetched.peer}: check the disk, and replace this node`
+      if (isDamage(error)) this.#reportLost(slotPart(epoch, index), error, reason)
+      throw error
+    }
     for (const slot of slots) damage.onSlotRepaired(slotPart(epoch, slot.index))
     const range = describeRange(epoch, { from: index, to: slots.at(-1)!.index })
     warn?.(`${range} were damaged, and were restored from ${fetched.peer}: check the disk (${why.message})`)
@@ -123,9 +129,9 @@ export class Repairer {
     onReplacing()
   }
 
-  #reportLost(part: DamagedPart, why: Error): void {
+  #reportLost(part: DamagedPart, why: Error, reason = 'no peer has it at the moment'): void {
     const { damage, warn } = this.#options
-    if (damage.onLost(part)) warn?.(`${part.name} is damaged, and no peer has it at the moment (${why.message})`)
+    if (damage.onLost(part)) warn?.(`${part.name} is damaged, and ${reason} (${why.message})`)
   }
 
   #pieceOf(epoch: Epoch, index: Index): Piece | undefined {

@@ -90,7 +90,7 @@ export class Scrub {
       this.#skip = 1
       return pauseMs
     } catch (error) {
-      // A store error needs no report here. If no peer has the slot, the store has already warned the operator. If the
+      // A store error needs no report here. If the repair has failed, the operator has already been warned. If the
       // store has failed, its next write reports the error.
       if (!(error instanceof StoreError)) throw error
       this.#counters.scrubFailures++

@@ -1,0 +1,32 @@
+import { EpochChain, StoreError, type LogStore } from '@synod/log'
+import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
+import { expect, test } from 'vitest'
+import { DamageRecord } from '../src/repair/damage-record.ts'
+import { Repairer } from '../src/repair/repairer.ts'
+import type { SlotSource } from '../src/repair/slot-source.ts'
+import { genesis } from './support/open-node.ts'
+
+test('damage is counted and reported once if the store cannot write the intact copy', async () => {
+  const store: LogStore = memoryLogStore(new MemoryDisk())
+  await store.writeGenesis(genesis)
+  await store.open('n1')
+  // SQLite fails like this if a whole page of its file is damaged.
+  const malformed = new StoreError('damaged', 'database disk image is malformed')
+  store.repair = () => Promise.reject(malformed)
+  const slots = [{ index: 1, header: new Uint8Array(0), entry: Uint8Array.of(7) }]
+  const damage = new DamageRecord()
+  const warnings: string[] = []
+  const repairer = new Repairer({
+    store,
+    source: { fetch: async () => ({ peer: 'n2', slots }) } as unknown as SlotSource,
+    damage,
+    chain: () => EpochChain.begin(genesis.configuration),
+    decidedThrough: () => 1,
+    reclaimableThrough: () => 0,
+    onReplacing: () => {},
+    warn: (message) => warnings.push(message),
+  })
+  for (let attempt = 0; attempt < 2; attempt++) await expect(repairer.repairSlot(1, 1, malformed)).rejects.toBe(malformed)
+  expect(damage.counters).toEqual({ damagedSlots: 1, repairedSlots: 0 })
+  expect(warnings).toEqual([expect.stringMatching(/^slot 1 of epoch 1 is damaged, and the store cannot write the copy from n2.*malformed/)])
+})
