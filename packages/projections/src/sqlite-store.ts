@@ -1,4 +1,5 @@
 /** Stores projections in a SQLite database, using `node:sqlite`. */
+import { AsyncLocalStorage } from 'node:async_hooks'
 import type { DatabaseSync } from 'node:sqlite'
 import type { ProjectionStore } from './projection-store.ts'
 import { SqlProjectionStore, type SqlClient } from './sql-projection-store.ts'
@@ -9,6 +10,8 @@ import { SqlProjectionStore, type SqlClient } from './sql-projection-store.ts'
  * the connection that holds the lock could never finish.
  */
 let lastTransaction: Promise<unknown> = Promise.resolve()
+/** The transaction from which the running code was called, if any. */
+const enclosing = new AsyncLocalStorage<{ isOpen: boolean }>()
 
 /**
  * Stores a projection in SQLite. All projections in a process can share the connection. Use a separate connection for
@@ -17,7 +20,11 @@ let lastTransaction: Promise<unknown> = Promise.resolve()
  */
 export function sqliteStore(database: DatabaseSync): ProjectionStore<DatabaseSync> {
   const client: SqlClient<DatabaseSync> = {
-    transaction(run) {
+    async transaction(run) {
+      if (enclosing.getStore()?.isOpen === true)
+        throw new Error(
+          'a handler on SQLite cannot call table, progress or waitFor, because they would wait for its own transaction: use only db',
+        )
       const next = lastTransaction.then(() => inTransaction(database, run))
       lastTransaction = next.catch(() => undefined)
       return next
@@ -33,8 +40,9 @@ export function sqliteStore(database: DatabaseSync): ProjectionStore<DatabaseSyn
 
 async function inTransaction<R>(database: DatabaseSync, run: (db: DatabaseSync) => Promise<R>): Promise<R> {
   database.exec('begin immediate')
+  const transaction = { isOpen: true }
   try {
-    const result = await run(database)
+    const result = await enclosing.run(transaction, run, database)
     database.exec('commit')
     return result
   } catch (error) {
@@ -45,5 +53,7 @@ async function inTransaction<R>(database: DatabaseSync, run: (db: DatabaseSync) 
       // say so, but it needs Node 22.16 or newer.
     }
     throw error
+  } finally {
+    transaction.isOpen = false
   }
 }

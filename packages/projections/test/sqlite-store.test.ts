@@ -46,3 +46,12 @@ test('a failed transaction is rolled back in Node before 22.16, which has no isT
   await expect(acquiring).rejects.toThrow('no table')
   expect(database.isTransaction).toBe(false)
 })
+
+test('a transaction that waits for another one fails, instead of blocking all projections for ever', { timeout: 20_000 }, async () => {
+  using database = new DatabaseSync(':memory:')
+  const store = sqliteStore(database)
+  const inner = { name: 'rooms', version: 1, leaseMs: 1_000, create: async () => {} }
+  const outer = store.acquire({ ...inner, name: 'seats', create: async () => void (await store.acquire(inner)) })
+  await expect(outer).rejects.toThrow(/a handler on SQLite cannot call/)
+  expect(await store.acquire(inner)).toBeDefined()
+})
