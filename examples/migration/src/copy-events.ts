@@ -27,15 +27,21 @@ const charactersMax = 2 * 1024 * 1024
 
 /**
  * Copies the events that have not been copied yet, and returns how many there were. Call it again to copy the events
- * that were appended to the old store in the meantime.
+ * that were appended to the old store in the meantime. `source` names the old store. It is saved with the progress, so
+ * it must not contain a password.
  */
-export async function copyEvents(client: Client, store: OldStore): Promise<number> {
+export async function copyEvents(client: Client, store: OldStore, source: string): Promise<number> {
   const { streams } = await client.listStreams({ prefix: progressStream, limit: 1 })
   let after: string | undefined
   let expected: bigint | 'noStream' = 'noStream'
   if (streams[0]?.stream === progressStream) {
     for await (const { revision, data } of client.readStream(progressStream, { direction: 'backward', limit: 1 })) {
-      after = (data as { place: string }).place
+      const saved = data as { source: string; place: string }
+      if (saved.source !== source)
+        throw new Error(
+          `a copy from ${saved.source} has begun: finish it, and delete the stream ${progressStream} before you copy ${source}`,
+        )
+      after = saved.place
       expected = revision
     }
   }
@@ -44,7 +50,7 @@ export async function copyEvents(client: Client, store: OldStore): Promise<numbe
   let characters = 0
   let place = ''
   const append = async (): Promise<void> => {
-    const progress = { stream: progressStream, expected, events: { type: 'Copied', data: { place } } }
+    const progress = { stream: progressStream, expected, events: { type: 'Copied', data: { source, place } } }
     expected = (await client.append({ writes: [...writes, progress] })).revision
     copied += writes.length
     writes = []
@@ -66,5 +72,8 @@ export async function copyEvents(client: Client, store: OldStore): Promise<numbe
 export function metadataWith(time: Date, metadata: unknown): object {
   if (metadata instanceof Uint8Array) return metadataWith(time, Buffer.from(metadata).toString('base64'))
   const isRecord = metadata === undefined || (typeof metadata === 'object' && !Array.isArray(metadata))
-  return { ...(isRecord ? metadata : { metadata }), recordedAt: time.toISOString() }
+  const fields = { ...(isRecord ? metadata : { metadata }) }
+  if ('recordedAt' in fields)
+    throw new Error('the metadata of an event already has recordedAt: choose another name for the time in metadataWith')
+  return { ...fields, recordedAt: time.toISOString() }
 }

@@ -12,21 +12,28 @@ if (connectionString === undefined || !['table', 'emmett', 'kurrentdb'].includes
   process.exit(2)
 }
 
-const store = kind === 'kurrentdb' ? await kurrentAt(connectionString) : await tableAt(connectionString)
+const { store, source } = kind === 'kurrentdb' ? await kurrentAt(connectionString) : await tableAt(connectionString)
 const client = connect({ nodes: SYNOD_NODES.split(','), token: SYNOD_TOKEN?.trim() || undefined })
-console.log(`copied ${await copyEvents(client, store)} events`)
+console.log(`copied ${await copyEvents(client, store, source)} events`)
 await client.close()
 process.exit() // the old store's connections may still be open
 
-async function tableAt(address: string): Promise<OldStore> {
+interface Opened {
+  readonly store: OldStore
+  readonly source: string
+}
+
+async function tableAt(address: string): Promise<Opened> {
   const database = new Client({ connectionString: address })
   await database.connect()
-  return tableStore(database, kind === 'emmett' ? emmett : handMade)
+  const table = kind === 'emmett' ? emmett : handMade
+  return { store: tableStore(database, table), source: `${database.host}:${database.port}/${database.database}/${table.name}` }
 }
 
 /** Needs @kurrent/kurrentdb-client, which is not a dependency of this example. Install it first. */
-async function kurrentAt(address: string): Promise<OldStore> {
+async function kurrentAt(address: string): Promise<Opened> {
   const name = '@kurrent/kurrentdb-client'
   const { KurrentDBClient } = (await import(name)) as { KurrentDBClient: { connectionString(text: string): KurrentClient } }
-  return kurrentStore(KurrentDBClient.connectionString(address))
+  const hosts = address.replace(/^.*(@|:\/\/)/, '').replace(/[/?].*/, '')
+  return { store: kurrentStore(KurrentDBClient.connectionString(address)), source: hosts }
 }

@@ -43,6 +43,9 @@ test('a table is copied in order and with its ids, also while it grows', { timeo
   await database.query(insert, [2100, 3099])
   await Promise.allSettled([copy('table', connectionString), copy('table', connectionString)])
   expect(await copy('table', connectionString)).toBe('copied 0 events\n')
+  // The saved position means nothing in another database, whose first events would be skipped.
+  await using other = await testDatabase()
+  await expect(copy('table', other.connectionString)).rejects.toThrow(/a copy from .*events has begun/)
   const { rows } = await database.query('SELECT id, stream, revision, type, data FROM events ORDER BY position')
   await database.end()
   await using client = connect({ nodes: cluster.urls })
