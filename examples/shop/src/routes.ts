@@ -12,12 +12,16 @@ import type { ShopEvent } from './shop-event.ts'
 // Accept only values that Postgres can store. Otherwise, the projection of the product list would fail on the event and
 // retry it forever.
 const amount = Type.Integer({ minimum: 1, maximum: 2 ** 31 - 1 })
-const productParams = Type.Object({ product: Type.String({ pattern: '^[^\\u0000]+$' }) })
+// Names become parts of tags. A tag has at most 256 bytes, and a character takes up to four.
+const name = Type.String({ pattern: '^[^\\u0000]+$', maxLength: 60 })
+// With this option, Fastify removes unknown fields from a body, so that they do not end up in an event.
+const knownFields = { additionalProperties: false }
 
 /** The shop's HTTP routes. All requests are safe to repeat. */
 export function routes(client: Client<ShopEvent>, pool: Pool, products: Projection): FastifyPluginAsyncTypebox {
   return async (app) => {
-    const productBody = Type.Object({ cents: amount, stock: amount })
+    const productParams = Type.Object({ product: name })
+    const productBody = Type.Object({ cents: amount, stock: amount }, knownFields)
     app.put('/products/:product', { schema: { params: productParams, body: productBody } }, async (request) => {
       const product = { ...request.body, ...request.params }
       return answer(await client.decide(`product-${product.product}`, addProduct(product)))
@@ -33,13 +37,16 @@ export function routes(client: Client<ShopEvent>, pool: Pool, products: Projecti
       return readProducts(pool, products)
     })
 
-    const orderParams = Type.Object({ order: Type.String() })
-    const orderBody = Type.Object({
-      customer: Type.String(),
-      product: Type.String(),
-      quantity: amount,
-      voucher: Type.Optional(Type.String({ minLength: 1 })), // Fastify converts null to an empty string
-    })
+    const orderParams = Type.Object({ order: name })
+    const orderBody = Type.Object(
+      {
+        customer: Type.String({ maxLength: 254 }),
+        product: name,
+        quantity: amount,
+        voucher: Type.Optional(name),
+      },
+      knownFields,
+    )
     app.put('/orders/:order', { schema: { params: orderParams, body: orderBody } }, async (request) => {
       const order = { ...request.body, ...request.params }
       return answer(await client.decide(eventsAround(order), placeOrder(order)))

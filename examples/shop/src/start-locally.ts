@@ -3,5 +3,7 @@ import { startPostgres } from '@synod/local-servers'
 
 const postgres = await startPostgres({ dataDir: 'data/postgres' })
 process.env['DATABASE_URL'] = postgres.connectionString
-process.once('beforeExit', () => void postgres.stop())
+// A normal end waits for Postgres to stop. After a crash, there is only time to tell it to.
+for (const end of ['beforeExit', 'exit']) process.once(end, () => void postgres.stop())
+process.once('SIGHUP', () => process.exit(1))
 await import('./main.ts')

@@ -1,4 +1,5 @@
 /** Runs two instances of the shop on an event store in memory and a real Postgres. */
+import { connect } from '@synod/client'
 import { testDatabase } from '@synod/local-servers'
 import { startMemoryNode } from '@synod/testing'
 import type { FastifyInstance, InjectOptions } from 'fastify'
@@ -8,10 +9,11 @@ import { openShop } from '../../src/shop.ts'
 
 const mails = new Map<string, Mail>()
 const closing = new AsyncDisposableStack()
+let nodes: readonly string[]
 let shops: readonly FastifyInstance[]
 
 beforeAll(async () => {
-  const { urls: nodes } = closing.use(await startMemoryNode())
+  nodes = closing.use(await startMemoryNode()).urls
   const { connectionString: database } = closing.use(await testDatabase())
   const sendMail = async (key: string, mail: Mail): Promise<void> => void mails.set(key, mail)
   shops = [1, 2].map(() => closing.use(openShop({ nodes, database, sendMail })))
@@ -43,6 +45,20 @@ it('does not accept null as a voucher', async () => {
 it('stores no product that the list cannot hold', async () => {
   expect(await ask('PUT', '/products/house', { cents: 2 ** 31, stock: 1 })).toMatchObject({ status: 400 })
   expect(await ask('PUT', '/products/a%00b', { cents: 1, stock: 1 })).toMatchObject({ status: 400 })
+})
+
+it('refuses an empty order id, and a voucher that is too long for a tag', async () => {
+  const order = { customer: 'ada@example.com', product: 'tea', quantity: 1 }
+  expect(await ask('PUT', '/orders/', order)).toMatchObject({ status: 400 })
+  expect(await ask('PUT', '/orders/3', { ...order, voucher: 'x'.repeat(300) })).toMatchObject({ status: 400 })
+})
+
+it('stores no unknown fields of a request', async () => {
+  await ask('PUT', '/products/salt', { cents: 50, stock: 1, junk: 1 })
+  await ask('PUT', '/orders/4', { customer: 'ada@example.com', product: 'salt', quantity: 1, junk: 1 })
+  await using client = connect({ nodes })
+  for (const stream of ['product-salt', 'order-4'])
+    expect(await Array.fromAsync(client.readStream(stream), ({ data }) => Object.hasOwn(data as object, 'junk'))).toEqual([false])
 })
 
 it('takes the name of a product or an order from the path, whatever the body says', async () => {
