@@ -22,6 +22,11 @@ describe('on a cluster,', () => {
     await cluster.killLeader()
     expect(await client.append('survivor', { type: 'T', data: 2 })).toMatchObject({ revision: 1n })
   })
+
+  test('killLeader fails once the cluster has stopped, instead of waiting for a leader forever', async () => {
+    await cluster.stop()
+    await expect(cluster.killLeader()).rejects.toThrow('the cluster has stopped')
+  })
 })
 
 test('a cluster ends with the process that started it, even if that is killed', { timeout: 180_000 }, async () => {

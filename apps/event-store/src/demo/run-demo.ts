@@ -60,17 +60,24 @@ export async function runDemo({ cluster, flights, screen, signal }: DemoRun): Pr
     const append = performance.now() - appendedFrom
     const killed = await kill.done
     const [newLeader, back] = await Promise.all([killed.newLeader, killed.back])
-    await untilSamePosition(view, flights, signal)
+    // If events are lost or doubled, these waits fail. The comparison still runs, because it says which events they are.
+    const failedWaits: string[] = []
+    const noteFailure = (error: unknown): void => {
+      if (!(error instanceof DemoError)) throw error
+      failedWaits.push(error.message)
+    }
+    await untilSamePosition(view, flights, signal).catch(noteFailure)
     const samePosition = performance.now() - appendedFrom - append
     await until(
-      async () => follower.events.length >= flights || undefined,
+      async () => follower.events.length >= flights || follower.problems.length > 0 || undefined,
       () => `the subscriber has only ${follower.events.length} of ${flights} events`,
       followMillisecondsMax,
       signal,
-    )
+    ).catch(noteFailure)
     screen.progress(flights, follower.events.length, flights)
     screen.endProgress()
     await follower.stop()
+    if (failedWaits.length > 0) return [...failedWaits, ...(await verifyCluster({ view, input, subscriber: follower }))]
     screen.say(`all nodes are at position ${flights}; comparing each with the input`)
     const verifiedFrom = performance.now()
     const differences = await verifyCluster({ view, input, subscriber: follower })

@@ -50,14 +50,16 @@ export async function startCluster({ nodes = 3 }: StartClusterOptions = {}): Pro
   child.unref()
   child.channel?.unref()
   const { urls } = message
-  return { urls, killLeader: () => killLeader(urls), stop, [Symbol.asyncDispose]: stop }
+  return { urls, killLeader: () => killLeader(urls, () => child.connected), stop, [Symbol.asyncDispose]: stop }
 }
 
-async function killLeader(urls: readonly string[]): Promise<void> {
+async function killLeader(urls: readonly string[], isRunning: () => boolean): Promise<void> {
   for (let attempt = 0; ; attempt++) {
     // If a node does not answer, it may be a former leader that an earlier call has killed. Ask the next node.
     const response = await fetch(`${urls[attempt % urls.length]}/cluster`).catch(() => undefined)
     const { leader, nodes } = ((await response?.json()) ?? { nodes: [] }) as Partial<ClusterAnswer> & Pick<ClusterAnswer, 'nodes'>
+    // Once this cluster has stopped, the answer may come from another cluster that has taken over its ports.
+    if (!isRunning()) throw new Error('the cluster has stopped, so it has no leader to kill')
     const pid = nodes.find(({ id }) => id === leader)?.pid
     if (typeof pid === 'number') return void process.kill(pid, 'SIGKILL')
     await sleep(50) // there is no leader yet
