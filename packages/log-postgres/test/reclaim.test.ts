@@ -93,7 +93,8 @@ it('a log of 32 MiB of which nine tenths are hidden shrinks by at least three qu
   isOver = true
   await writing
   const after = await size(connectionString)
-  const grown = (next - slots) * slotEvents * eventBytes
+  // The number of new slots depends on the machine's speed, so subtract their size on disk, not just their payload.
+  const grown = (next - slots) * (before / slots)
   const measured = (after - grown) / before
   expect(measured).toBeLessThan(0.25)
   await expectKept(store, slots, isKept)

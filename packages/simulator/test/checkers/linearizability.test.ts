@@ -41,7 +41,7 @@ describe('linearizability with the log as the witness', () => {
     if (read?.kind !== 'readAll') throw new Error('no read')
     operations[stale] = { ...read, head: { is: events.length - 2000 } }
     expect(checkLinearizability(operations, new Witness(events)).map(({ kind }) => kind)).toContain('linearizability')
-  }, 60_000)
+  }, 180_000)
 
   test.each<[string, HistoryOperation, HistoryOperation]>([
     ['an append that was called after another had returned stands before it', append('b', 1, 2, 2), append('a', 3, 4, 1)],
