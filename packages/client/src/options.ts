@@ -115,7 +115,7 @@ function checkToken(token: unknown): string {
   if (typeof token !== 'string') throw new InvalidArgumentError('token must be text, or a function that returns text')
   // The token is sent as part of a WebSocket subprotocol name, which may only contain these characters.
   if (/^[\w!#$%&'*+.^`|~-]+$/.test(token)) return token
-  throw new InvalidArgumentError('token is empty or has invalid characters: a file, for example, may end with a line break')
+  throw new InvalidArgumentError('token is empty or has invalid characters: does it end with a line break?')
 }
 
 /** Removes trailing slashes and duplicates. @throws InvalidArgumentError */
