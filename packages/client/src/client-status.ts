@@ -47,7 +47,7 @@ export interface ConnectionStatus {
 
 export interface ClientStatus {
   readonly isClosed: boolean
-  /** The ids of the cluster and of its leader, if known. The cluster is known once a serving node has answered. */
+  /** The ids of the cluster and of its leader, if known. */
   readonly cluster: string | undefined
   readonly leader: string | undefined
   readonly connections: readonly ConnectionStatus[]

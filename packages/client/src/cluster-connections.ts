@@ -67,7 +67,6 @@ export class ClusterConnections implements ConnectionOwner {
    * available. The key is the node's id, so a new connection to that node is avoided too.
    */
   readonly #suspectUntil = new Map<string | undefined, number>()
-  /** The cluster of the first node that was serving. A node that is not serving may have a wrong id in its config. */
   #cluster: string | undefined
   #leader: string | undefined
   /** How many topology messages have arrived so far, on all connections. */
@@ -167,10 +166,17 @@ export class ClusterConnections implements ConnectionOwner {
   }
 
   onTopology(connection: NodeConnection, topology: Topology, before: Topology | undefined): void {
-    if (topology.isServing) this.#cluster ??= topology.cluster
-    if (this.#cluster !== undefined) this.#dropOtherClusters()
     const address = this.#addresses.get(connection.url)
     if (address?.connection !== connection) return
+    // The first node decides, even if it is not serving. If a serving node could overrule it, an outdated address could
+    // lead the client to another cluster during an election.
+    this.#cluster ??= topology.cluster
+    if (topology.cluster !== this.#cluster) {
+      return this.#drop(
+        address,
+        `${connection.url}: it belongs to cluster ${topology.cluster}, not ${this.#cluster}: correct the list of nodes`,
+      )
+    }
     const twin = this.#addresses
       .connections()
       .find((other) => other !== connection && other.isOpen && other.topology?.node === topology.node)
@@ -193,21 +199,13 @@ export class ClusterConnections implements ConnectionOwner {
     if (address?.connection === connection) {
       address.connection = undefined
       if (!this.#isClosed) this.#onLost(address, problem, connection.topology !== undefined)
-      if (requests.length > 0) this.#avoid(connection)
+      if (requests.length > 0 && !connection.wasUnauthenticated) this.#avoid(connection)
       address.denial = connection.wasUnauthenticated ? problem : undefined
     }
     this.#refresh()
     for (const request of requests) request.onLost()
     this.#checkDenied()
     this.#changed(false)
-  }
-
-  #dropOtherClusters(): void {
-    for (const address of this.#addresses.all()) {
-      const cluster = address.connection?.topology?.cluster
-      if (cluster !== undefined && cluster !== this.#cluster)
-        this.#drop(address, `${address.url}: it belongs to cluster ${cluster}, not ${this.#cluster}: correct the list of nodes`)
-    }
   }
 
   #connect(address: Address): void {

@@ -74,14 +74,17 @@ describe('finding nodes', { concurrent: true }, () => {
     await stranger.end()
   })
 
-  it('does not take its cluster from a node that is not serving, because the config of that node may be wrong', async ({ world }) => {
-    const [good, wrong] = await world.nodes(2)
-    wrong!.cluster = 'typo'
-    wrong!.isServing = false
-    const client = world.client([wrong!], { appendTimeout: 10_000 })
-    await client.append('a', event)
-    expect(client.status().cluster).toBe('c')
-    expect(client.status().connections.filter(({ state }) => state === 'open')).toMatchObject([{ url: good.url }])
+  it('does not append to another cluster while its own is not serving', async ({ world }) => {
+    const [own, stranger] = await world.nodes(2)
+    own.isServing = false
+    stranger!.cluster = 'd'
+    const client = world.client([own])
+    const appended = client.append('a', event)
+    await until(() => expect(client.status().lastProblem).toMatch(/belongs to cluster d, not c/))
+    own.isServing = true
+    own.announce()
+    await appended
+    expect(stranger!.messages('append')).toEqual([])
   })
 
   it('opens one connection to each node, however many addresses the node has', async ({ world }) => {

@@ -308,7 +308,7 @@ test('quorumDisk: repeated offers do not fill the stream while the other nodes c
   await everywhere(2)
 })
 
-test('with durability external, a process that no peer answers publishes nothing, because it may be a copy', async () => {
+test('with durability external, a process that no peer answers publishes no entries, because it may be a copy', async () => {
   await open('external')
   for (const id of cluster.members) await cluster.crash(id)
   await cluster.startNode('n1')

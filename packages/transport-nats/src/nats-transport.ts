@@ -47,7 +47,7 @@ export const transport: TransportFactory = {
 const confirmBytesMax = 256 * 1024
 /**
  * The maximum number of refusals to send per `pingMs`. A hello or a handshake is refused if it is misaddressed or does
- * not come from a peer.
+ * not come from a peer's subject.
  */
 const refusalsMax = 16
 
@@ -211,7 +211,7 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
   }
 
   /**
-   * Whether the message proves who sent it, or needs no proof. A refusal needs none, because it only causes a warning.
+   * Whether the message proves who sent it, or needs no proof. A refusal needs none, because it only informs operators.
    */
   #isProven(message: KnownMessage, session: Session | undefined): boolean {
     if (session !== undefined) return session.peer === message.from

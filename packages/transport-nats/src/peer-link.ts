@@ -243,6 +243,7 @@ export class PeerLink implements Link<string> {
   /** Drops the waiting frames, because the connection to the server is lost. */
   onServerDown(): void {
     this.#published = this.#confirmed = 0
+    this.#refusal = undefined
     this.#down()
   }
 

@@ -46,8 +46,10 @@ export async function describeCluster(urls: readonly string[], signal: AbortSign
   return (await findNode(urls, signal, ask)).answer
 }
 
-/** Like `describeCluster`, but also says which node has answered. */
-export async function findNode(urls: readonly string[], signal: AbortSignal, ask: Ask): Promise<FoundNode> {
+/** Like `describeCluster`, but also says which node has answered. The node with the id `preferred` outranks the rest. */
+export async function findNode(urls: readonly string[], signal: AbortSignal, ask: Ask, preferred?: string): Promise<FoundNode> {
+  const isIdeal = ({ answer, state }: FoundNode): boolean => (preferred === undefined ? state === 'serving' : answer.id === preferred)
+  const rank = (node: FoundNode): number => (isIdeal(node) ? statesWithLog.length : statesWithLog.indexOf(node.state))
   const found: FoundNode[] = []
   const enough = new AbortController()
   let patience: NodeJS.Timeout | undefined
@@ -55,16 +57,17 @@ export async function findNode(urls: readonly string[], signal: AbortSignal, ask
     urls.map(async (url) => {
       const node = await askNode(url, AbortSignal.any([signal, enough.signal]), ask)
       found.push(node)
-      if (node.state === 'serving') enough.abort()
+      if (isIdeal(node)) enough.abort()
       patience ??= setTimeout(() => enough.abort(), betterAnswerMilliseconds)
     }),
   )
   clearTimeout(patience)
   signal.throwIfAborted()
-  const [best] = found.toSorted((one, other) => statesWithLog.indexOf(other.state) - statesWithLog.indexOf(one.state))
-  if (best !== undefined) return best
+  const [best] = found.toSorted((one, other) => rank(other) - rank(one))
   const errors = outcomes.flatMap((outcome) => (outcome.status === 'rejected' ? [outcome.reason as Error] : []))
   const refused = errors.find((error) => error instanceof CommandError)
+  // A refusal says more than the answer of a node without a log.
+  if (best !== undefined && (refused === undefined || rank(best) >= 0)) return best
   if (refused !== undefined) throw refused
   const [first] = errors
   const why = (first?.cause as Error | undefined)?.message ?? first?.message

@@ -9,7 +9,7 @@ import { askNode } from '../node/ask-node.ts'
 import { pause } from '../pause.ts'
 import { CommandError, NoNodeError } from './command-errors.ts'
 import type { Ask } from './credentials.ts'
-import { describeCluster, refusalShape } from './describe-cluster.ts'
+import { findNode, refusalShape } from './describe-cluster.ts'
 import type { ClusterOptions, CommandRun } from './run-command.ts'
 
 export interface OperatingRequest {
@@ -62,7 +62,7 @@ export async function requestOperation(
   }
   for (let round = 0; ; round++) {
     try {
-      const { cluster, nodes } = await describeCluster(urls, over, ask)
+      const { cluster, nodes } = (await findNode(urls, over, ask, wanted.at)).answer
       const able = nodes.filter(({ id, state }) =>
         wanted.at === undefined ? state === 'serving' : id === wanted.at && state !== 'unreachable',
       )

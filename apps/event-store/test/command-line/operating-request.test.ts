@@ -66,7 +66,7 @@ test.each<[string, OperatingRequest, RegExp]>([
     notes.push(text)
     over.abort(new Error('over'))
   }
-  const run = { signal: over.signal, note } as Parameters<typeof requestOperation>[2]
+  const run = { signal: over.signal, note, ask: fetch } as unknown as Parameters<typeof requestOperation>[2]
   await expect(requestOperation(wanted, { nodes: [url], timeout: 5 }, run)).rejects.toThrow('over')
   expect(notes[0]).toMatch(expected)
 })

@@ -4,6 +4,8 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, onTestFinished, test } from 'vitest'
+import { CommandError } from '../../src/command-line/command-errors.ts'
+import { findNode } from '../../src/command-line/describe-cluster.ts'
 import { runSynodHere } from './run-synod-here.ts'
 
 /** Opens a server that answers like a node in this state, after a delay. Its audit names the node as the principal. */
@@ -47,4 +49,16 @@ test('status shows what a serving node sees, even if a node that is cut off answ
   const urls = [await openNode('n1', 'unavailable'), await openNode('n2', 'serving', 100)]
   const { out } = await runSynodHere(['status', '--once', '--json'], urls)
   expect(JSON.parse(out)).toMatchObject({ nodes: [{ id: 'n2', state: 'serving' }] })
+})
+
+test('a command for one particular node uses the view of that node', async ({ signal }) => {
+  const urls = [await openNode('n1', 'serving'), await openNode('n2', 'recovering', 100)]
+  expect(await findNode(urls, signal, fetch, 'n2')).toMatchObject({ url: urls[1] })
+})
+
+test('the answer of a wiped node does not hide that the other nodes refuse the token', async ({ signal }) => {
+  const wiped = await openNode('n1', 'wiped')
+  const refusal = new CommandError('unauthenticated', 77, 'who are you?')
+  const finding = findNode([wiped, 'http://n2'], signal, (url) => (url.startsWith(wiped) ? fetch(url) : Promise.reject(refusal)))
+  await expect(finding).rejects.toBe(refusal)
 })
