@@ -301,6 +301,15 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
 
   testStreamCommands({ folder, url: () => cluster.url('n1'), synod, started })
 
+  // Keep this test before those with large events. A backup runs at the lowest priority, so 16 MiB can take a minute on
+  // a busy machine.
+  test('verify reads an archive from a pipe', () => {
+    const env = { ...process.env, SYNOD_NODES: cluster.urls.join(',') }
+    const piped = '"$0" "$1" verify <("$0" "$1" backup - | gzip)'
+    const { status, stdout } = spawnSync('bash', ['-c', piped, process.execPath, main], { env, encoding: 'utf8' })
+    expect({ status, stdout }).toEqual({ status: 0, stdout: expect.stringContaining('is complete') })
+  })
+
   test('an event of nearly the largest possible size can be read and appended again', async ({ onTestFinished }) => {
     expect(await synod(['limits', 'set', 'eventBytesMax=8388608'])).toMatchObject({ code: 0 })
     onTestFinished(async () => void (await synod(['limits', 'reset'])))
@@ -308,13 +317,6 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
     const { out } = await synod(['read', 'film', '--json'])
     expect(await synod(['append'], out.replace('"film"', '"remake"'))).toMatchObject({ code: 0, err: '' })
     expect((await synod(['read', 'remake'])).out).toContain('video/mp4 (8380000 bytes)')
-  })
-
-  test('verify reads an archive from a pipe', () => {
-    const env = { ...process.env, SYNOD_NODES: cluster.urls.join(',') }
-    const piped = '"$0" "$1" verify <("$0" "$1" backup - | gzip)'
-    const { status, stdout } = spawnSync('bash', ['-c', piped, process.execPath, main], { env, encoding: 'utf8' })
-    expect({ status, stdout }).toEqual({ status: 0, stdout: expect.stringContaining('is complete') })
   })
 
   test('compare continues after a page that large events have ended early', async () => {
