@@ -66,7 +66,11 @@ const brokenEpoch: Explained = {
   name: 'notServing',
   what: 'has read entries that the stream has lost, and takes no part in consensus.',
   meaning: 'A restart does not help.',
-  steps: (node, site) => site.learnAgain(node),
+  // The other nodes may not have noticed the loss yet. If they stop too, ending the epoch needs this node's store.
+  steps: (node, site) => [
+    { what: 'Run the doctor again in a minute. Take the next steps only if the other nodes are still serving.', commands: [] },
+    ...site.learnAgain(node),
+  ],
 }
 
 /** Nothing can be done about these states until the cluster has a quorum. */
