@@ -14,9 +14,10 @@ import type { LocalCluster } from '../fixtures/local-cluster.ts'
 /**
  * In the session, `npx -y pnpm@12 start` does nothing, because the cluster is already running. `curl` also prints the
  * status, to standard error. A subscription (`-N`) does not end, so it is cut off after three seconds unless it runs in
- * the background.
+ * the background. All output goes through one pipe, because two pipes could be read in a different order.
  */
 const prelude = String.raw`
+exec 2>&1
 synod() { "$SYNOD_TEST_NODE" "$SYNOD_TEST_MAIN" "$@"; }
 npx() {
   if [ "$1" = synod ]; then shift; elif [ "$3" = synod ]; then shift 3; elif [ "$3" = start ]; then return; else command npx "$@"; return; fi
@@ -55,12 +56,12 @@ export async function runSession(
   const shell = spawn('bash', ['-c', `${prelude}${code}`], {
     cwd,
     env: { ...process.env, ...environment },
-    stdio: ['ignore', 'pipe', 'pipe'],
+    stdio: ['ignore', 'pipe', 'inherit'],
     detached: true, // the leader of a process group
   })
   const closed = once(shell, 'close')
   let printed = ''
-  for (const stream of [shell.stdout, shell.stderr]) stream.setEncoding('utf8').on('data', (text: string) => (printed += text))
+  shell.stdout.setEncoding('utf8').on('data', (text: string) => (printed += text))
   await once(shell, 'exit')
   if (shell.pid !== undefined) endGroup(shell.pid)
   await closed
@@ -82,16 +83,19 @@ function endGroup(leader: number): void {
   }
 }
 
-/** Every expected line must be printed after the one before it. `…` stands for anything. */
+/**
+ * Every expected line must be printed after the one before it. `…` stands for anything. A line that ends with
+ * `(a moment later)` comes from a background process, so the following lines may overtake it.
+ */
 function missingFrom(printed: string, code: string): string[] {
   let at = 0
-  return [...code.matchAll(/^# (?!\p{Lu}(?!TTP))(.*?)(?: {3,}.*)?$/gmu)].flatMap(([, line = '']) => {
+  return [...code.matchAll(/^# (?!\p{Lu}(?!TTP))(.*?)(?: {3,}.*)?$/gmu)].flatMap(([comment, line = '']) => {
     const [, status = '', body = line] = /^(\d{3}) (\{.*)$/.exec(line) ?? []
     const parts = body.split('…').map((part) => part.replaceAll(/[\\^$.*+?()[\]{}|]/g, String.raw`\$&`))
     const found = new RegExp(`${parts.join('.*')}${status === '' ? '' : `[^]*?\n${status}\n`}`, 'g')
     found.lastIndex = at
     if (!found.test(printed)) return [line]
-    at = found.lastIndex
+    if (!comment.endsWith('(a moment later)')) at = found.lastIndex
     return []
   })
 }

@@ -1,5 +1,5 @@
 /** Follows the tutorial: writes its files into an empty folder, and runs its commands against a real cluster. */
-import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { freePort } from '@synod/local-servers'
@@ -13,6 +13,12 @@ const page = 'docs/tutorial.md'
 const copied = ['src/http-service.ts', 'src/service.ts', 'src/main.ts']
 /** The number of shell blocks to skip at the start of the tutorial. They install packages and start a cluster. */
 const installing = 3
+/** Makes the service as slow as on a busy machine: it starts late, and its letters appear after later responses. */
+const slowness = `
+await new Promise((resolve) => setTimeout(resolve, 3000))
+const { log } = console
+console.log = (line) => (line.startsWith('letter') ? setTimeout(log, 500, line) : log(line))
+`
 
 test('the tutorial works as it is written', { timeout: 240_000 }, async () => {
   const folder = mkdtempSync(join(tmpdir(), 'synod-tutorial-'))
@@ -29,6 +35,8 @@ test('the tutorial works as it is written', { timeout: 240_000 }, async () => {
       writeFileSync(file, code.replaceAll('127.0.0.1:2113', `127.0.0.1:${cluster.port}`))
     }
     for (const file of copied) cpSync(join(example, file), join(folder, file))
+    const main = join(folder, 'src/main.ts')
+    writeFileSync(main, slowness + readFileSync(main, 'utf8'))
     const commands = blocksOf(page).filter(({ language }) => language === 'sh')
     const codes = commands.slice(installing).map(({ code }) => code)
     expect(await runSession(codes, cluster, { cwd: folder, servicePort: await freePort() })).toEqual([])
