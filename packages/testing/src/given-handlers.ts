@@ -1,6 +1,6 @@
 /** Runs the handlers of projections and reactors with given events, without a store. */
 import { InvalidArgumentError, type EventFilter, type EventType, type NewEvent, type RecordedEvent } from '@synod/client'
-import { EventCodec } from '@synod/client/event-codec'
+import { EventCodec, toFilter } from '@synod/client/internal'
 import { contentMatches, streamMatches } from '@synod/event-record'
 
 /** Where a projection writes: the database, and the name of the projection's table. */
@@ -72,6 +72,7 @@ function check(event: NewEvent, due: Date): void {
   void new EventCodec(undefined, 'refuse').encode([event])
 }
 
-function matching<E extends EventType>(events: readonly RecordedEvent<E>[], filter: EventFilter = {}): readonly RecordedEvent<E>[] {
+function matching<E extends EventType>(events: readonly RecordedEvent<E>[], given: EventFilter | undefined): readonly RecordedEvent<E>[] {
+  const filter = toFilter(given) ?? {}
   return events.filter((event) => streamMatches(filter, event.stream) && contentMatches(filter, event))
 }

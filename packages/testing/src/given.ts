@@ -5,7 +5,7 @@
  */
 import { deepStrictEqual, throws } from 'node:assert/strict'
 import type { EventType, Fold, NewEvent, RecordedEvent, StreamWrite } from '@synod/client'
-import { EventCodec } from '@synod/client/event-codec'
+import { EventCodec } from '@synod/client/internal'
 import {
   projectEvents,
   reactToEvents,

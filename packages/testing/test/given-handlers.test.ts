@@ -2,7 +2,7 @@ import { DatabaseSync } from 'node:sqlite'
 import { runInNewContext } from 'node:vm'
 import { PGlite } from '@electric-sql/pglite'
 import { expect, test } from 'vitest'
-import type { Client } from '@synod/client'
+import { InvalidArgumentError, type Client } from '@synod/client'
 import {
   postgresStore,
   project,
@@ -104,3 +104,12 @@ test.each([
   const reacting = given(enrolled as GivenEvent).react({ handle: (_, { followUp }) => followUp('a', { type: 'T', data }, time) })
   await expect(reacting).rejects.toThrow(message)
 })
+
+test.each<object>([{ types: ['StudentEnrolled'] }, { categories: 'course' }, { items: [{ type: ['StudentEnrolled'] }] }])(
+  'a filter that the client would refuse is refused: %j',
+  async (filter) => {
+    const handlers = { name: 'seats', filter, handle: () => {} }
+    await expect(given<CourseEvent>(enrolled).project(handlers, undefined)).rejects.toThrow(InvalidArgumentError)
+    await expect(given<CourseEvent>(enrolled).react(handlers)).rejects.toThrow(InvalidArgumentError)
+  },
+)

@@ -3,7 +3,7 @@
  * that fails if such a declaration no longer agrees with the node's.
  */
 import { expectTypeOf, test } from 'vitest'
-import type { EventJson as ClientEventJson } from '@synod/client/event-codec'
+import type { EventJson as ClientEventJson } from '@synod/client/internal'
 import type * as inConsole from '@synod/console/cluster-answer'
 import type { ClusterAnswer, ClusterNode } from '../../src/node/http/json/cluster-json.ts'
 import type { EventJson } from '../../src/node/http/json/event-shapes.ts'
