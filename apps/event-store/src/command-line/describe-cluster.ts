@@ -23,6 +23,13 @@ interface FoundNode {
   readonly answer: ClusterAnswer
 }
 
+interface Search {
+  /** The id of a node that outranks all others. */
+  readonly preferred?: string | undefined
+  /** Whether to wait a moment for the remaining nodes, even after an ideal answer. */
+  readonly waitsForAll?: boolean
+}
+
 export const refusalShape = z.object({ code: z.string(), message: z.string() })
 
 /**
@@ -39,35 +46,41 @@ export function askWith(token: string | undefined): Ask {
 
 /**
  * Sends `GET /cluster` to all of these URLs, and returns the first answer from a node that is serving. If there is
- * none, returns the answer from the node with the most reliable log.
+ * none, returns the answer from the node with the most reliable log. Only nodes of the cluster that answers first count.
  * @throws NoNodeError, or the error from `ask` if a node refuses the request
  */
 export async function describeCluster(urls: readonly string[], signal: AbortSignal, ask: Ask = fetch): Promise<ClusterAnswer> {
-  return (await findNode(urls, signal, ask)).answer
+  return (await findNode(urls, signal, ask)).best.answer
 }
 
-/** Like `describeCluster`, but also says which node has answered. The node with the id `preferred` outranks the rest. */
-export async function findNode(urls: readonly string[], signal: AbortSignal, ask: Ask, preferred?: string): Promise<FoundNode> {
+/** Like `describeCluster`, but says which node has given the best answer, and also returns all answers. */
+export async function findNode(
+  urls: readonly string[],
+  signal: AbortSignal,
+  ask: Ask,
+  { preferred, waitsForAll = false }: Search = {},
+): Promise<{ readonly best: FoundNode; readonly found: readonly FoundNode[] }> {
   const isIdeal = ({ answer, state }: FoundNode): boolean => (preferred === undefined ? state === 'serving' : answer.id === preferred)
   const rank = (node: FoundNode): number => (isIdeal(node) ? statesWithLog.length : statesWithLog.indexOf(node.state))
   const found: FoundNode[] = []
+  const isSameCluster = ({ answer }: FoundNode): boolean => answer.cluster === found[0]?.answer.cluster
   const enough = new AbortController()
   let patience: NodeJS.Timeout | undefined
   const outcomes = await Promise.allSettled(
     urls.map(async (url) => {
       const node = await askNode(url, AbortSignal.any([signal, enough.signal]), ask)
       found.push(node)
-      if (isIdeal(node)) enough.abort()
+      if (!waitsForAll && isSameCluster(node) && isIdeal(node)) enough.abort()
       patience ??= setTimeout(() => enough.abort(), betterAnswerMilliseconds)
     }),
   )
   clearTimeout(patience)
   signal.throwIfAborted()
-  const [best] = found.toSorted((one, other) => rank(other) - rank(one))
+  const [best] = found.filter(isSameCluster).toSorted((one, other) => rank(other) - rank(one))
   const errors = outcomes.flatMap((outcome) => (outcome.status === 'rejected' ? [outcome.reason as Error] : []))
   const refused = errors.find((error) => error instanceof CommandError)
   // A refusal says more than the answer of a node without a log.
-  if (best !== undefined && (refused === undefined || rank(best) >= 0)) return best
+  if (best !== undefined && (refused === undefined || rank(best) >= 0)) return { best, found }
   if (refused !== undefined) throw refused
   const [first] = errors
   const why = (first?.cause as Error | undefined)?.message ?? first?.message

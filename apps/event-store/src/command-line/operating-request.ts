@@ -7,7 +7,7 @@ import { exitCodes } from '../exit-codes.ts'
 import type { ClusterNode } from '../node/http/json/cluster-json.ts'
 import { askNode } from '../node/ask-node.ts'
 import { pause } from '../pause.ts'
-import { CommandError, NoNodeError } from './command-errors.ts'
+import { CommandError, NoNodeError, UsageError } from './command-errors.ts'
 import type { Ask } from './credentials.ts'
 import { findNode, refusalShape } from './describe-cluster.ts'
 import type { ClusterOptions, CommandRun } from './run-command.ts'
@@ -45,6 +45,7 @@ export interface ChangeOptions extends ClusterOptions {
  * @throws CommandError `not_done` if the change takes longer than `--wait`, `operated_elsewhere` if no operating
  * address can be reached from this machine, or the code with which a node refused the request
  * @throws NoNodeError if no node has answered during the last `--timeout` seconds
+ * @throws UsageError if nodes of different clusters answer
  */
 export async function requestOperation(
   wanted: OperatingRequest,
@@ -56,13 +57,17 @@ export async function requestOperation(
   let heardAt = performance.now()
   let isChangeSent = false
   let reported = ''
+  const urlOfCluster = new Map<string, string>()
   const report = (text: string): void => {
     if (text !== reported) note(text)
     reported = text
   }
   for (let round = 0; ; round++) {
     try {
-      const { cluster, nodes } = (await findNode(urls, over, ask, wanted.at)).answer
+      const { best, found } = await findNode(urls, over, ask, { preferred: wanted.at, waitsForAll: urlOfCluster.size === 0 })
+      for (const { answer, url } of found) urlOfCluster.set(answer.cluster, url)
+      if (urlOfCluster.size > 1) throw differentClusters(urlOfCluster)
+      const { cluster, nodes } = best.answer
       const able = nodes.filter(({ id, state }) =>
         wanted.at === undefined ? state === 'serving' : id === wanted.at && state !== 'unreachable',
       )
@@ -103,6 +108,11 @@ export async function requestOperation(
     // If the signal has aborted, the next iteration of the loop reports it.
     await pause(pauseMilliseconds, over)
   }
+}
+
+function differentClusters(urlOfCluster: ReadonlyMap<string, string>): UsageError {
+  const places = [...urlOfCluster].map(([cluster, url]) => `${cluster} at ${url}`).join(', ')
+  return new UsageError(`nodes of different clusters have answered (${places}): correct --nodes, so that it names only one cluster`)
 }
 
 export function operatedElsewhere(nodes: readonly ClusterNode[]): CommandError {

@@ -1,7 +1,10 @@
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { describeCluster } from '../../src/command-line/describe-cluster.ts'
 import { requestOperation, type OperatingRequest } from '../../src/command-line/operating-request.ts'
+import type { CommandRun } from '../../src/command-line/run-command.ts'
 
 const place = {
   url: 'http://127.0.0.1:1',
@@ -51,6 +54,10 @@ beforeAll(async () => {
 })
 afterAll(() => void server.close())
 
+function runWith(changed: Partial<CommandRun> = {}): CommandRun {
+  return { signal: AbortSignal.timeout(30_000), note: () => undefined, ask: fetch, ...changed } as CommandRun
+}
+
 const path = '/cluster/members'
 test.each<[string, OperatingRequest, RegExp]>([
   [
@@ -66,16 +73,14 @@ test.each<[string, OperatingRequest, RegExp]>([
     notes.push(text)
     over.abort(new Error('over'))
   }
-  const run = { signal: over.signal, note, ask: fetch } as unknown as Parameters<typeof requestOperation>[2]
+  const run = runWith({ signal: over.signal, note })
   await expect(requestOperation(wanted, { nodes: [url], timeout: 5 }, run)).rejects.toThrow('over')
   expect(notes[0]).toMatch(expected)
 })
 
 // 1.001 seconds are not a whole number of milliseconds in floating point.
 test.each([0.3, 1.001])('after --wait %d, the error describes the progress', async (wait) => {
-  const run = { signal: new AbortController().signal, note: () => undefined, ask: fetch } as unknown as Parameters<
-    typeof requestOperation
-  >[2]
+  const run = runWith({ ask: async () => Response.json(cluster) })
   const wanted = { path, body: {}, node: 'n2' } as const
   await expect(requestOperation(wanted, { nodes: [url], timeout: 5, wait }, run)).rejects.toMatchObject({
     code: 'not_done',
@@ -85,7 +90,7 @@ test.each([0.3, 1.001])('after --wait %d, the error describes the progress', asy
 
 test('a request about the only member goes to that member', async () => {
   described = { ...cluster, nodes: [{ ...cluster.nodes[0]!, state: 'serving', url, operating: url }] }
-  const run = { signal: AbortSignal.timeout(5_000), note: () => undefined, ask: fetch } as unknown as Parameters<typeof requestOperation>[2]
+  const run = runWith()
   await expect(requestOperation({ path, body: {}, node: 'n1' }, { nodes: [url], timeout: 5 }, run)).rejects.toThrow('nobody would be left')
 })
 
@@ -106,7 +111,7 @@ test.each(['/node', '/cluster'])('one lost answer to GET %s does not end the wai
     isLost = false
     throw new Error('lost')
   })
-  const run = { signal: AbortSignal.timeout(5_000), note: () => undefined, ask: fetch } as unknown as Parameters<typeof requestOperation>[2]
+  const run = runWith()
   expect(await requestOperation({ path, body: {} }, { nodes: [url], timeout: 5 }, run)).toBe('done')
 })
 
@@ -117,7 +122,7 @@ test('a change of the limits that was sent before the quorum was lost may still 
     described = cluster
     return Response.json({ code: 'unavailable', message: 'no quorum' }, { status: 503 })
   }
-  const run = { signal: AbortSignal.timeout(30_000), note: () => undefined, ask } as unknown as Parameters<typeof requestOperation>[2]
+  const run = runWith({ ask })
   const wanted = { method: 'PUT', path: '/cluster/limits', body: {} } as const
   await expect(requestOperation(wanted, { nodes: [url], timeout: 0.3 }, run)).rejects.toThrow('may still be applied')
 })
@@ -131,11 +136,40 @@ test('if the operating addresses cannot be reached from here, the error says so'
       { ...serving, id: 'n3', operating: 'http://127.0.0.1:1' },
     ],
   }
-  const run = { signal: AbortSignal.timeout(30_000), note: () => undefined, ask: fetch } as unknown as Parameters<
-    typeof requestOperation
-  >[2]
+  const run = runWith()
   await expect(requestOperation({ path, body: {} }, { nodes: [url], timeout: 5 }, run)).rejects.toMatchObject({
     code: 'operated_elsewhere',
     message: expect.stringMatching(/n2 at .*n3 at http:\/\/127\.0\.0\.1:1.*operating\.host/) as string,
+  })
+})
+
+describe('if --nodes names a serving node of another cluster', () => {
+  const own = { ...cluster, cluster: '11' }
+  const other = () => ({ ...cluster, nodes: [{ ...cluster.nodes[0]!, state: 'serving', url, operating: url }] })
+  const nodes = ['http://own', 'http://other']
+  const answeringLast =
+    (last: string): CommandRun['ask'] =>
+    async (to, options) => {
+      if (options?.method === 'POST') return Response.json('the other cluster was changed')
+      if (to.startsWith(last)) await sleep(20, undefined, { signal: options?.signal ?? undefined })
+      return Response.json(to.startsWith('http://own') ? own : other())
+    }
+  const change = (ask: CommandRun['ask']) => requestOperation({ path, body: {} }, { nodes, timeout: 5 }, runWith({ ask }))
+
+  test.each(nodes)('nothing is changed when %s answers last', async (last) => {
+    await expect(change(answeringLast(last))).rejects.toThrow(/different clusters.*correct --nodes/)
+  })
+
+  test('nothing is changed when that node only appears while the command waits', async () => {
+    let asked = 0
+    const ask: CommandRun['ask'] = async (to, options) => {
+      if (to.startsWith(asked++ < nodes.length ? 'http://other' : 'http://own')) throw new Error('down')
+      return answeringLast('http://other')(to, options)
+    }
+    await expect(change(ask)).rejects.toThrow(/different clusters/)
+  })
+
+  test('its later answer does not hide an outage', async () => {
+    expect(await describeCluster(nodes, AbortSignal.timeout(30_000), answeringLast('http://other'))).toMatchObject({ cluster: '11' })
   })
 })

@@ -46,7 +46,7 @@ export function audit(stream: string | undefined, options: AuditOptions): Promis
 
 /** Returns the URL of a node that is serving. During an outage, settles for the best node that has a log. */
 async function nodeToAsk(urls: readonly string[], { signal, ask: send, note }: CommandRun): Promise<string> {
-  const { url, state, answer } = await findNode(urls, signal, send)
+  const { url, state, answer } = (await findNode(urls, signal, send)).best
   if (!statesWithLog.includes(state)) throw new NoNodeError(`${answer.id} is ${state}: name other nodes with --nodes`)
   const warning = state === 'diverged' ? "that node's history differs from that of the others" : 'the newest changes may be missing'
   if (state !== 'serving') note(`none of the nodes that were asked is serving, so this is the log of ${url}: ${warning}`)
