@@ -87,6 +87,14 @@ function wrongAddress(peer: ObservedNode, missing: readonly Missing[], site: Sit
 function notConnected({ node, peer, link }: Missing, site: Site): Finding {
   const about = peer.state === 'serving' ? node.id : peer.id
   const what = `${node.id} is not connected to ${peer.id}, although both are running.`
+  if (link.why?.includes('certificate') === true)
+    return {
+      name: 'notConnected',
+      about,
+      what,
+      meaning: `${node.id} says: ${link.why}.`,
+      steps: [{ what: `Check the certificates of ${node.id} and ${peer.id}, and their tls settings (docs/security.md).`, commands: [] }],
+    }
   if (link.why !== undefined)
     return {
       name: 'wrongAddress',

@@ -202,15 +202,16 @@ function certificate({ id, checkup }: ObservedNode, site: Site): readonly Findin
 }
 
 function clocks({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
-  const known = nodes.flatMap(({ clock }) => (clock === undefined ? [] : [clock.ahead]))
-  // Take the median of the nodes' clocks as the correct time. If the number of clocks is even, add this machine's clock
-  // (offset 0), so that there is a single middle value.
-  const sorted = (known.length % 2 === 0 ? [...known, 0] : known).toSorted((a, b) => a - b)
-  const right = sorted[(sorted.length - 1) / 2] ?? 0
+  const known = nodes.flatMap(({ clock }) => (clock === undefined ? [] : [clock]))
+  const own = { ahead: 0, uncertainty: 0 }
+  // Take the median of the nodes' clocks as the correct time. If the number of clocks is even, add this machine's
+  // clock, so that there is a single middle value.
+  const sorted = (known.length % 2 === 0 ? [...known, own] : known).toSorted((a, b) => a.ahead - b.ahead)
+  const right = sorted[(sorted.length - 1) / 2] ?? own
   return nodes.flatMap(({ id, clock }) => {
     if (clock === undefined) return []
-    const ahead = clock.ahead - right
-    if (Math.abs(ahead) - clock.uncertainty < clockMillisecondsMax) return []
+    const ahead = clock.ahead - right.ahead
+    if (Math.abs(ahead) - clock.uncertainty - right.uncertainty < clockMillisecondsMax) return []
     return [
       {
         name: 'clockOff',

@@ -8,10 +8,11 @@ import { listed, type Site } from './site.ts'
 const lostStates = new Set(['wiped', 'foreign', 'diverged', 'learning'])
 const askAgain = 'Then run the doctor again.'
 
-export function quorumFindings({ nodes, mode }: ObservedCluster, site: Site): readonly Finding[] {
+export function quorumFindings(cluster: ObservedCluster, site: Site): readonly Finding[] {
+  const { nodes } = cluster
   const down = nodes.filter(isDown)
   // With external durability, a node accepts appends without the others.
-  const quorum = mode.endsWith('durability external') ? 1 : quorumOf(nodes)
+  const quorum = hasExternalDurability(cluster) ? 1 : quorumOf(nodes)
   // Count the running nodes instead of trusting their state: a node still reports that it is serving for a few seconds
   // after its peers are gone.
   const isEnough = nodes.length - down.length >= quorum
@@ -19,7 +20,19 @@ export function quorumFindings({ nodes, mode }: ObservedCluster, site: Site): re
     return down.map((node) => nodeDown(node, nodes, quorum, site))
   // Report nothing while nodes are still starting, because their real state will be known soon.
   if (isEnough && nodes.some(({ state }) => state === 'starting')) return []
-  return [noQuorum(nodes, down, site)]
+  return [noQuorum(cluster, down, site)]
+}
+
+/** Whether the epoch is broken on so many nodes that the remaining ones cannot continue it. */
+export function isEpochLost(cluster: ObservedCluster): boolean {
+  const { nodes } = cluster
+  const intact = nodes.filter((node) => !hasBrokenEpoch(node) && !lostStates.has(node.state))
+  // With external durability, every node stops as soon as it hears from a node whose epoch is broken.
+  return nodes.some(hasBrokenEpoch) && (hasExternalDurability(cluster) || intact.length < quorumOf(nodes))
+}
+
+function hasExternalDurability({ mode }: ObservedCluster): boolean {
+  return mode.endsWith('durability external')
 }
 
 function isDown({ state, checkup, stranger }: ObservedNode): boolean {
@@ -37,7 +50,8 @@ function nodeDown({ id, url }: ObservedNode, nodes: readonly ObservedNode[], quo
   }
 }
 
-function noQuorum(nodes: readonly ObservedNode[], down: readonly ObservedNode[], site: Site): Finding {
+function noQuorum(cluster: ObservedCluster, down: readonly ObservedNode[], site: Site): Finding {
+  const { nodes } = cluster
   const quorum = quorumOf(nodes)
   const lost = nodes.filter(({ state }) => lostStates.has(state))
   // Put the most up-to-date stores first, so that they form the new quorum. Any event that exists only outside that
@@ -78,30 +92,42 @@ function noQuorum(nodes: readonly ObservedNode[], down: readonly ObservedNode[],
       // recover their lost writes from that quorum.
       steps: [...harmless, ...site.keepHistory(setBack.slice(0, missing).map(({ id }) => id))],
     }
-  const broken = nodes.filter(hasBrokenEpoch)
-  if (nodes.length - broken.length < quorum) return { ...common, ...endBrokenEpoch(broken[0]!, down, site) }
+  if (isEpochLost(cluster)) return { ...common, ...endBrokenEpoch(nodes, down, lost, site) }
+  if (down.length === 0)
+    return {
+      ...common,
+      meaning: [needed, 'Nothing that was acknowledged is lost.', ...reasonsOf(nodes)].join(' '),
+      steps: [{ what: 'Look at what each node says about its state:', commands: [site.synod('status --once')] }],
+    }
   return {
     ...common,
     meaning:
-      down.length > 0 && lost.length + setBack.length > 0
+      lost.length + setBack.length > 0
         ? `${needed} Some acknowledged events may now exist only on ${namesOf(down)}, so do not delete or replace any store there.`
         : `${needed} Nothing that was acknowledged is lost, and the nodes continue on their own as soon as enough of them can reach each other.`,
-    steps:
-      down.length > 0
-        ? [...site.start(...down.map(({ id }) => id)), ...harmless]
-        : [{ what: 'Look at what each node says about its state:', commands: [site.synod('status --once')] }],
+    steps: [...site.start(...down.map(({ id }) => id)), ...harmless],
   }
 }
 
-function endBrokenEpoch(node: ObservedNode, down: readonly ObservedNode[], site: Site): Pick<Finding, 'meaning' | 'steps'> {
+/** Returns one sentence for each reason that the nodes give for their state. */
+function reasonsOf(nodes: readonly ObservedNode[]): readonly string[] {
+  return [...Map.groupBy(nodes, ({ why }) => why)].flatMap(([why, giving]) =>
+    why === undefined ? [] : [`${namesOf(giving)} ${giving.length === 1 ? 'says' : 'say'}: ${why}.`],
+  )
+}
+
+function endBrokenEpoch(
+  nodes: readonly ObservedNode[],
+  down: readonly ObservedNode[],
+  lost: readonly ObservedNode[],
+  site: Site,
+): Pick<Finding, 'meaning' | 'steps'> {
+  const node = nodes.find(hasBrokenEpoch)!
+  const meaning = `The nodes do not continue on their own. ${node.id} says: ${node.why}.`
+  if (down.length > 0) return { meaning, steps: [...site.start(...down.map(({ id }) => id)), { what: askAgain, commands: [] }] }
+  if (lost.length > 0) return { meaning, steps: [...lost.flatMap(harmlessSteps), ...withoutLost(nodes, lost, site)] }
   const force = site.synod(`members force ${node.id}`, node)
-  return {
-    meaning: `The nodes do not continue on their own. ${node.id} says: ${node.why}.`,
-    steps: [
-      ...(down.length > 0 ? site.start(...down.map(({ id }) => id)) : []),
-      site.on(node.id, 'end the epoch by force. First read docs/reconfiguration.md#a-majority-is-lost:', force),
-    ],
-  }
+  return { meaning, steps: [site.on(node.id, 'end the epoch by force. First read docs/reconfiguration.md#a-majority-is-lost:', force)] }
 }
 
 /** Returns the steps that may bring a node back without discarding anything. */

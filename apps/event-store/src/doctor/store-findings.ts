@@ -1,6 +1,7 @@
 /** Uses the state that a node reports to find out what is wrong with its store. */
 import type { Finding, FindingName, Step } from './finding.ts'
 import { hasBrokenEpoch, type ObservedCluster, type ObservedNode } from './observe-cluster.ts'
+import { isEpochLost } from './quorum-findings.ts'
 import type { Site } from './site.ts'
 
 interface Explained {
@@ -73,6 +74,13 @@ const brokenEpoch: Explained = {
   ],
 }
 
+const lostEpoch: Explained = {
+  ...brokenEpoch,
+  steps: ({ id }) => [
+    { what: `Keep the store of ${id}, because the other nodes are about to stop too. Run the doctor again in a minute.`, commands: [] },
+  ],
+}
+
 /** Nothing can be done about these states until the cluster has a quorum. */
 const needsQuorum = new Set(['unavailable', 'wiped', 'diverged', 'learning'])
 
@@ -83,10 +91,12 @@ const temporaryStates: Readonly<Record<string, string>> = {
   stopped: 'has stopped.',
 }
 
-export function storeFindings({ nodes }: ObservedCluster, site: Site): readonly Finding[] {
+export function storeFindings(cluster: ObservedCluster, site: Site): readonly Finding[] {
+  const { nodes } = cluster
+  const broken = isEpochLost(cluster) ? lostEpoch : brokenEpoch
   const serving = nodes.find(({ state }) => state === 'serving')
   return nodes.flatMap((node) => {
-    const found = hasBrokenEpoch(node) ? brokenEpoch : (explained[node.state] ?? explainTemporary(node))
+    const found = hasBrokenEpoch(node) ? broken : (explained[node.state] ?? explainTemporary(node))
     if (found === undefined || (serving === undefined && needsQuorum.has(node.state))) return []
     const { name, what, meaning, steps } = found
     const why = node.why === undefined || name === 'storeLost' ? '' : ` The node says: ${node.why}.`

@@ -69,6 +69,8 @@ function group(name: string, changed: Partial<ObservedGroup>): ObservedGroup {
 const found = (observed: ObservedCluster): string[] => diagnose(observed).map(({ name, about = 'all' }) => `${name} ${about}`)
 const commands = ({ steps }: Finding): string[] => steps.flatMap((step) => step.commands)
 const unavailable = { state: 'unavailable', why: 'this node cannot reach a quorum of the cluster' }
+const broken = (id: string): ObservedNode => node(id, { state: 'unavailable', why: `epoch 1 is broken at ${id}: the stream is gone` })
+const external = { mode: 'durability external' }
 const linksTo = (peer: string, link: Partial<Checkup['links'][number]>): Checkup['links'] => [
   { peer, addresses: [addressOf(peer)], isUp: false, ...link },
 ]
@@ -324,11 +326,43 @@ describe('the doctor finds', () => {
   })
 
   test('a broken epoch, which neither a restart nor waiting repairs', () => {
-    const broken = (id: string): ObservedNode => node(id, { state: 'unavailable', why: `epoch 1 is broken at ${id}: the stream is gone` })
     expect(diagnose(cluster({ n3: broken('n3') })).flatMap(commands)).toContainEqual(expect.stringContaining('members replace n3'))
     const [finding] = diagnose(cluster({ n1: node('n1', unavailable), n2: broken('n2'), n3: broken('n3') }))
     expect(finding!.meaning).toMatch(/do not continue on their own.*the stream is gone/)
     expect(commands(finding!)).toEqual(['synod members force n2 --nodes http://10.0.0.2:2113'])
+  })
+
+  test('no reason to empty a node with a broken epoch if the serving nodes are about to stop too', () => {
+    expect(diagnose(cluster({ n2: broken('n2'), n3: broken('n3') })).flatMap(commands)).toEqual([])
+    expect(diagnose({ ...cluster({ n3: broken('n3') }), ...external }).flatMap(commands)).toEqual([])
+  })
+
+  test.each([node('n1', unavailable), broken('n1')])('that a broken epoch has to be ended without a wiped node: $why', (n1) => {
+    const [finding] = diagnose(cluster({ n1, n2: broken('n2'), n3: node('n3', { state: 'wiped' }) }))
+    expect(finding!.steps[0]!.what).toMatch(/If the store of n3 still exists/)
+    expect(commands(finding!)[0]).toContain('members force n1 --without n3')
+  })
+
+  test('that one broken node stops a cluster with external durability', () => {
+    const [finding] = diagnose({ ...cluster({ n1: broken('n1'), n2: down('n2'), n3: down('n3') }), ...external })
+    expect(finding!.meaning).toMatch(/do not continue on their own/)
+  })
+
+  test('why running nodes do not serve, without promising that they will', () => {
+    const stuck = { state: 'unavailable', why: 'the stream contains a message of version 2' }
+    const [finding] = diagnose(cluster({ n1: node('n1', stuck), n2: node('n2', stuck), n3: node('n3', stuck) }))
+    expect(finding!.meaning).toMatch(/is lost\. n1, n2, and n3 say: the stream contains a message of version 2\.$/)
+  })
+
+  test('a refused certificate, for which it does not advise a restart with other addresses', () => {
+    const links = linksTo('n3', { why: 'its certificate has expired. Make a new one' })
+    const [finding] = diagnose(cluster({ n1: node('n1', { checkup: checkup('n1', { links }) }) }))
+    expect(finding).toMatchObject({ name: 'notConnected', steps: [{ what: expect.stringMatching(/certificates of n1 and n3/) as string }] })
+  })
+
+  test('only the clock that is off, although the node with the median clock has answered late', () => {
+    const n1 = node('n1', { clock: { ahead: -1250, uncertainty: 1250 } })
+    expect(found(cluster({ n1, n2: node('n2', { clock: { ahead: -90_000, uncertainty: 9 } }) }))).toEqual(['clockOff n2'])
   })
 
   test('a node that has moved, once, although neither side finds the other', () => {
