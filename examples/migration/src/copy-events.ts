@@ -39,7 +39,7 @@ export async function copyEvents(client: Client, store: OldStore, source: string
       const saved = data as { source: string; place: string }
       if (saved.source !== source)
         throw new Error(
-          `a copy from ${saved.source} has begun: finish it, and delete the stream ${progressStream} before you copy ${source}`,
+          `a copy from ${saved.source} has begun. If ${source} is the same database, continue under its former address: starting again could store events twice. Otherwise finish that copy first, and then delete the stream ${progressStream}`,
         )
       after = saved.place
       expected = revision

@@ -164,8 +164,8 @@ export class PeerLink implements Link<string> {
   }
 
   /**
-   * Called when an instance of the peer has named the subject on which it listens. An answer does not name it. So after
-   * a late answer, the link may be up although it has already moved on to another subject.
+   * Called when an instance of the peer has named the subject on which it listens. Answers carry no subject, so a
+   * late answer can bring the link up on the wrong one. This method corrects that.
    */
   onListening(life: number, subject: string): void {
     const turn = this.#subjects.indexOf(subject)

@@ -13,8 +13,8 @@ import { operatingPort } from '../config/operating-address.ts'
 import { StartError } from './start-error.ts'
 
 /**
- * The operating listeners bind to this host. A cluster that `start` runs can be operated only from this machine, even
- * if its clients are elsewhere.
+ * The host on which the nodes listen for operators' requests. A cluster started with `synod start` can be administered
+ * only from this machine, even if its clients are elsewhere.
  */
 export const operatingHost = '127.0.0.1'
 

@@ -1,8 +1,9 @@
 /**
- * Exchanges frames between nodes, and decides which frames to accept. A frame names its format, cluster (by its
- * identity), epoch, sender and receiver, and the incarnation, boot and process of the sender. Frames that do not match
- * are dropped and counted, so that a wrong address can neither merge two clusters nor let a node with a wiped store act
- * as a member. Messages that do not fit into one frame of the transport are split, and joined again here.
+ * Exchanges frames between nodes, and decides which frames to accept. A frame's header gives the format version,
+ * cluster identity, epoch, sender and receiver. It also identifies the sender's process by incarnation, boot and nonce.
+ * Frames with an unexpected header are dropped and counted, so that a wrong address can neither merge two clusters nor
+ * let a node with a wiped store act as a member. Messages that do not fit into one frame of the transport are split,
+ * and joined again here.
  *
  *   frame = version u8 · group u16 · identity 16 · epoch u32 · branch 8 · from string · to string · incarnation 16 · boot u53
  *         · nonce u53 · mac bytes (empty, reserved) · channel u8 · [message u53 · part u32 · parts u32] · body

@@ -1,7 +1,7 @@
 /**
  * Query parameters. A route declares them as the zod shape `schema.querystring`. Parsing is strict: each parameter must
- * be known and have an allowed value, and only lists may be given more than once. A shape's error message lists what is
- * allowed.
+ * be known and have an allowed value, and only lists may be given more than once. Each parameter's error message must
+ * describe the allowed values, because it is inserted after "but must be".
  */
 import { z } from 'zod'
 import { hintOf } from '../../config/nearest-name.ts'

@@ -31,7 +31,7 @@ export const transportMetrics: readonly SampledMetric[] = [
   ),
   {
     name: 'synod_frames_refused_total',
-    help: 'Frames that were received and ignored, by reason: from a stranger, another cluster or an earlier boot, malformed, and others. The reason transport counts the greetings and messages of strangers that the transport has refused.',
+    help: 'Frames that were received and ignored, by reason: from a stranger, another cluster or an earlier boot, malformed, and others. The reason "transport" counts the greetings and messages of strangers that the transport has refused.',
     type: 'counter',
     labels: ['reason'],
     read: ({ counters }) => refusedFrames(counters),
