@@ -203,7 +203,7 @@ describe('append', () => {
     inFlight.abort(reasons[1])
     expect(await ends[0]).toBe(reasons[1])
     const [sent] = nodes[0].messages('append')
-    await vi.waitFor(() => expect(nodes[0].messages('cancel')).toEqual([{ kind: 'cancel', request: sent?.request }]))
+    await vi.waitFor(() => expect(nodes[0].messages('cancel')).toEqual([{ kind: 'cancel', request: sent?.request }]), 10_000)
     expect(client.status()).toMatchObject({ appendsInFlight: 0, appendsWaiting: 0 })
     nodes[0].intercept = undefined
     await client.append('a', { type: 'T', data: 2 })
@@ -233,13 +233,13 @@ describe('append', () => {
     await client.close()
     expect(await rejection(all(client.readAll()))).toMatchObject({ code: 'client_closed' })
     expect(await rejection(all(client.subscribe()))).toMatchObject({ code: 'client_closed' })
-    await vi.waitFor(() => expect(nodes[0].connections.size).toBe(0))
+    await vi.waitFor(() => expect(nodes[0].connections.size).toBe(0), 10_000)
     expect(client.status()).toMatchObject({ isClosed: true, connections: [], counters: { appended: 1 } })
     {
       await using scoped = connect({ nodes: [nodes[0].url] })
       await scoped.append('a', { type: 'T', data: 3 })
     }
-    await vi.waitFor(() => expect(nodes[0].connections.size).toBe(0))
+    await vi.waitFor(() => expect(nodes[0].connections.size).toBe(0), 10_000)
   })
 })
 

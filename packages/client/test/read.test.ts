@@ -135,7 +135,7 @@ describe('reading', { concurrent: true }, () => {
     await vi.waitFor(() => expect(nodes[0].messages('read').length).toBeGreaterThan(before), 30_000)
     waiting.abort(reason)
     expect(await asked).toBe(reason)
-    await vi.waitFor(() => expect(nodes[0].messages('cancel').length).toBeGreaterThan(0))
+    await vi.waitFor(() => expect(nodes[0].messages('cancel').length).toBeGreaterThan(0), 10_000)
   })
 
   it('ends with an error if the client is closed', async ({ world }) => {

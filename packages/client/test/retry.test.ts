@@ -1,5 +1,6 @@
 import { once } from 'node:events'
 import { createServer } from 'node:net'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, vi } from 'vitest'
 import { BusyError, UnavailableError, WrongExpectedRevisionError } from '@synod/client'
 import { bytesToHex } from '@synod/codec'
@@ -284,6 +285,22 @@ describe('retrying', { concurrent: true }, () => {
   })
 })
 
+it('fails as busy if the nodes were busy until the time was up', async ({ world, onTestFinished }) => {
+  // The time must run out between two attempts, because the outcome of an attempt in flight is unknown.
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
+  onTestFinished(() => void vi.useRealTimers())
+  const [node] = await world.nodes(1)
+  const client = world.client([node], { appendTimeout: 600 })
+  node.intercept = (message, connection) => {
+    if (message.kind === 'append') connection.refuse(message.request, 'busy')
+    return message.kind === 'append'
+  }
+  const failure = rejection(client.append('a', event))
+  while (node.messages('append').length < 3 || client.status().connections.some(({ openRequests }) => openRequests > 0)) await sleep(1)
+  vi.advanceTimersByTime(1000)
+  expect(await failure).toBeInstanceOf(BusyError)
+})
+
 describe('when the time is up', { concurrent: true }, () => {
   it('says that nothing was written if nothing was sent', async ({ world }) => {
     const [node] = await world.nodes(1)
@@ -319,14 +336,9 @@ describe('when the time is up', { concurrent: true }, () => {
     expect(node.messages('cancel')).toHaveLength(1)
   })
 
-  it('is busy if the nodes were always busy, and unknown if one attempt was in doubt', async ({ world }) => {
+  it('is unknown if one attempt was in doubt, although the nodes were busy afterwards', async ({ world }) => {
     const [node] = await world.nodes(1)
     const client = world.client([node], { appendTimeout: 600 })
-    node.intercept = (message, connection) => {
-      if (message.kind === 'append') connection.refuse(message.request, 'busy')
-      return message.kind === 'append'
-    }
-    expect(await rejection(client.append('a', event))).toBeInstanceOf(BusyError)
     let tries = 0
     node.intercept = (message, connection) => {
       if (message.kind === 'append') connection.refuse(message.request, tries++ === 0 ? 'a_code_of_next_year' : 'busy')

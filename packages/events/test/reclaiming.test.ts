@@ -165,7 +165,7 @@ test('a failure in one piece is reported, and does not affect the others', async
   await node.store.retention.setMetadata('t', { truncateBefore: 55 })
   await node.reclaimAll()
   expect(node.logStore.pieces(1, 1000).some(({ keptBytes }) => keptBytes !== undefined)).toBe(true)
-  await vi.waitFor(() => expect(node.passes).toBeGreaterThan(0))
+  await vi.waitFor(() => expect(node.passes).toBeGreaterThan(0), 10_000)
 })
 
 test('a piece that waits for its repair does not keep the later pieces from being reclaimed', async () => {

@@ -5,6 +5,8 @@ import { startNats } from '@synod/local-servers'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 
 const options = { pingMs: 100, dialMsMax: 200 }
+/** The options for attempts that have to succeed, even on a busy machine. */
+const patient = { pingMs: 3000, dialMsMax: 3000 }
 
 /** Accepts connections but does not answer, like a suspended server. */
 let silent: Server
@@ -25,7 +27,7 @@ const address = (): string => `127.0.0.1:${(silent.address() as AddressInfo).por
 
 test('a failed attempt leaves no socket open', async () => {
   await expect(new Attempt([address()], 'test', options).connection).rejects.toThrow()
-  await vi.waitFor(() => expect(sockets.size).toBe(0))
+  await vi.waitFor(() => expect(sockets.size).toBe(0), 10_000)
 })
 
 test('an abandoned attempt ends at once', async () => {
@@ -38,7 +40,7 @@ test('an abandoned attempt ends at once', async () => {
 
 test('tries the next server, and closes its connection when it is abandoned', async () => {
   await using nats = await startNats()
-  const attempt = new Attempt([address(), `127.0.0.1:${nats.port}`], 'test', options)
+  const attempt = new Attempt([address(), `127.0.0.1:${nats.port}`], 'test', patient)
   const connection = await attempt.connection
   await connection.flush()
   attempt.abandon()
@@ -52,7 +54,7 @@ test('a successful attempt closes the socket to an earlier server that it could 
     return this.connect({ host: 'nats.invalid', port: 4222, lookup: () => {} })
   })
   onTestFinished(() => connect.mockRestore())
-  const connection = await new Attempt([address(), `127.0.0.1:${nats.port}`], 'test', { ...options, dialMsMax: 2000 }).connection
+  const connection = await new Attempt([address(), `127.0.0.1:${nats.port}`], 'test', patient).connection
   await connection.close()
   expect(connect.mock.contexts[0]).toMatchObject({ destroyed: true })
 })

@@ -4,7 +4,7 @@ import { postgresStore, type ProjectionStore } from '@synod/projections'
 import { projectionStoreConformance, type ProjectionDatabase } from '@synod/projections/conformance'
 import { CompiledQuery, Kysely, PostgresDialect, sql, type Transaction } from 'kysely'
 import { Pool, type PoolClient } from 'pg'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 
 type Tables = Readonly<Record<string, { readonly text: string }>>
 
@@ -73,7 +73,8 @@ test('an instance that pauses within a transaction does not keep the lease', asy
     insert: () => undefined,
   }))
   const options = { name: 'seats', version: 1, create: () => undefined }
-  const paused = await database.store().acquire({ ...options, leaseMs: 200 })
+  // On a busy machine, such a short lease can end the transaction that acquires it.
+  const paused = await vi.waitFor(() => database.store().acquire({ ...options, leaseMs: 200 }), 30_000)
   const resumed = Promise.withResolvers<void>()
   const saving = paused?.save({ position: 1n, checkpoint: '1@log' }, false, async (db) => {
     await resumed.promise

@@ -189,7 +189,7 @@ describe('a server that requires credentials', () => {
   test('reports a subject that a node may not read or write', async () => {
     const credentials = { user: 'u', password: 'p', subjects: ['synod.ok.>'] }
     await using asking = await startNats({ credentials })
-    const options = { user: 'u', password: 'p', pingMs: 100 }
+    const options = { user: 'u', password: 'p' }
     const addresses = new Map([
       ['n1', `nats://127.0.0.1:${asking.port}/synod.ok.n1`],
       ['n2', `nats://127.0.0.1:${asking.port}/synod.no.n2`],

@@ -148,7 +148,8 @@ describe('a connection that loses everything', () => {
   afterEach(() => proxy.close())
 
   test('is noticed on both sides and replaced, however much waits in the socket', async () => {
-    const n2 = await nodes.openEcho('n2', { options })
+    // n2 has to stay connected, even if the server is slow to answer its pings.
+    const n2 = await nodes.openEcho('n2', { options: { ...options, pingMs: 1000 } })
     const n3 = await nodes.openEcho('n3', { options })
     await echoed(n1, 'n2')
     await echoed(n2, 'n3')
@@ -160,7 +161,7 @@ describe('a connection that loses everything', () => {
       await new Promise((resolve) => setImmediate(resolve))
     }
     await counted(n1, { connectionsSilent: 1, connectionsClosed: 1, dialsFailed: 2 })
-    await counted(n2, { linksSilent: 1 })
+    await counted(n2, { linksSilent: 1 }, 30_000)
     expect(n2.counters()).toMatchObject({ connectionsClosed: 0 })
     await echoed(n3, 'n2')
     proxy.heal()
@@ -168,15 +169,17 @@ describe('a connection that loses everything', () => {
     await echoed(n1, 'n2')
     await vi.waitFor(() => expect(proxy.connections).toBe(2), { timeout: 5000 })
   })
+})
 
-  test('an idle connection stays up', async () => {
-    const n2 = await nodes.openEcho('n2', { options: { pingMs: 300 } })
-    await echoed(n1, 'n2')
-    await new Promise((resolve) => setTimeout(resolve, 2000))
-    await echoed(n1, 'n2')
-    for (const node of [n1, n2]) expect(node.counters()).toMatchObject({ connectionsOpened: 1, connectionsClosed: 0, connectionsSilent: 0 })
-    expect(n2.counters()).toMatchObject({ linksOpened: 1, linksClosed: 0 })
-  })
+test('an idle connection stays up', async () => {
+  const options = { pingMs: 1000 }
+  const n1 = await nodes.open('n1', { options })
+  const n2 = await nodes.openEcho('n2', { options })
+  await echoed(n1, 'n2')
+  await new Promise((resolve) => setTimeout(resolve, 6 * options.pingMs))
+  await echoed(n1, 'n2')
+  for (const node of [n1, n2]) expect(node.counters()).toMatchObject({ connectionsOpened: 1, connectionsClosed: 0, connectionsSilent: 0 })
+  expect(n2.counters()).toMatchObject({ linksOpened: 1, linksClosed: 0 })
 })
 
 test('an error in a listener ends the process, because the client would only print it and stop reading', async () => {

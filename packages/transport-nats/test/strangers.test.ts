@@ -28,6 +28,11 @@ beforeEach(async () => {
   n1 = await nodes.open('n1')
   n2 = await nodes.openEcho('n2', { warn: (message) => warned.push(message) })
   await echoed(n1, 'n2')
+  // `echoed` may have sent further frames. They have all arrived once this last frame is back.
+  await new Promise<void>((resolve) => {
+    n1.onFrame((_, frame) => frame.length === 1 && resolve())
+    n1.send('n2', Uint8Array.of(0))
+  })
 })
 afterEach(() => nodes.close())
 
@@ -103,10 +108,7 @@ describe('a frame of an earlier connection', () => {
     publish(11, 1, 4)
     publish(10, 2, 5)
     publish(10, 3, 6)
-    await counted(n2, { droppedStale: 1 })
-    await stranger.flush()
-    await counted(n2, { messagesReceived: 6 })
-    expect(heard).toEqual([1, 2, 4, 5, 6])
+    await expect.poll(() => heard).toEqual([1, 2, 4, 5, 6])
     expect(n2.counters()).toMatchObject({ droppedStale: 1 })
   })
 })

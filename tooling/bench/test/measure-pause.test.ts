@@ -1,22 +1,24 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { measurePause, type Target } from '@synod/bench'
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 
 it('measures the longest time without an acknowledgement after the kill, not before it', { timeout: 60_000 }, async () => {
-  let resumes = performance.now() + 450
+  // The clock advances only during the two pauses, so a stall of this process does not count as one.
+  let now = 0
+  let pause = 450
+  using _clock = vi.spyOn(performance, 'now').mockImplementation(() => now)
   const target = targetOf(async () => {
-    // An append that began just before the kill must not be acknowledged during the pause.
-    do await sleep(Math.max(2, resumes - performance.now()))
-    while (performance.now() < resumes)
+    await sleep(2)
+    now += pause
+    pause = 0
   })
-  const kill = (): Promise<string> => {
-    resumes = performance.now() + 30
-    return Promise.resolve('leader')
+  const kill = async (): Promise<string> => {
+    await expect.poll(() => now).toBe(450)
+    pause = 30
+    return 'leader'
   }
-  const { killed, milliseconds } = await measurePause(target, kill, { milliseconds: 300, signal: new AbortController().signal })
-  expect(killed).toBe('leader')
-  expect(milliseconds).toBeGreaterThan(25)
-  expect(milliseconds).toBeLessThan(440)
+  const measured = await measurePause(target, kill, { milliseconds: 300, signal: new AbortController().signal })
+  expect(measured).toEqual({ killed: 'leader', milliseconds: 30 })
 })
 
 it('counts the time until the end if appends are never answered again', { timeout: 60_000 }, async () => {

@@ -84,7 +84,8 @@ describe('JSON lines', { timeout: 120_000 }, () => {
 
   test('without a quorum, the lines in doubt are named; a later run appends each line once and in order', async () => {
     const lines = linesOf('doubt', 400, 4)
-    const given = ['append', '--json', '--source', 'doubt', '--timeout', '2']
+    const given = ['append', '--json', '--source', 'doubt', '--timeout', '8']
+    await cluster.waitReady()
     const run = new SynodProcess(given, { SYNOD_NODES: cluster.urls.join(',') })
     run.child.stdin.write(lines.slice(0, 200).join(''))
     await run.until(({ out }) => jsonLines(out.slice(0, out.lastIndexOf('\n'))).flatMap((line) => line.lines).length === 200)

@@ -53,7 +53,7 @@ test('status shows what a serving node sees, even if a node that is cut off answ
 
 test('a command for one particular node uses the view of that node', async ({ signal }) => {
   const urls = [await openNode('n1', 'serving'), await openNode('n2', 'recovering', 100)]
-  expect(await findNode(urls, signal, fetch, 'n2')).toMatchObject({ url: urls[1] })
+  expect(await findNode(urls, signal, fetch, { preferred: 'n2' })).toMatchObject({ best: { url: urls[1] } })
 })
 
 test('the answer of a wiped node does not hide that the other nodes refuse the token', async ({ signal }) => {

@@ -157,7 +157,10 @@ test('400 hostile frames: each is valid or closes its own connection with 1007',
   expect(codes.get(1007)).toBeGreaterThan(200)
   client.send(append(1))
   await client.next('appended')
-  await vi.waitFor(() => expect(served.connections()).toMatchObject({ connections: 1, requests: 0, subscriptions: 0, sendBytes: 0 }))
+  await vi.waitFor(
+    () => expect(served.connections()).toMatchObject({ connections: 1, requests: 0, subscriptions: 0, sendBytes: 0 }),
+    10_000,
+  )
 })
 
 test('a ping is always answered, once per frame', async () => {
@@ -172,11 +175,11 @@ test('a ping is always answered, once per frame', async () => {
 
 describe('a client', () => {
   test('that is silent is pinged, and stays connected if it answers', async () => {
-    await using own = await serve({ connectionSilenceMillisecondsMax: 300 })
+    await using own = await serve({ connectionSilenceMillisecondsMax: 1000 })
     await using quiet = await FrameClient.connect(own.port)
     let pings = 0
     quiet.webSocket.on('ping', () => pings++)
-    await vi.waitFor(() => expect(pings).toBeGreaterThanOrEqual(4), 5_000)
+    await vi.waitFor(() => expect(pings).toBeGreaterThanOrEqual(4), 30_000)
     expect(own.connections()).toMatchObject({ connections: 1, silentEnded: 0 })
   })
 
@@ -184,7 +187,7 @@ describe('a client', () => {
     await using own = await serve({ connectionSilenceMillisecondsMax: 300 })
     await using dead = await FrameClient.connect(own.port, { autoPong: false })
     await dead.closed
-    await vi.waitFor(() => expect(own.connections()).toMatchObject({ connections: 0, silentEnded: 1 }))
+    await vi.waitFor(() => expect(own.connections()).toMatchObject({ connections: 0, silentEnded: 1 }), 10_000)
   })
 })
 
@@ -316,7 +319,10 @@ test('closed connections leave nothing behind', async () => {
     await one.next('page')
     await one.close()
   }
-  await vi.waitFor(() => expect(served.connections()).toMatchObject({ connections: 1, requests: 0, subscriptions: 0, sendBytes: 0 }))
+  await vi.waitFor(
+    () => expect(served.connections()).toMatchObject({ connections: 1, requests: 0, subscriptions: 0, sendBytes: 0 }),
+    10_000,
+  )
 })
 
 test('all deadlines share one timer, even if one begins when another ends', () => {

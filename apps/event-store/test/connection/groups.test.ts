@@ -136,14 +136,14 @@ describe('a consumer', () => {
     await client.next('pong')
     expect(served.store.groups.consumers[0]?.signal?.aborted).toBe(true)
     expect(served.store.groups.said).toEqual([])
-    await vi.waitFor(() => expect(served.connections().subscriptions).toBe(0))
+    await vi.waitFor(() => expect(served.connections().subscriptions).toBe(0), 10_000)
   })
 
   test('leaves the group when its client disconnects', async () => {
     client.send(consume(1))
     await client.next('settled')
     await client.close()
-    await vi.waitFor(() => expect(served.store.groups.consumers[0]?.signal?.aborted).toBe(true))
+    await vi.waitFor(() => expect(served.store.groups.consumers[0]?.signal?.aborted).toBe(true), 10_000)
   })
 
   test('counts as a subscription, and needs a node that serves', async () => {

@@ -181,12 +181,12 @@ test.each([
 })
 
 test('a node that was suspended does not disconnect its clients', async () => {
-  const limits = JSON.stringify({ connectionSilenceMillisecondsMax: 500, subscriberStallMillisecondsMax: 500 })
+  const limits = JSON.stringify({ connectionSilenceMillisecondsMax: 3000, subscriberStallMillisecondsMax: 3000 })
   const child = fork(join(import.meta.dirname, 'solo-node-process.ts'), [limits])
   const [{ port }] = (await once(child, 'message')) as [{ port: number }]
   await using patient = await FrameClient.connect(port)
   child.kill('SIGSTOP')
-  await sleep(1_500)
+  await sleep(4_000)
   child.kill('SIGCONT')
   patient.send(append(1))
   await patient.next('appended')

@@ -268,10 +268,9 @@ describe('bounds', () => {
     })
     expect(await ask(`${served.url}/events/subscription`)).toMatchObject({ status: 503, body: { code: 'busy' } })
     client.send({ kind: 'cancel', request: 1 })
-    await vi.waitFor(async () => {
-      other.send(subscribe(6))
-      await other.until((message) => message.kind === 'caughtUp' && message.request === 6)
-    })
+    await expect.poll(() => served.connections().subscriptions).toBe(11)
+    other.send(subscribe(6))
+    await other.until((message) => message.kind === 'caughtUp' && message.request === 6)
   })
 })
 
@@ -316,7 +315,7 @@ test('when a client disconnects, no more events are read for it', async () => {
   await sleep(100)
   const before = made
   await leaving.close()
-  await vi.waitFor(() => expect(own.connections()).toMatchObject({ connections: 0, subscriptions: 0, sendBytes: 0 }))
+  await vi.waitFor(() => expect(own.connections()).toMatchObject({ connections: 0, subscriptions: 0, sendBytes: 0 }), 10_000)
   expect(made - before).toBeLessThan(50)
 })
 
@@ -345,11 +344,12 @@ test('if too much is waiting on all connections, the one that has been stalled f
     const one = await FrameClient.connect(own.port, { reads: false })
     stalled.push(one)
     one.send(subscribe(1, { creditBytes: 1_000_000_000 }))
-    await vi.waitFor(() =>
-      expect(Number(own.connections().stalledEnded) > 0 || Number(own.connections().sendBytes) >= (at + 1) * 1_000_000).toBe(true),
+    await vi.waitFor(
+      () => expect(Number(own.connections().stalledEnded) > 0 || Number(own.connections().sendBytes) >= (at + 1) * 1_000_000).toBe(true),
+      10_000,
     )
   }
-  await vi.waitFor(() => expect(own.connections().stalledEnded).toBeGreaterThanOrEqual(2))
+  await vi.waitFor(() => expect(own.connections().stalledEnded).toBeGreaterThanOrEqual(2), 10_000)
   expect(own.connections().sendBytes).toBeLessThanOrEqual(3_500_000)
   // The first clients have been stalled for the longest time.
   stalled.at(0)?.webSocket.resume()

@@ -38,9 +38,18 @@ test('the tutorial works as it is written', { timeout: 240_000 }, async () => {
     const main = join(folder, 'src/main.ts')
     writeFileSync(main, slowness + readFileSync(main, 'utf8'))
     const commands = blocksOf(page).filter(({ language }) => language === 'sh')
-    const codes = commands.slice(installing).map(({ code }) => code)
+    const codes = commands.slice(installing).map(({ code }) => waitingForList(code))
     expect(await runSession(codes, cluster, { cwd: folder, servicePort: await freePort() })).toEqual([])
   } finally {
     rmSync(folder, { recursive: true, force: true })
   }
 })
+
+/** The list of courses lags behind the events. So before the page shows it, wait for it to catch up. */
+function waitingForList(code: string): string {
+  return code.replaceAll(
+    /^(curl \S+\/courses)\n# …?(.*)$/gm,
+    (shown, request: string, list: string) =>
+      `for _ in $(seq 300); do [[ $(${request}) = *'${list}' ]] && break; sleep 0.1; done\n${shown}`,
+  )
+}

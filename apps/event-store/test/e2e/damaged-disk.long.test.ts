@@ -48,11 +48,13 @@ test('every event can still be read from that node, the damage is reported, and 
   const followed = await follow(`${cluster.url('n2')}/events/subscription?from=0`, (seen) => seen.some(({ event }) => event === 'caughtUp'))
   expect(followed.filter(({ event }) => event === 'event')).toHaveLength(events)
 
-  expect((await cluster.describe('n1')).nodes.map(({ why }) => why)).toEqual([
-    undefined,
-    expect.stringMatching(/^\d+ slots of its log were found damaged and fetched again from its peers: check its disk$/),
-    undefined,
-  ])
+  await expect
+    .poll(async () => (await cluster.describe('n1')).nodes.map(({ why }) => why))
+    .toEqual([
+      undefined,
+      expect.stringMatching(/^\d+ slots of its log were found damaged and fetched again from its peers: check its disk$/),
+      undefined,
+    ])
   const metrics = await (await fetch(`${cluster.operatingUrl('n2')}/metrics`)).text()
   const [, repaired] = /^synod_repaired_slots_total (\d+)$/m.exec(metrics) ?? []
   expect(Number(repaired)).toBeGreaterThan(0)
@@ -62,5 +64,5 @@ test('every event can still be read from that node, the damage is reported, and 
   await cluster.stop()
   await cluster.start()
   requireAcknowledged(await readEverywhere(cluster), acknowledged)
-  expect((await cluster.describe('n1')).nodes.map(({ why }) => why)).toEqual([undefined, undefined, undefined])
+  await expect.poll(async () => (await cluster.describe('n1')).nodes.map(({ why }) => why)).toEqual([undefined, undefined, undefined])
 })

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { isAlive } from '@synod/local-servers'
 import { startCluster, type LocalCluster } from '../fixtures/local-cluster.ts'
 import {
@@ -26,16 +26,18 @@ describe('three nodes with their databases, as processes', { timeout: 120_000 },
   test('every node is ready, and they agree on the members', async () => {
     expect(cluster.urls).toHaveLength(3)
     await cluster.waitReady()
-    await cluster.leader()
-    const { leader } = await cluster.describe()
-    const role = (id: string): string => (leader === null ? 'replica' : id === leader ? 'leader' : 'follower')
-    for (const id of ids) {
-      const answer = await cluster.describe(id)
-      expect(answer).toMatchObject({ id, leader, role: role(id), ...protocol })
-      expect(answer.nodes.map((node) => node.id)).toEqual(ids)
-      expect(answer.nodes.map(({ state }) => state)).toEqual(['serving', 'serving', 'serving'])
-      expect(new Set(answer.nodes.map(({ pid }) => pid)).size).toBe(3)
-    }
+    await vi.waitFor(async () => {
+      await cluster.leader()
+      const { leader } = await cluster.describe()
+      const role = (id: string): string => (leader === null ? 'replica' : id === leader ? 'leader' : 'follower')
+      for (const id of ids) {
+        const answer = await cluster.describe(id)
+        expect(answer).toMatchObject({ id, leader, role: role(id), ...protocol })
+        expect(answer.nodes.map((node) => node.id)).toEqual(ids)
+        expect(answer.nodes.map(({ state }) => state)).toEqual(['serving', 'serving', 'serving'])
+        expect(new Set(answer.nodes.map(({ pid }) => pid)).size).toBe(3)
+      }
+    }, 30_000)
   })
 
   test('every node takes appends, reads and subscriptions', async () => {

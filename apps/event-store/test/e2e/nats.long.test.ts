@@ -47,7 +47,8 @@ describe('nodes that communicate over NATS', { timeout: 180_000 }, () => {
       const running = await started({ NATS_URL: `nats://${who}@127.0.0.1:1,nats://${who}@127.0.0.1:${nats.port}` })
       expect(readdirSync(data)).not.toContain('nats')
       expect(readFileSync(join(data, 'n1', 'node.log'), 'utf8') + running.printed).not.toMatch(/p@ss|p%40ss/)
-      const pids = (await running.describe()).nodes.map(({ pid }) => pid)
+      const readPids = () => Promise.all(['n1', 'n2', 'n3'].map(async (id) => (await running.node(id)).pid))
+      const pids = await readPids()
       const background = appendInBackground(running, 8, 'outage')
       const more = async (count: number, milliseconds: number): Promise<void> => {
         const from = background.acknowledged.length
@@ -56,10 +57,10 @@ describe('nodes that communicate over NATS', { timeout: 180_000 }, () => {
       await more(100, 30_000)
 
       await nats.kill()
-      await sleep(500) // requests in progress fail
-      const during = background.acknowledged.length
-      await sleep(outageMilliseconds - 500)
-      expect(background.acknowledged.length).toBe(during)
+      // Check only new appends, because earlier ones may have been decided already.
+      const during = appendInBackground(running, 3, 'during')
+      await sleep(outageMilliseconds)
+      expect(during.acknowledged).toEqual([])
       nats = await startNats({ port: nats.port, credentials })
       const backAt = performance.now()
       await more(1, 20_000)
@@ -69,10 +70,10 @@ describe('nodes that communicate over NATS', { timeout: 180_000 }, () => {
       expect(pause).toBeLessThan(6000)
       await more(100, 30_000)
 
-      await background.stop()
-      acknowledged.push(...background.acknowledged)
+      await Promise.all([background.stop(), during.stop()])
+      acknowledged.push(...background.acknowledged, ...during.acknowledged)
       requireAcknowledged(await readEverywhere(running), acknowledged)
-      expect((await running.describe()).nodes.map(({ pid }) => pid)).toEqual(pids)
+      expect(await readPids()).toEqual(pids)
       expect(await running.stop()).toBe(0)
     } finally {
       await nats.stop()

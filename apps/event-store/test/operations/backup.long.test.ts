@@ -68,7 +68,7 @@ test('a new cluster has the events, streams and groups that the old one had at a
     // If the node is too busy to answer, the old ids in its config still prevent the restore.
     printed: expect.stringMatching(/n1 is running at|needs new ones/) as string,
   })
-  expect(await original.seen('n1', 'n2')).toMatchObject({ state: 'serving' })
+  await expect.poll(() => original.seen('n1', 'n2')).toMatchObject({ state: 'serving' })
   for (const id of restored.ids) restored.start(id)
   await restored.ready(...restored.ids)
   for (const id of restored.ids) expect(await contents(restored, id)).toEqual(saved)

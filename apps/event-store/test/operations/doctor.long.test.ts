@@ -32,6 +32,10 @@ async function findings(): Promise<readonly Finding[]> {
   return diagnose(await observeCluster(await describeCluster(urls, signal), signal))
 }
 
+/**
+ * A node may need a moment to connect or to notice a change, so the tests poll this. For the same reason, `synod doctor`
+ * waits until it finds the same problems twice in a row.
+ */
 async function names(): Promise<readonly string[]> {
   return (await findings()).map(({ name, about = 'the cluster' }) => `${name}: ${about}`).toSorted()
 }
@@ -52,28 +56,26 @@ test('a node is down, has lost its store, or has moved, and then two are down', 
     out: expect.stringMatching(/is healthy: 3 nodes are serving, and n\d is the leader\n$/) as string,
   })
   await machines.stop('n3')
-  expect(await names()).toEqual(['nodeDown: n3'])
+  await expect.poll(names).toEqual(['nodeDown: n3'])
 
   await machines.loseDatabase('n3')
   machines.start('n3')
   await machines.until('n3 to miss its store', async () => (await machines.seen('n3', 'n1')).state === 'wiped')
-  expect(await names()).toEqual(['storeLost: n3'])
+  await expect.poll(names).toEqual(['storeLost: n3'])
   await mend('storeLost')
 
   await machines.stop('n3')
   await machines.move('n3')
   machines.start('n3')
   await machines.until('n3 to look for the others', async () => (await machines.seen('n3', 'n1')).state === 'unavailable')
-  expect(await names()).toEqual(['wrongAddress: n3'])
+  await expect.poll(names).toEqual(['wrongAddress: n3'])
   await mend('wrongAddress')
   await machines.ready('n3')
-  // The other follower may need a moment to connect. Such delays are why `synod doctor` waits until it finds the same
-  // problems twice in a row.
-  await expect.poll(names, { timeout: 30_000 }).toEqual([])
+  await expect.poll(names).toEqual([])
 
   await machines.stop('n2')
   await machines.stop('n3')
-  expect(await names()).toEqual(['noQuorum: the cluster'])
+  await expect.poll(names).toEqual(['noQuorum: the cluster'])
   const { code, out } = await runSynod(['doctor', '--json'], urls)
   expect({ code, ...(JSON.parse(out) as object) }).toMatchObject({
     code: 1,
@@ -100,8 +102,8 @@ test('a clock is off, an upgrade was not finished, and groups stand still', { ti
   await handled
 
   const upgrades = ['oldVersion: n1', 'oldVersion: n2']
-  expect(await names()).toEqual(['clockOff: n2', 'eventsParked: bills', 'groupWithoutConsumer: mail', ...upgrades])
+  await expect.poll(names).toEqual(['clockOff: n2', 'eventsParked: bills', 'groupWithoutConsumer: mail', ...upgrades])
   await mend('groupWithoutConsumer')
   await mend('eventsParked')
-  expect(await names()).toEqual(['clockOff: n2', 'groupWithoutConsumer: bills', ...upgrades])
+  await expect.poll(names).toEqual(['clockOff: n2', 'groupWithoutConsumer: bills', ...upgrades])
 })

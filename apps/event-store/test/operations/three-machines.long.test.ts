@@ -4,9 +4,8 @@
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { nodeEventLevels } from 'synod'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { readAll } from '../e2e/client.ts'
 import { parseMetrics, valueOf } from '../metrics/prometheus-text.ts'
 import { queriedMetrics } from '../metrics/queried-metrics.ts'
@@ -56,16 +55,16 @@ describe('three machines', { timeout: 120_000 }, () => {
   test('nodes started in any order elect a leader and log it', async () => {
     for (const id of ['n3', 'n1', 'n2']) machines.start(id)
     await machines.ready(...machines.ids)
-    const leader = await machines.leader()
     for (const id of machines.ids) {
       await machines.until('the log to say ready', () => last(id, 'ready') !== undefined)
       // A node is ready as soon as it reaches a quorum. Its other peer may connect later.
-      await expect.poll(() => loggedEvents(id).filter((event) => event === 'peerConnected')).toHaveLength(2)
+      const connected = (): unknown[] => machines.log(id).flatMap(({ event, peer }) => (event === 'peerConnected' ? [peer] : []))
+      await expect.poll(() => new Set(connected())).toEqual(new Set(machines.ids.filter((peer) => peer !== id)))
+      await vi.waitFor(async () => expect(last(id, 'leaderChanged')).toMatchObject({ leader: await machines.leader(), node: id }), 30_000)
       const events = loggedEvents(id)
       expect(events.slice(0, 2)).toEqual(['starting', 'listening'])
       for (const event of ['opened', 'leaderChanged', 'ready']) expect(events).toContain(event)
       expect(events).not.toContain('exposed')
-      expect(last(id, 'leaderChanged')).toMatchObject({ leader, node: id })
     }
   })
 
@@ -79,12 +78,14 @@ describe('three machines', { timeout: 120_000 }, () => {
     await machines.until('appends to flow', () => clients.answeredAt.length > 100)
     const at = performance.now()
     expect(await machines.stop(leader)).toBe(0)
-    await sleep(500)
+    const answered = clients.answeredAt.length
+    await machines.until('appends to continue', () => clients.answeredAt.length > answered + 20)
+    const continuedAt = performance.now()
     await clients.stop()
     machines.start(leader)
     await machines.ready(leader)
     const before = clients.longestPause(at - 500, at)
-    const pause = clients.longestPause(at - 20, at + 500)
+    const pause = clients.longestPause(at - 20, continuedAt)
     const steppedDown = last(leader, 'steppedDown')
     console.log(
       `hand-over: ${String(steppedDown?.milliseconds)} ms; longest pause of appends at the others ${pause.toFixed(0)} ms (${before.toFixed(0)} ms before)`,

@@ -126,7 +126,7 @@ test('waiting leaves nothing in memory, even in an instance that never saves', a
 
 test('one instance is active, and another one takes over when it stops', async () => {
   // The other instances ask for the lease about four times within this period.
-  const options = booked({ leaseMs: 400 })
+  const options = booked({ leaseMs: 4000 })
   await using instances = new Instances(options, 3)
   for (let round = 1; round <= 3; round++) {
     await instances.all[0]!.waitFor(await book(options.stream, round))

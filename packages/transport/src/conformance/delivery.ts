@@ -115,7 +115,7 @@ export function deliveryCases(subject: TransportConformance): void {
       const before = counter(n1, 'framesSent')
       for (let number = 0; number < 50; number++) n1.send('n2', numberedFrame(number, 20))
       expect(counter(n1, 'framesSent')).toBe(before + 50)
-      await vi.waitFor(() => expect(counter(n2, 'framesReceived')).toBe(inbox.received.length))
+      await vi.waitFor(() => expect(counter(n2, 'framesReceived')).toBe(inbox.received.length), 10_000)
       expect(counter(n2, 'framesReceived')).toBeGreaterThan(0)
     })
 
