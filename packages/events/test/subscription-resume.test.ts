@@ -26,9 +26,20 @@ async function openLagging(options: NodeOptions = {}): Promise<TestNode> {
   return node
 }
 
+/** Opens a node whose linearizable reads wait until it has reached the position at which the other nodes are. */
+async function openBehind(position: number, options: NodeOptions = {}): Promise<TestNode> {
+  const node = await openNode(options)
+  const read = node.log.read.bind(node.log)
+  node.log.read = async () => {
+    while (node.machine.position() < position) await new Promise((resolve) => setImmediate(resolve))
+    return read()
+  }
+  return node
+}
+
 describe('a subscription that resumes at a node that lags behind', () => {
   test.each([{}, { stream: 's' }])('%o continues after its position, and sends nothing below it', async (which) => {
-    const node = await openLagging({ limits: { checkpointIntervalMs: 1 } })
+    const node = await openBehind(6, { limits: { checkpointIntervalMs: 1 } })
     await append(node, 's', 4)
     const words = said(node, { ...which, after: { position: 6 } }, 'events', 8)
     for (let at = 0; at < 4; at++) {
@@ -40,7 +51,7 @@ describe('a subscription that resumes at a node that lags behind', () => {
   })
 
   test('has caught up as soon as the node has, where nothing happens in the stream too', async () => {
-    const node = await openLagging()
+    const node = await openBehind(3)
     await append(node, 's', 1)
     const words = said(node, { stream: 's', after: { position: 3 } }, 'caughtUp', 0)
     await turns()
@@ -76,7 +87,7 @@ describe('a subscription that resumes at a node that lags behind', () => {
   })
 
   test('catches up when the stream reaches a future revision', async () => {
-    const node = await openLagging()
+    const node = await openBehind(3)
     await append(node, 's', 2)
     const words = said(node, { stream: 's', from: 3 }, 'events', 0)
     await turns()

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { SubscriptionMessage } from '@synod/events'
-import { eventsOf, openNode, take } from './node.ts'
+import { VirtualScheduler } from '@synod/scheduler/virtual'
+import { eventsOf, openNode, take, type TestNode } from './node.ts'
 import { append, isCaughtUp, positionsOf, turns } from './subscribing.ts'
 
 const fingerprint = expect.any(String) as string
@@ -37,15 +38,43 @@ describe('a subscription', () => {
     expect(positionsOf(await messages)).toEqual([1, 2, 3, 4, 5])
   })
 
-  test.each(['catchingUp', 'recovering'])('does not say that it has caught up while its node is %s', async (state) => {
-    const node = await openNode()
-    await append(node, 'a', 2)
-    Object.assign(node.log, { isolated: true, state })
-    const messages = take(node.store.subscribe({}), isCaughtUp)
-    await turns()
-    await append(node, 'a', 3)
-    Object.assign(node.log, { isolated: false, state: 'serving' })
-    expect((await messages).at(-1)).toEqual({ kind: 'caughtUp', position: 5, fingerprint })
+  describe('at a node that cannot ask the others', () => {
+    async function subscribeWhile(state: TestNode['log']['state']) {
+      const scheduler = new VirtualScheduler()
+      const node = await openNode({ scheduler })
+      await append(node, 'a', 2)
+      Object.assign(node.log, { isolated: true, state })
+      let caughtUp: SubscriptionMessage | undefined
+      void take(node.store.subscribe({}), isCaughtUp).then((messages) => (caughtUp = messages.at(-1)))
+      const caughtUpWithin = async (ms: number): Promise<SubscriptionMessage | undefined> => {
+        await scheduler.run(ms)
+        return caughtUp
+      }
+      return { node, caughtUpWithin }
+    }
+
+    // A node is unavailable just after it has started. A serving node refuses a read if too many are waiting.
+    test.each([
+      ['unavailable', 9_000],
+      ['serving', 60_000],
+      ['catchingUp', 60_000],
+      ['recovering', 60_000],
+    ] as const)('has not caught up while the node is %s for %d ms', async (state, ms) => {
+      const { node, caughtUpWithin } = await subscribeWhile(state)
+      expect(await caughtUpWithin(ms)).toBeUndefined()
+      await append(node, 'a', 3)
+      Object.assign(node.log, { isolated: false, state: 'serving' })
+      expect(await caughtUpWithin(2_000)).toEqual({ kind: 'caughtUp', position: 5, fingerprint })
+    })
+
+    test('catches up with that node once it has received no events for ten seconds', async () => {
+      const { node, caughtUpWithin } = await subscribeWhile('unavailable')
+      for (let round = 0; round < 3; round++) {
+        expect(await caughtUpWithin(9_000)).toBeUndefined()
+        await append(node, 'a')
+      }
+      expect(await caughtUpWithin(12_000)).toEqual({ kind: 'caughtUp', position: 5, fingerprint })
+    })
   })
 
   test('delivers events from the read side and from memory', async () => {

@@ -61,6 +61,23 @@ describe('three nodes with their databases, as processes', { timeout: 120_000 },
     }
   })
 
+  test('a node that has just restarted does not tell a subscriber too early that it has caught up', async () => {
+    const [paused, ...others] = await Promise.all(ids.map(async (id) => (await cluster.node(id)).pid!))
+    process.kill(paused!, 'SIGSTOP')
+    await cluster.until('n2 to take an append', 30_000, async () =>
+      (await appendOnce(cluster.url('n2'), 'missed', 1)).ok ? true : undefined,
+    )
+    // Pause the others until the subscription has begun, so that n1 cannot catch up before that.
+    for (const pid of others) process.kill(pid, 'SIGSTOP')
+    process.kill(paused!, 'SIGKILL')
+    await cluster.until('n1 to answer local reads', 60_000, () => readAll(cluster.url('n1')))
+    const following = follow(`${cluster.url('n1')}/streams/missed/subscription`, (seen) => seen.some(({ event }) => event === 'caughtUp'))
+    await readAll(cluster.url('n1'))
+    for (const pid of others) process.kill(pid, 'SIGCONT')
+    expect((await following).map(({ event }) => event)).toContain('event')
+    await cluster.waitReady()
+  })
+
   test('a subscription gets events that were appended at another node', async () => {
     const following = follow(
       `${cluster.url('n2')}/streams/live/subscription`,

@@ -9,7 +9,7 @@
  * the place is still missing, it does not exist. Such a read is not possible if the node has no vote or there is no
  * quorum. In that case, the node waits until it reaches the place or the read succeeds.
  */
-import { LogError, type OrderedLog } from '@synod/log'
+import { LogError, type LogStatus, type OrderedLog } from '@synod/log'
 import { pause } from '@synod/scheduler'
 import type { EventLimits } from '../limits/event-limits.ts'
 import type { EventMachine } from '../machine/event-machine.ts'
@@ -19,6 +19,13 @@ import { untilAborted } from './until-aborted.ts'
 
 /** How long to wait before the next linearizable read if the last one was not possible. */
 const lookAgainMs = 1000
+/**
+ * A node counts as cut off if it has had no quorum and no new events for this long. This gives a restarted node time to
+ * connect to its peers, and gives a client time to move to another node.
+ */
+const cutOffMs = 10_000
+/** In these states, a node may refuse linearizable reads although it is not cut off: it is overloaded, or behind. */
+const statesWorthWaitingIn: ReadonlySet<LogStatus['state']> = new Set(['serving', 'catchingUp', 'recovering'])
 
 interface Place {
   readonly number: number
@@ -71,14 +78,18 @@ export class KnownPlaces {
 
   /**
    * Resolves once this node has applied everything that any node acknowledged before this call. Also resolves if this
-   * node cannot reach a quorum, and therefore cannot tell whether it is up to date. A recovering node keeps waiting.
+   * node is cut off (`cutOffMs`), and therefore cannot tell whether it is up to date.
    */
   async isCurrent(signal: AbortSignal): Promise<void> {
     const ending = AbortSignal.any([this.#closing.signal, signal])
     const { scheduler } = this.#machine.index
-    // A node refuses linearizable reads while it is far behind, and while it recovers what its store has lost.
-    const isBehind = (): boolean => ['catchingUp', 'recovering'].includes(this.#log.status().state)
-    while (!(await this.#look(ending)) && !ending.aborted && isBehind()) await pause(scheduler, lookAgainMs, ending)
+    let progress = { position: this.#machine.position(), at: scheduler.now() }
+    while (!(await this.#look(ending)) && !ending.aborted) {
+      const position = this.#machine.position()
+      if (position !== progress.position || statesWorthWaitingIn.has(this.#log.status().state)) progress = { position, at: scheduler.now() }
+      if (scheduler.now() - progress.at >= cutOffMs) return
+      await pause(scheduler, lookAgainMs, ending)
+    }
   }
 
   async #require(place: Place, signal: AbortSignal | undefined): Promise<void> {
