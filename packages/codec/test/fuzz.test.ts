@@ -13,10 +13,11 @@ test('hostile bytes depend only on the seed, and are of many kinds', () => {
   expect(new Set(hexes(1)).size).toBeGreaterThan(400)
 })
 
-test('hostile bytes do not change the samples, which may be empty', () => {
+test('hostile bytes do not change the samples, which may be empty, or a Buffer', () => {
   const before = bytesToHex(sample)
-  for (const _ of hostileBytes([sample, new Uint8Array(0)], 2000, 3));
-  expect(bytesToHex(sample)).toBe(before)
+  const buffer = Buffer.from(sample)
+  for (const _ of hostileBytes([sample, buffer, new Uint8Array(0)], 2000, 3));
+  expect([sample, buffer].map(bytesToHex)).toEqual([before, before])
 })
 
 describe('a decoder', () => {

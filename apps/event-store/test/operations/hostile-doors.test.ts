@@ -13,7 +13,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
-import { ByteWriter } from '@synod/codec'
+import { ByteWriter, hexToBytes } from '@synod/codec'
 import { hostileBytes } from '@synod/codec/fuzz'
 import { composeNode, initStore, nodeConfigSchema, NodeLife, NodeMetrics, openHttpServer, openOperatingServer, type OpenNode } from 'synod'
 import { clusterIdentity } from '@synod/log'
@@ -28,10 +28,10 @@ import { waitUntilServing } from '../connection/wait-until-serving.ts'
 
 const inputs = Number(process.env.SYNOD_HOSTILE_INPUTS ?? 1_000)
 const seed = Number(process.env.SYNOD_HOSTILE_SEED ?? 1)
-const lanes = 8
+const lanes = 32
 /**
- * The maximum number of greetings and requests that a run sends, however long the run is. They are limited because each
- * one needs its own connection, which is slow.
+ * Inputs beyond this number are all sent as frames. Most greetings, requests and client messages need their own
+ * connection, which is slow.
  */
 const connectedInputsMax = 100_000
 const millisecondsMax = 1_200_000
@@ -54,7 +54,8 @@ let node: OpenNode
 let life: NodeLife
 /** A stranger that uses the address of a member that is down. */
 let member: Transport
-let answers = 0
+/** Counts the inputs that got past the first checks. If there were none, the test would prove nothing. */
+const reached = { answers: 0, refusedPackages: 0, routes: 0, messages: 0 }
 let ports: { readonly frames: number; readonly http: number; readonly operating: number }
 const closing: (() => Promise<unknown>)[] = []
 
@@ -92,7 +93,10 @@ beforeAll(async () => {
   ])
   const isLinked = Promise.withResolvers<void>()
   member = await transport.open({ self: 'n2', addresses, cluster: identity, onLink: (_, state) => state === 'up' && isLinked.resolve() })
-  member.onFrame(() => answers++)
+  member.onFrame((_, answer) => {
+    reached.answers++
+    if (Buffer.from(answer).includes(trap)) reached.refusedPackages++
+  })
   closing.unshift(() => member.close())
   await isLinked.promise
   ports = { frames, http: http.port, operating: operating.port }
@@ -116,16 +120,14 @@ function frame(epoch: number, body: Uint8Array, boot = 1): Uint8Array {
 
 const configuration = (protocol: string): ByteWriter =>
   new ByteWriter()
-    .string(cluster)
-    .u32(2)
+    .raw(hexToBytes(cluster))
+    .u53(2)
     .string(protocol)
     .string('{}')
-    .string('n1')
     .u32(1)
     .string('n2')
-    .string(incarnation)
-    .string('')
-    .string('')
+    .raw(hexToBytes(incarnation))
+    .raw(new Uint8Array(4)) // no address, URL, first leader or formats
 const question = (topic: number, body: Uint8Array): Uint8Array => new ByteWriter().u8(1).u53(7).u8(topic).raw(body).finish()
 const bodies = [
   question(1, new ByteWriter().u32(1).u53(1).finish()),
@@ -144,17 +146,21 @@ const json = (method: string, path: string, body: unknown, headers = ''): Uint8A
   const text = JSON.stringify(body)
   return Buffer.from(`${method} ${path} HTTP/1.1\r\nhost: localhost\r\ncontent-length: ${Buffer.byteLength(text)}\r\n${headers}\r\n${text}`)
 }
+/** Requests that must not change the cluster, even if they come from an operator. */
 const operatingRequests = [
   json('POST', '/cluster/switch', { consensus: trap, options: { servers: ['elsewhere:4222'] } }),
-  json('POST', '/cluster/switch', { consensus: '@synod/consensus-raft' }, 'origin: http://localhost:5173\r\n'),
   json('POST', '/cluster/members', { remove: 'n1' }),
-  json('POST', '/cluster/members', { force: { without: ['n2'], switch: { consensus: trap } } }, 'origin: null\r\n'),
   json('GET', '/metrics', ''),
+]
+/** Requests that only an operator may send. They must be refused at the clients' port, and if a web page sends them. */
+const changes = [
+  json('POST', '/cluster/switch', { consensus: '@synod/consensus-raft' }),
+  json('POST', '/cluster/members', { add: { id: 'n3', address: '127.0.0.1:1', url: 'http://127.0.0.1:1' } }),
+  json('POST', '/cluster/members', { force: { without: ['n2'], switch: { consensus: trap } } }),
 ]
 const requests = [
   ...operatingRequests,
-  json('POST', '/cluster/switch', { consensus: '@synod/consensus-raft' }),
-  json('POST', '/cluster/members', { add: { id: 'n3', address: '127.0.0.1:1', url: 'http://127.0.0.1:1' } }),
+  ...changes,
   json('POST', '/streams/a', [{ type: 'A', data: [{ a: 1 }], tags: ['t'] }], 'idempotency-key: k\r\n'),
   json('POST', '/append', { writes: [{ stream: 'b', events: [{ type: 'A', data: 1 }] }], condition: { failIfEventsMatch: { items: [] } } }),
   json('PUT', '/groups/g', { filter: { categories: ['a'] }, partitions: 2 }),
@@ -169,6 +175,12 @@ const requests = [
   ),
 ]
 
+/** Adds the Origin header to a damaged request. The browser sets this header, so a web page cannot damage it. */
+function fromWebPage(request: Uint8Array): Uint8Array {
+  const origin = request.length % 2 === 0 ? 'http://localhost:5173' : 'null'
+  return Buffer.from(Buffer.from(request).toString('latin1').replaceAll('\r\n\r\n', `\r\norigin: ${origin}\r\n\r\n`), 'latin1')
+}
+
 /** Sends the bytes. Resolves when an answer arrives or the connection ends. */
 function send(port: number, bytes: Uint8Array): Promise<void> {
   return new Promise((resolve) => {
@@ -177,41 +189,40 @@ function send(port: number, bytes: Uint8Array): Promise<void> {
       socket.destroy()
       resolve()
     }
-    socket.setTimeout(100, over).on('error', over).on('close', over).once('data', over)
-    socket.end(bytes)
+    socket.setTimeout(2000, over).on('error', over).on('close', over)
+    socket.once('data', (answer) => {
+      if (/^HTTP\S+ 2/.test(answer.toString())) reached.routes++
+      if (/^HTTP\S+ 500/.test(answer.toString()))
+        failures.push(new Error(`500 for ${JSON.stringify(Buffer.from(bytes).toString('latin1'))}`))
+      over()
+    })
+    // The node abandons a request when the connection ends, so give it a moment first.
+    socket.write(bytes, () => setTimeout(() => socket.end(), 20))
   })
 }
 
-async function inLanes(all: Iterable<Uint8Array>, each: (bytes: Uint8Array) => Promise<void>): Promise<number> {
-  const iterator = all[Symbol.iterator]()
-  let count = 0
+async function inLanes(all: IterableIterator<Uint8Array>, each: (bytes: Uint8Array) => Promise<void>): Promise<void> {
   const lane = async (): Promise<void> => {
-    for (let next = iterator.next(); next.done !== true; next = iterator.next()) {
-      await each(next.value)
-      count++
-    }
+    for (const bytes of all) await each(bytes)
   }
   await Promise.all(Array.from({ length: lanes }, lane))
-  return count
 }
 
 /**
  * Sends frames as a connected member, so that they reach the layers above the transport. While a member is down, anyone
  * who takes over its address can do this.
  */
-async function sendFrames(count: number): Promise<number> {
+async function sendFrames(count: number): Promise<void> {
   let sent = 0
   for (const body of hostileBytes(bodies, count, seed)) {
     member.send('n1', frame([0, 0, 0, 1, 2, 4_000_000_000][sent % 6]!, body, sent % 7 === 0 ? 2 ** 40 : 1 + (sent % 5)))
     // Give the node time to handle the frames.
     if (++sent % 20 === 0) await new Promise((resolve) => setImmediate(resolve))
   }
-  return sent
 }
 
-async function sendMessages(count: number): Promise<number> {
+async function sendMessages(count: number): Promise<void> {
   let client: FrameClient | undefined
-  let sent = 0
   const good = [
     encode(subscribe(1)),
     encode(append(2), read(3)),
@@ -225,12 +236,18 @@ async function sendMessages(count: number): Promise<number> {
     encode(call(6, 'listGroups', {})),
   ]
   for (const bytes of hostileBytes(good, count, seed)) {
-    if (client === undefined || client.webSocket.readyState !== client.webSocket.OPEN) client = await FrameClient.connect(ports.http)
+    client ??= await FrameClient.connect(ports.http)
     client.webSocket.send(bytes)
-    if (++sent % 20 === 0) await new Promise((resolve) => setImmediate(resolve))
+    // A malformed frame closes its connection, and the node would ignore any frames that follow it. So wait to find out.
+    client.send({ kind: 'ping' })
+    const isOpen = await client.next('pong').then(
+      () => true,
+      () => false,
+    )
+    if (isOpen) reached.messages++
+    else client = undefined
   }
   client?.webSocket.terminate()
-  return sent
 }
 
 function usedBytes(): number {
@@ -241,26 +258,26 @@ function usedBytes(): number {
 }
 
 test(`${inputs} hostile inputs on every port`, { timeout: Math.min(30_000 + inputs * 30, millisecondsMax) }, async () => {
-  const round = async (count: number): Promise<number> => {
+  const round = async (count: number): Promise<void> => {
     const connected = Math.min(count, connectedInputsMax)
-    const sent = await Promise.all([
-      sendFrames(Math.ceil(count * 0.9 - connected * 0.3)),
-      sendMessages(Math.ceil(count * 0.1)),
+    await Promise.all([
+      sendFrames(Math.ceil(count - connected * 0.35)),
+      sendMessages(Math.ceil(connected * 0.05)),
       inLanes(hostileBytes([hello], Math.ceil(connected * 0.1), seed), (bytes) => send(ports.frames, bytes)),
       inLanes(hostileBytes(requests, Math.ceil(connected * 0.15), seed), (bytes) => send(ports.http, bytes)),
-      inLanes(hostileBytes(operatingRequests, Math.ceil(connected * 0.05), seed), (bytes) => send(ports.operating, bytes)),
+      inLanes(hostileBytes(operatingRequests, Math.ceil(connected * 0.03), seed), (bytes) => send(ports.operating, bytes)),
+      inLanes(hostileBytes(changes, Math.ceil(connected * 0.02), seed), (bytes) => send(ports.operating, fromWebPage(bytes))),
     ])
-    return sent.reduce((sum, one) => sum + one, 0)
   }
   // The first input of each kind may allocate memory that is kept. So send some before measuring.
   await round(inputs / 10)
   const before = usedBytes()
-  expect(await round(inputs)).toBeGreaterThanOrEqual(inputs)
+  await round(inputs)
   const grown = usedBytes() - before
   if (process.env.SYNOD_HOSTILE_INPUTS !== undefined)
-    console.log(JSON.stringify({ inputs, seed, grownBytes: grown, answers, counters: node.counters().log }))
-  // If no answers came back, the inputs never reached the node, and the test would prove nothing.
-  expect(answers).toBeGreaterThan(inputs / 50)
+    console.log(JSON.stringify({ inputs, seed, grownBytes: grown, reached, counters: node.counters().log }))
+  expect(reached.answers).toBeGreaterThan(inputs / 50)
+  for (const [name, count] of Object.entries(reached)) expect(count, name).toBeGreaterThan(inputs / 1000)
   expect(failures).toEqual([])
   expect(existsSync(marker)).toBe(false)
   expect(life.status()).toMatchObject({ state: 'serving', epoch: 1 })

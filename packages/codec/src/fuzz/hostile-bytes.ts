@@ -12,7 +12,7 @@ export function* hostileBytes(samples: readonly Bytes[], count: number, seed: nu
   const roll = seededDice(seed)
   const pick = (): Bytes => samples[roll(samples.length)] ?? new Uint8Array(0)
   for (let made = 0; made < count; made++) {
-    const bytes = pick().slice()
+    const bytes = new Uint8Array(pick()) // `slice` would not copy a Buffer
     switch (roll(8)) {
       case 0:
         yield flipped(bytes, roll)
