@@ -168,9 +168,10 @@ export const messages: { readonly [K in ClientMessage['kind']]: (dice: Dice, req
     creditBytes: 100_000,
   }),
   credit: (_dice, request) => ({ kind: 'credit', request, bytes: 100 }),
-  cancel: (_dice, request) => ({ kind: 'cancel', request }),
   begin: (dice, request) => ({ kind: 'begin', request, generation: dice(9), positions: [1, 2, 3] }),
   acknowledge: (dice, request) => ({ kind: 'acknowledge', request, generation: dice(9), positions: [1, 2, 3] }),
   reject: (dice, request) => ({ kind: 'reject', request, generation: dice(9), position: 1 + dice(3), rejection: 'park', reason: '' }),
+  // The messages are sent in this order, so the consumer is open until here.
+  cancel: (_dice, request) => ({ kind: 'cancel', request }),
   ping: () => ({ kind: 'ping' }),
 }

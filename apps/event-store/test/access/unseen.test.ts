@@ -129,9 +129,9 @@ function forNothing(text: string): string {
   return text.replaceAll(theirStream, 'invoice-9').replaceAll(theirGroup, 'billinh').replaceAll(theirType, 'Paie')
 }
 
-/** Removes the parts that always vary between answers, such as times. */
+/** Removes the parts that always vary between answers, such as times. The status at the beginning is kept. */
 function comparable(answer: string): string {
-  return forNothing(answer).replaceAll(/\d+/g, '#')
+  return answer.slice(0, 3) + forNothing(answer.slice(3)).replaceAll(/\d+/g, '#')
 }
 
 describe('over HTTP', () => {
@@ -180,7 +180,7 @@ describe('over HTTP', () => {
     const asked = () => post(`${node.url}/streams/order-key`, body(2), { ...key, authorization: 'Bearer of-orders' })
     const first = await asked()
     expect(first).toMatchObject({ status: 201 })
-    expect(await asked()).toEqual(first)
+    expect(await asked()).toEqual({ ...first, headers: expect.any(Headers) as Headers }) // the Date header may differ
   })
 })
 
@@ -208,7 +208,7 @@ test('no message to a client reveals anything about others', { timeout: 120_000 
     const bytes = Buffer.concat(received)
     if (bytes.includes(mark)) expect.fail(`${JSON.stringify(sent)} was answered with ${bytes.toString()}`)
     if (bytes.includes('Added')) seen++
-    if (!isAnswer && last?.kind !== 'refused' && (kind === 'subscribe' || kind === 'subscribeFiltered' || kind === 'consume'))
+    if (!isAnswer && last?.kind !== 'refused' && (kind === 'subscribe' || kind === 'subscribeFiltered'))
       client.send({ kind: 'cancel', request: asked })
   }
   expect(seen).toBeGreaterThan(50)

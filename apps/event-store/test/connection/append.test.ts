@@ -123,7 +123,7 @@ describe('appends', () => {
     await client.next('appended')
   })
 
-  test('that are not records are refused by the store', async () => {
+  test('that are not records are passed on to the store, which checks them', async () => {
     client.send(append(1, { records: [new Uint8Array(3)] }))
     await client.next('appended')
   })
@@ -215,15 +215,18 @@ describe('appends', () => {
   })
 
   test('are not offered again after the client has disconnected', async () => {
+    // The deadline of an append aborts the same signal, so it must not pass during the test.
+    await using own = await serve({ answerMillisecondsMax: 3_600_000 })
+    const leaving = await FrameClient.connect(own.port)
     const aborted = Promise.withResolvers<void>()
-    served.store.onAppend = async (signal) => {
+    own.store.onAppend = async (signal) => {
       await untilAborted(signal)
       aborted.resolve()
       throw new EventStoreError('unavailable', 'gone')
     }
-    client.send(append(1))
-    await vi.waitFor(() => expect(served.store.appends).toHaveLength(1), 30_000)
-    await client.close()
+    leaving.send(append(1))
+    await vi.waitFor(() => expect(own.store.appends).toHaveLength(1), 30_000)
+    await leaving.close()
     await aborted.promise
   })
 

@@ -40,9 +40,10 @@ describe('topology', () => {
   test('is sent at once after a change that the log announces', async () => {
     served.leader = 'n2'
     served.changed()
-    expect(await client.next('topology')).toMatchObject({ leader: 'n2', isServing: true })
+    // Both changes happen in one turn, so the periodic check cannot see the first one.
     served.leader = null
     served.changed()
+    expect(await client.next('topology')).toMatchObject({ leader: 'n2', isServing: true })
     expect(await client.next('topology')).not.toHaveProperty('leader')
   })
 
@@ -309,10 +310,15 @@ test('a node that stops disconnects clients that do not close', async () => {
   const startedAt = performance.now()
   await own.close()
   expect(performance.now() - startedAt).toBeLessThan(3_000)
-  expect(stalled.webSocket.isPaused).toBe(true)
+  stalled.webSocket.resume()
+  await stalled.closed
 })
 
 test('closed connections leave nothing behind', async () => {
+  served.store.onSubscribe = async function* ({ signal }) {
+    yield { kind: 'caughtUp', position: 1 }
+    await untilAborted(signal)
+  }
   for (let round = 0; round < 50; round++) {
     const one = await FrameClient.connect(served.port)
     one.send(append(1), subscribe(2), read(3))

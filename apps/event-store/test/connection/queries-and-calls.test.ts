@@ -189,7 +189,7 @@ describe('a call', () => {
   })
 
   test('returns at most 8 MiB of parked events, but at least one', async () => {
-    const large = storedWith(Buffer.from(JSON.stringify('x'.repeat(5_000_000))))
+    const large = storedWith(Buffer.from(JSON.stringify('x'.repeat(8_388_600))))
     served.store.groups.onParked = async () => [1, 2, 3].map((position) => ({ ...parked, event: { ...large, position } }))
     expect(await result('parkedEvents', { group: 'g', limit: 3 })).toHaveLength(1)
   })

@@ -106,6 +106,7 @@ interface Reader {
   /** The number of delivered events, over all subscriptions. */
   count: number
   wanted: number
+  failure?: Error
 }
 
 /** Waits until every subscription of every reader has received this many more events. */
@@ -116,6 +117,7 @@ async function delivered(readers: readonly Reader[], events: number, { subscript
     if (performance.now() > by) throw new Error('not everything was delivered')
     await sleep(10)
   }
+  for (const { failure } of readers) if (failure !== undefined) throw failure
 }
 
 /** Waits until the node's send buffers for the stalled clients are full, that is, until they stop growing. */
@@ -146,7 +148,7 @@ async function openReader(port: number, head: number, { subscriptionsPerSocket }
       if (message.kind === 'caughtUp' && ++caughtUp === subscriptionsPerSocket) ready.resolve()
       if (message.kind !== 'events') continue
       for (const { position, record: bytes } of message.events) {
-        if (position !== next[message.request]) ready.reject(new Error(`position ${position} where ${next[message.request]} comes`))
+        if (position !== next[message.request]) reader.failure ??= new Error(`got position ${position} instead of ${next[message.request]}`)
         next[message.request] = position + 1
         reader.count++
         latencies.push(now - Number.parseFloat(text.decode(decodeRecord(bytes).data.subarray(1, 24))))

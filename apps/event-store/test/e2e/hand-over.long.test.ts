@@ -45,7 +45,7 @@ test(`${target} events are delivered without gaps`, { timeout: 120_000 + target 
   const writing = Promise.all(Array.from({ length: writers }, (_, writer) => write(cluster, writer, state)))
   const following = Promise.all(Array.from({ length: followers }, (_, at) => followOn(cluster, at, state, connections)))
   let kills = 0
-  for (let next = performance.now() + killEveryMs; state.delivered < target;) {
+  for (let next = performance.now() + killEveryMs; state.delivered < target || kills === 0;) {
     await Promise.race([sleep(100), following, writing])
     if (performance.now() < next) continue
     const victim = `n${(kills++ % 3) + 1}`

@@ -56,7 +56,7 @@ describe('every protocol', () => {
   /** Returns a cluster with the protocol and the transport of this case. */
   const prepare = async ({ transport, consensus, options }: Case): Promise<LocalCluster> => {
     if (cluster === undefined || running !== transport) {
-      expect((await cluster?.stop()) ?? 0).toBe(0)
+      if (cluster !== undefined) expect(await cluster.stop()).toBe(0)
       cluster = new LocalCluster({ data, arguments: ['--transport', transport], environment: { NATS_URL: '' } })
       await cluster.start()
       running = transport

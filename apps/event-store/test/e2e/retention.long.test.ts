@@ -18,7 +18,7 @@ const mebibytes = Number(process.env.SYNOD_RETENTION_MIB ?? 0)
 const streams = 24
 const kept = 10
 const ids = ['n1', 'n2', 'n3']
-const readRoundsMin = 4
+const checkedPagesMin = 4
 const padding = 'x'.repeat(2_000)
 
 interface State {
@@ -48,8 +48,7 @@ test('hidden events stay hidden, pages have no gaps, and all nodes agree', { tim
   )
   state.isOver = true
   await writing
-  const rounds = await Promise.all(readers)
-  for (const round of rounds) expect(round).toBeGreaterThan(readRoundsMin)
+  for (const checked of await Promise.all(readers)) expect(checked).toBeGreaterThan(checkedPagesMin)
 
   // Events keep expiring for a while. The streams were last appended to at different times, so wait for every stream
   // that has a maximum age.
@@ -115,12 +114,12 @@ async function again(change: () => Promise<unknown>): Promise<void> {
 
 /**
  * Reads random streams at one node, again and again. Pages must have no gaps, and the first revision must not decrease
- * until the node restarts. Returns the number of reads.
+ * until the node restarts. Returns the number of pages that were checked.
  */
 async function readInCircles(cluster: LocalCluster, id: string, state: State): Promise<number> {
   const first = new Map<string, number>()
-  for (let round = 0; ; round++) {
-    if (state.isOver && round > 0) return round
+  let checked = 0
+  while (!state.isOver) {
     await cluster.ease()
     const stream = name(randomInt(streams))
     let answer: { events?: { revision: number }[] }
@@ -143,7 +142,9 @@ async function readInCircles(cluster: LocalCluster, id: string, state: State): P
     const before = first.get(stream) ?? 0
     if (begins < before) throw new Error(`${id}: ${stream} began at ${before}, and now at ${begins}`)
     first.set(stream, begins)
+    checked++
   }
+  return checked
 }
 
 /** Checks that positions increase, and adds the position of each event to `positions`. */

@@ -66,7 +66,7 @@ const kinds: readonly Asked[] = [
   {
     name: 'a refusal under a key',
     path: '/append',
-    body: { writes: [{ stream: 'never-written', expected: 'streamExists', events: [nameless] }] },
+    body: { writes: [{ stream: 'written-later', expected: 'streamExists', events: [nameless] }] },
     headers: key(),
     status: 409,
   },
@@ -76,6 +76,9 @@ test('a retry has no further effect and gets the original answer', { timeout: 24
   await using cluster = await startCluster()
   const first = await Promise.all(kinds.map((asked, at) => ask(cluster, at, asked)))
   expect(first.map(({ status }) => status)).toEqual(kinds.map(({ status }) => status))
+  // From now on, the refused append would succeed if its refusal were forgotten.
+  const creating = { name: 'the missing stream', path: '/streams/written-later', body: [event()], status: 201 }
+  expect((await ask(cluster, 0, creating)).status).toBe(201)
   const before = await readEverywhere(cluster)
   const same = async (): Promise<void> => {
     for (let node = 0; node < 3; node++) {

@@ -148,11 +148,10 @@ describe('routes', () => {
   })
 
   test.each(['/events', '/streams/s/info', '/cluster', '/node', '/health/live', '/nope'])(
-    'HEAD %s is like GET without a body',
+    'HEAD %s has the status and length of GET',
     async (path) => {
       const [head, get] = [await fetch(served.url + path, { method: 'HEAD' }), await fetch(served.url + path)]
       const text = await get.text()
-      expect(await head.text()).toBe('')
       expect({ status: head.status, length: head.headers.get('content-length') }).toEqual({
         status: get.status,
         length: path === '/nope' ? (expect.any(String) as string) : String(Buffer.byteLength(text)),

@@ -199,7 +199,7 @@ describe('a group', () => {
     expect((await ask(`${served.url}/groups/g/parked?limit=257`)).body).toMatchObject({ code: 'invalid_argument', parameter: 'limit' })
   })
 
-  test('returns at most 8 MiB of parked events at a time, but at least one event', async () => {
+  test('returns at most 8 MiB of parked events at a time', async () => {
     const large = storedWith(Buffer.from(JSON.stringify('x'.repeat(3_000_000))))
     const of = (positions: number[]) => async () => positions.map((position) => ({ ...parked, event: { ...large, position } }))
     served.store.groups.onParked = of([1, 2, 3, 4])

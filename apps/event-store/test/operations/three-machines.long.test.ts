@@ -33,6 +33,12 @@ const loggedEvents = (id: string, from = 0): string[] =>
     .map(({ event }) => event ?? '')
 const last = (id: string, event: string): LogLine | undefined => machines.log(id).findLast((line) => line.event === event)
 
+/** Waits for further acknowledgements, so that a pause that has begun is measured to its end. */
+function moreAnswers({ answeredAt }: SteadyClients): Promise<void> {
+  const wanted = answeredAt.length + 20
+  return machines.until('appends to continue', () => answeredAt.length > wanted)
+}
+
 describe('three machines', { timeout: 120_000 }, () => {
   test('init founds each store once, and running it again changes nothing', async () => {
     expect(await machines.init('n1')).toMatchObject({
@@ -78,8 +84,7 @@ describe('three machines', { timeout: 120_000 }, () => {
     await machines.until('appends to flow', () => clients.answeredAt.length > 100)
     const at = performance.now()
     expect(await machines.stop(leader)).toBe(0)
-    const answered = clients.answeredAt.length
-    await machines.until('appends to continue', () => clients.answeredAt.length > answered + 20)
+    await moreAnswers(clients)
     const continuedAt = performance.now()
     await clients.stop()
     machines.start(leader)
@@ -121,6 +126,7 @@ describe('three machines', { timeout: 120_000 }, () => {
         const { state, appliedSlot, decidedSlot } = await machines.seen(id, by)
         return state === 'serving' && decidedSlot - appliedSlot < 100
       })
+      await moreAnswers(clients)
       const pause = clients.longestPause(at - 20, performance.now())
       pauses.push(`${id} ${pause.toFixed(0)} ms`)
       // Measured: 0.15 to 0.4 s on two cores with a load average of 14.
