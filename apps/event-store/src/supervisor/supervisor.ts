@@ -9,7 +9,10 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { lockFolder, ServerError, type PortReservation, type PostgresServer } from '@synod/local-servers'
 import { makeFolder } from '@synod/durable-files'
+import { NoNodeError } from '../command-line/command-errors.ts'
 import { askWith, describeCluster } from '../command-line/describe-cluster.ts'
+import { keepTrying } from '../command-line/keep-trying.ts'
+import type { ClusterAnswer } from '../node/http/json/cluster-json.ts'
 import { checkPackages, initStore } from '../node/found-store.ts'
 import { ownConsensus, type NodeConfig } from '../config/node-config.ts'
 import { isLoopback } from '../config/is-loopback.ts'
@@ -25,6 +28,9 @@ import { SupervisedNode } from './supervised-node.ts'
 import { tellIfSlow } from './tell-if-slow.ts'
 import { openTransportPlaces, type TransportPlaces } from './transport-places.ts'
 import { waitUntilReady } from './wait-until-ready.ts'
+
+/** How long to keep asking nodes that are ready, but too busy to describe their cluster. */
+const describeSecondsMax = 60
 
 export interface SupervisorOptions extends WantedCluster {
   readonly data: string
@@ -302,14 +308,25 @@ export class Supervisor {
    * since the cluster was founded.
    */
   async #checkConsensus(): Promise<void> {
-    const { consensus, data } = this.#options
+    const { consensus, data, report } = this.#options
     const { signal } = this.#stopping
     if (signal.aborted || (consensus.package === undefined && consensus.mode === undefined)) return
+    try {
+      refuseOtherConsensus(data, await keepTrying(describeSecondsMax, { signal, note: report }, () => this.#describe()), consensus)
+    } catch (error) {
+      if (signal.aborted) return
+      throw error instanceof NoNodeError ? new StartError(`${error.message}: look at the nodes' logs in ${data}`, { cause: error }) : error
+    }
+  }
+
+  #describe(): Promise<ClusterAnswer> {
     const passes = this.#certificates?.passes
     const described = this.#nodes.map(async ({ id }, index) =>
-      describeCluster([this.#urls[index] ?? ''], signal, askWith(await passes?.issue(id))),
+      describeCluster([this.#urls[index] ?? ''], this.#stopping.signal, askWith(await passes?.issue(id))),
     )
-    refuseOtherConsensus(data, await Promise.any(described), consensus)
+    return Promise.any(described).catch((cause: unknown) => {
+      throw new NoNodeError('no node says which protocol it runs', { cause })
+    })
   }
 
   async #stopAll(databases: 'fast' | 'immediate'): Promise<void> {

@@ -35,6 +35,16 @@ test('a cluster starts even if it may not change the priority of Postgres', { ti
   expect(await cluster.isReady('n1')).toBe(true)
 })
 
+test('`start --consensus` asks again if no node says in time which protocol it runs', { timeout: 120_000 }, async () => {
+  const losingFirst = `
+    const send = fetch
+    let asked = 0
+    globalThis.fetch = (to, options) => String(to).endsWith('/cluster') && asked++ === 0 ? Promise.reject(new Error('late')) : send(to, options)`
+  const NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --import=data:text/javascript,${encodeURIComponent(losingFirst)}`
+  await using cluster = await startCluster({ nodes: 1, arguments: ['--consensus', '@synod/consensus-raft'], environment: { NODE_OPTIONS } })
+  await expect.poll(() => cluster.printed).toContain('no node says which protocol it runs. Still trying')
+})
+
 test('`start` stops the databases and fails when its last node has ended for good', { timeout: 120_000 }, async ({ onTestFinished }) => {
   await using cluster = await startCluster({ nodes: 1, arguments: ['--no-restart'] })
   const postgres = Number.parseInt(readFileSync(join(cluster.data, 'n1', 'postgres', 'postmaster.pid'), 'utf8'))
