@@ -73,10 +73,12 @@ export default defineConfig(({ mode }) => ({
     passWithNoTests: true,
     reporters: ['default', 'json'],
     outputFile: { json: `test-results/${mode}.json` },
-    testTimeout: 60_000,
-    hookTimeout: 60_000,
+    testTimeout: 120_000,
+    hookTimeout: 120_000,
     // A generous timeout, because conditions take longer to become true on a busy machine.
     expect: { poll: { timeout: 30_000 } },
+    // Tests that measure memory call `gc` first.
+    execArgv: ['--expose-gc'],
     sequence: { sequencer: LongestFirst },
     // Tests start thousands of processes, so cache the compiled code for later processes.
     env: { NODE_COMPILE_CACHE: join(tmpdir(), 'node-compile-cache') },

@@ -1,6 +1,4 @@
 import { setImmediate } from 'node:timers/promises'
-import { setFlagsFromString } from 'node:v8'
-import { runInNewContext } from 'node:vm'
 import { expect, test } from 'vitest'
 import { EventWindow } from '../src/events/event-window.ts'
 import type { StoredEvent } from '../src/store.ts'
@@ -40,9 +38,7 @@ test('an event that was dropped from the list takes no memory', async () => {
     return new WeakRef(events.at(0)!)
   })
   await setImmediate() // a weak reference holds its target until the current task ends
-  setFlagsFromString('--expose-gc')
-  const collectGarbage = runInNewContext('gc') as () => void
-  collectGarbage()
+  gc!()
   expect(added.map((event) => event.deref()?.position)).toEqual([undefined, 2n])
   expect(events.length).toBe(1)
 })

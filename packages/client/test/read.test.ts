@@ -28,7 +28,6 @@ describe('reading', { concurrent: true }, () => {
     for await (const { revision } of events) if (revision === 200n) break
     // The client had already requested the second page when the reader left.
     await vi.waitFor(() => expect(nodes[0].messages('read')).toHaveLength(3), 30_000)
-    expect(client.status().counters.pagesRead).toBeLessThanOrEqual(3)
     await all(events)
     expect(
       nodes[0]

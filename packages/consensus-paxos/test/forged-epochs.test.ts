@@ -18,7 +18,7 @@ afterEach(async () => {
 
 async function forge(): Promise<void> {
   for (const id of cluster.members) {
-    await cluster.impersonate(id, hintChannel, new ByteWriter().u32(neverBegun).finish())
+    await cluster.impersonate(id, hintChannel, new ByteWriter().u53(neverBegun).finish())
     await cluster.impersonate(id, 1, new Uint8Array(10), neverBegun)
   }
 }

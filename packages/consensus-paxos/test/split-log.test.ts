@@ -176,7 +176,7 @@ test('a forged frame in the name of a member does not split the log', async () =
     await cluster.change('n1', { kind: 'add', node: id, address: id, url: `http://${id}` })
   }
   // A request for the seal of epoch 2 in the other branch.
-  const question = new ByteWriter().u53(1).u8(6).u32(2).raw(new Uint8Array(8).fill(7)).finish()
+  const question = new ByteWriter().u53(1).u8(6).u53(2).raw(new Uint8Array(8).fill(7)).finish()
   for (const id of majority) await cluster.impersonate(id, 1, question)
   await cluster.scheduler.run(3000)
   for (const id of cluster.members) expect(status(id)).toMatchObject({ state: 'serving' })

@@ -1,12 +1,9 @@
-import { setFlagsFromString } from 'node:v8'
-import { runInNewContext } from 'node:vm'
 import { expect, test } from 'vitest'
 import { partitionKey } from '../src/groups/partition-key.ts'
 import { termOf } from '../src/read-side/terms.ts'
 
 function heapBytes(): number {
-  setFlagsFromString('--expose-gc')
-  ;(runInNewContext('gc') as () => void)()
+  gc!()
   return process.memoryUsage().heapUsed
 }
 

@@ -1,5 +1,3 @@
-import { setFlagsFromString } from 'node:v8'
-import { runInNewContext } from 'node:vm'
 import { LogError, type MachinePeers, type MachineSnapshots } from '@synod/log'
 import { systemScheduler, type Scheduler } from '@synod/scheduler'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
@@ -343,9 +341,8 @@ test('an old copy of the keys helps all nodes once its node has restarted, and d
 })
 
 test('forgotten subjects take no memory for their keys', async () => {
-  setFlagsFromString('--expose-gc')
   const usedBytes = (): number => {
-    ;(runInNewContext('gc') as () => void)()
+    gc!()
     return process.memoryUsage().arrayBuffers
   }
   // A fake disk. It holds the files as strings, so they do not count towards the measured memory (`arrayBuffers`).

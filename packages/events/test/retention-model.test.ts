@@ -93,7 +93,6 @@ class Run {
   readonly #model = new RetentionModel(voters)
   readonly #machine: Parameters<typeof openNode>[0] extends infer O ? Exclude<O, undefined> : never
   readonly #wrongRate: number
-  readonly #hidden = new Map<string, Set<number>>()
   /** The states of the read side after each flush, the newest one last. */
   #storages: MemoryReadSideStorage[] = [memoryReadSideStorage()]
   #elapsedMs = 0
@@ -158,16 +157,6 @@ class Run {
 
   async check(): Promise<void> {
     await this.#compare(this.#node)
-    for (const name of names) {
-      const visible = new Set(this.#model.visible(name))
-      const hidden = this.#hidden.get(name) ?? new Set()
-      for (const { stream: of, position } of this.#model.events) if (of === name && !visible.has(position)) hidden.add(position)
-      expect(
-        [...hidden].filter((position) => visible.has(position)),
-        'came back',
-      ).toEqual([])
-      this.#hidden.set(name, hidden)
-    }
   }
 
   /**

@@ -1,3 +1,4 @@
+import { serialize } from 'node:v8'
 import { decodeRecord, encodeRecord, parseUuid } from '@synod/event-record'
 import { createEventMachine, memoryKeyStore, type OpenedEventStore } from '@synod/events'
 import { memoryReadSide, memoryReadSideStorage } from '@synod/events/memory'
@@ -30,7 +31,7 @@ test('the log has the data only encrypted, and readers get it as it was', async 
   expect(decodeRecord(first!.record)).toMatchObject({ type: 'Registered', subject, tags: [subject, 'vip'] })
   expect(await read({ store })).toEqual([{ name: 'Ada Lovelace' }, 'plain'])
   await machine.flush()
-  const stored = Buffer.concat(log.slots).toString('latin1') + JSON.stringify(Object.values(storage))
+  const stored = Buffer.concat([...log.slots, serialize(storage)]).toString('latin1')
   expect(stored).toContain('plain')
   expect(stored).not.toContain('Lovelace')
 })

@@ -1,5 +1,3 @@
-import { setFlagsFromString } from 'node:v8'
-import { runInNewContext } from 'node:vm'
 import { describe, expect, test } from 'vitest'
 import { decodeRecord } from '@synod/event-record'
 import type { OpenedEventStore, SubscriptionMessage } from '@synod/events'
@@ -64,11 +62,9 @@ test('stalled subscribers keep no slots in memory that the tail has dropped', as
   }
   expect(slots).toHaveLength(40)
   const alive = (): number => slots.filter((slot) => slot.deref() !== undefined).length
-  setFlagsFromString('--expose-gc')
-  const collect = runInNewContext('gc') as () => void
   await expect
     .poll(() => {
-      collect()
+      gc!()
       return alive()
     })
     .toBeLessThanOrEqual(tailBytesMax / 500_000 + 1)
@@ -147,9 +143,7 @@ describe('the memory of all subscriptions is limited', () => {
       await turns()
     }
     expect((node.store as OpenedEventStore).counters()['pagesLetGo']).toBeGreaterThanOrEqual(2)
-    setFlagsFromString('--expose-gc')
-    const collect = runInNewContext('gc') as () => void
-    collect()
+    gc!()
     // Only the event that the first reader is working on stays.
     expect(pages[page]!.filter((record) => record.deref() !== undefined)).toHaveLength(page === 0 ? 1 : 0)
     for (const messages of stalled) await messages.return?.()

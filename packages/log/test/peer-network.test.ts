@@ -187,8 +187,7 @@ describe('frames between nodes', () => {
     }
     await harness.scheduler.run(1000)
     expect(two.counters()['dropped_malformed']).toBeGreaterThan(10)
-    expect(harness.heard.every(({ from }) => from === 'n1')).toBe(true)
-    harness.heard.length = 0
+    expect(harness.heard).toEqual([])
   })
 
   it('to an unknown node are an error of the caller', () => {

@@ -7,8 +7,6 @@ import { hash } from 'node:crypto'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { setFlagsFromString } from 'node:v8'
-import { runInNewContext } from 'node:vm'
 import {
   BackupFolder,
   EpochChain,
@@ -640,8 +638,7 @@ it('the hashes of a piece are not kept after it has been merged with the next on
   for (const piece of [first!, second!]) await space.reclaim(piece, (async function* () {})())
   const after = await firstPage()
   await new Promise((resolve) => setImmediate(resolve))
-  setFlagsFromString('--expose-gc')
-  ;(runInNewContext('gc') as () => void)()
+  gc!()
   expect(before.deref()).toBeUndefined()
   expect((await firstPage()).deref()).toBe(after.deref())
 })

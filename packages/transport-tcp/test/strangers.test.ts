@@ -175,6 +175,12 @@ describe('a stranger', () => {
   })
 })
 
+function usedBytes(): number {
+  gc!()
+  gc!() // buffers are freed in the background, and the second collection waits for that
+  return process.memoryUsage().arrayBuffers
+}
+
 describe('a stranger that greets as a peer and sends invalid data', () => {
   test('is disconnected and counted if a length exceeds frameBytesMax', async () => {
     const socket = await stranger(hello('n3', 'n2'))
@@ -188,7 +194,7 @@ describe('a stranger that greets as a peer and sends invalid data', () => {
     const before = process.memoryUsage().arrayBuffers
     const links = await Promise.all(Array.from({ length: 4 }, () => stranger(hello('n3', 'n2'))))
     for (const socket of links) socket.write(withLength(4 * 1024 * 1024, new Uint8Array(10)))
-    await counted(n2, { bytesReceived: 4 * 14 })
+    await expect.poll(() => n2.peerCounters?.().get('n3')?.bytesReceived).toBe(4 * 14)
     expect(process.memoryUsage().arrayBuffers - before).toBeLessThan(4 * 1024 * 1024)
   })
 
@@ -197,8 +203,10 @@ describe('a stranger that greets as a peer and sends invalid data', () => {
     socket.pause()
     const probes = Buffer.alloc(4 * 100_000, 0xff)
     const before = n2.counters().bytesReceived!
+    const usedBefore = usedBytes()
     for (let number = 0; number < 20; number++) socket.write(probes)
     await counted(n2, { bytesReceived: before + 20 * probes.length })
+    await expect.poll(() => usedBytes() - usedBefore).toBeLessThan(2_000_000)
     await echoed(n1, 'n2')
   })
 

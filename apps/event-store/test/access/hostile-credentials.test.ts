@@ -9,8 +9,6 @@ import { writeFileSync } from 'node:fs'
 import type { IncomingMessage } from 'node:http'
 import { Socket } from 'node:net'
 import { join } from 'node:path'
-import { setFlagsFromString } from 'node:v8'
-import { runInNewContext } from 'node:vm'
 import { TestCertificates } from '@synod/certificates/testing'
 import { hostileBytes } from '@synod/codec/fuzz'
 import { tokenSubprotocol } from '@synod/client-protocol'
@@ -60,8 +58,7 @@ async function identified(headers: IncomingMessage['headers']): Promise<string> 
 }
 
 function usedBytes(): number {
-  setFlagsFromString('--expose-gc')
-  ;(runInNewContext('gc') as () => void)()
+  gc!()
   const { heapUsed, arrayBuffers } = process.memoryUsage()
   return heapUsed + arrayBuffers
 }

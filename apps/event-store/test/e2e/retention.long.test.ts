@@ -48,7 +48,8 @@ test('hidden events stay hidden, pages have no gaps, and all nodes agree', { tim
   )
   state.isOver = true
   await writing
-  for (const checked of await Promise.all(readers)) expect(checked).toBeGreaterThan(checkedPagesMin)
+  const checkedPages = await Promise.all(readers)
+  for (const checked of checkedPages) expect(checked).toBeGreaterThan(checkedPagesMin)
 
   // Events keep expiring for a while. The streams were last appended to at different times, so wait for every stream
   // that has a maximum age.
@@ -70,7 +71,7 @@ test('hidden events stay hidden, pages have no gaps, and all nodes agree', { tim
   const missing = visible.filter(({ position }) => !positions.has(position))
   expect(missing).toEqual([])
   if (mebibytes > 0)
-    console.log(JSON.stringify({ ...(await spaceGivenBack(cluster)), appended: state.appended, visible: visible.length, rounds }))
+    console.log(JSON.stringify({ ...(await spaceGivenBack(cluster)), appended: state.appended, visible: visible.length, checkedPages }))
 })
 
 function name(stream: number): string {

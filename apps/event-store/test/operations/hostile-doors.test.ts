@@ -11,8 +11,6 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { setFlagsFromString } from 'node:v8'
-import { runInNewContext } from 'node:vm'
 import { ByteWriter, hexToBytes } from '@synod/codec'
 import { hostileBytes } from '@synod/codec/fuzz'
 import { composeNode, initStore, nodeConfigSchema, NodeLife, NodeMetrics, openHttpServer, openOperatingServer, type OpenNode } from 'synod'
@@ -129,15 +127,21 @@ const configuration = (protocol: string): ByteWriter =>
     .raw(hexToBytes(incarnation))
     .raw(new Uint8Array(4)) // no address, URL, first leader or formats
 const question = (topic: number, body: Uint8Array): Uint8Array => new ByteWriter().u8(1).u53(7).u8(topic).raw(body).finish()
+const firstEpoch = (): ByteWriter => new ByteWriter().u53(1).raw(new Uint8Array(8)) // with its branch
+const slotsFrom = new ByteWriter().u53(1).u53(1).finish()
+/** The channels and topics are those of packages/log/src/peers/log-exchange.ts. */
 const bodies = [
-  question(1, new ByteWriter().u32(1).u53(1).finish()),
+  question(1, firstEpoch().bool(false).u53(1).finish()),
   question(2, new Uint8Array(9)),
   question(3, configuration('x').finish()),
   question(4, configuration(trap).finish()),
-  question(5, new Uint8Array(0)),
-  question(6, new ByteWriter().u32(1).finish()),
+  question(5, slotsFrom),
+  question(6, firstEpoch().finish()),
+  question(7, new Uint8Array(0)),
+  question(9, slotsFrom),
+  question(10, firstEpoch().u53(1).u53(9).finish()),
   new ByteWriter().u8(2).u53(7).u8(1).raw(configuration(trap).finish()).finish(),
-  new ByteWriter().u8(3).u32(4_000_000_000).finish(),
+  new ByteWriter().u8(3).u53(4_000_000_000).finish(),
   new ByteWriter().u8(0).u53(1).u53(1).u53(2).finish(),
   new ByteWriter().u8(0x81).u53(1).u32(0).u32(4096).raw(new Uint8Array(50)).finish(),
 ]
@@ -251,8 +255,7 @@ async function sendMessages(count: number): Promise<void> {
 }
 
 function usedBytes(): number {
-  setFlagsFromString('--expose-gc')
-  ;(runInNewContext('gc') as () => void)()
+  gc!()
   const { heapUsed, arrayBuffers } = process.memoryUsage()
   return heapUsed + arrayBuffers
 }
@@ -277,7 +280,7 @@ test(`${inputs} hostile inputs on every port`, { timeout: Math.min(30_000 + inpu
   if (process.env.SYNOD_HOSTILE_INPUTS !== undefined)
     console.log(JSON.stringify({ inputs, seed, grownBytes: grown, reached, counters: node.counters().log }))
   expect(reached.answers).toBeGreaterThan(inputs / 50)
-  for (const [name, count] of Object.entries(reached)) expect(count, name).toBeGreaterThan(inputs / 1000)
+  for (const [name, count] of Object.entries(reached)) expect(count, `the number of ${name}`).toBeGreaterThan(inputs / 1000)
   expect(failures).toEqual([])
   expect(existsSync(marker)).toBe(false)
   expect(life.status()).toMatchObject({ state: 'serving', epoch: 1 })

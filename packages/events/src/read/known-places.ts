@@ -9,7 +9,7 @@
  * the place is still missing, it does not exist. Such a read is not possible if the node has no vote or there is no
  * quorum. In that case, the node waits until it reaches the place or the read succeeds.
  */
-import { LogError, type LogStatus, type OrderedLog } from '@synod/log'
+import { LogError, type OrderedLog } from '@synod/log'
 import { pause } from '@synod/scheduler'
 import type { EventLimits } from '../limits/event-limits.ts'
 import type { EventMachine } from '../machine/event-machine.ts'
@@ -25,7 +25,7 @@ const lookAgainMs = 1000
  */
 const cutOffMs = 10_000
 /** In these states, a node may refuse linearizable reads although it is not cut off: it is overloaded, or behind. */
-const statesWorthWaitingIn: ReadonlySet<LogStatus['state']> = new Set(['serving', 'catchingUp', 'recovering'])
+const statesWorthWaitingIn = new Set(['serving', 'catchingUp', 'recovering'])
 
 interface Place {
   readonly number: number

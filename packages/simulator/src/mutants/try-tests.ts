@@ -28,7 +28,11 @@ function isTitled(name: string, title: string): boolean {
 }
 
 function reported(task: TestTask): Promise<TestReport> {
-  const child = fork(new URL('test-process.ts', import.meta.url), { stdio: ['ignore', 'ignore', 'pipe', 'ipc'], serialization: 'json' })
+  const child = fork(new URL('test-process.ts', import.meta.url), {
+    stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+    serialization: 'json',
+    execArgv: ['--expose-gc'],
+  })
   return new Promise((resolve, reject) => {
     let errors = ''
     child.stderr?.on('data', (chunk: Buffer) => (errors = (errors + chunk.toString()).slice(-2_000)))
