@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import type { SubscriptionMessage } from '@synod/events'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
 import { eventsOf, openNode, take, type TestNode } from './node.ts'
@@ -65,6 +65,18 @@ describe('a subscription', () => {
       await append(node, 'a', 3)
       Object.assign(node.log, { isolated: false, state: 'serving' })
       expect(await caughtUpWithin(2_000)).toEqual({ kind: 'caughtUp', position: 5, fingerprint })
+    })
+
+    test('stops asking when it has failed', async () => {
+      const scheduler = new VirtualScheduler()
+      const node = await openNode({ scheduler })
+      await append(node, 'a')
+      Object.assign(node.log, { isolated: true, state: 'recovering' })
+      const messages = take(node.store.subscribe({ after: { position: 1, fingerprint: 'another' } }), isCaughtUp)
+      await expect(messages).rejects.toMatchObject({ code: 'unknown_position' })
+      const read = vi.spyOn(node.log, 'read')
+      await scheduler.run(5_000)
+      expect(read).not.toHaveBeenCalled()
     })
 
     test('catches up with that node once it has received no events for ten seconds', async () => {

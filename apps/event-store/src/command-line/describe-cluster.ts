@@ -46,7 +46,7 @@ export function askWith(token: string | undefined): Ask {
 
 /**
  * Sends `GET /cluster` to all of these URLs, and returns the first answer from a node that is serving. If there is
- * none, returns the answer from the node with the most reliable log. Only nodes of the cluster that answers first count.
+ * none, returns the answer from the node with the most reliable log.
  * @throws NoNodeError, or the error from `ask` if a node refuses the request
  */
 export async function describeCluster(urls: readonly string[], signal: AbortSignal, ask: Ask = fetch): Promise<ClusterAnswer> {
@@ -63,20 +63,19 @@ export async function findNode(
   const isIdeal = ({ answer, state }: FoundNode): boolean => (preferred === undefined ? state === 'serving' : answer.id === preferred)
   const rank = (node: FoundNode): number => (isIdeal(node) ? statesWithLog.length : statesWithLog.indexOf(node.state))
   const found: FoundNode[] = []
-  const isSameCluster = ({ answer }: FoundNode): boolean => answer.cluster === found[0]?.answer.cluster
   const enough = new AbortController()
   let patience: NodeJS.Timeout | undefined
   const outcomes = await Promise.allSettled(
     urls.map(async (url) => {
       const node = await askNode(url, AbortSignal.any([signal, enough.signal]), ask)
       found.push(node)
-      if (!waitsForAll && isSameCluster(node) && isIdeal(node)) enough.abort()
+      if (!waitsForAll && ofLikeliestCluster(found).some(isIdeal)) enough.abort()
       patience ??= setTimeout(() => enough.abort(), betterAnswerMilliseconds)
     }),
   )
   clearTimeout(patience)
   signal.throwIfAborted()
-  const [best] = found.filter(isSameCluster).toSorted((one, other) => rank(other) - rank(one))
+  const [best] = ofLikeliestCluster(found).toSorted((one, other) => rank(other) - rank(one))
   const errors = outcomes.flatMap((outcome) => (outcome.status === 'rejected' ? [outcome.reason as Error] : []))
   const refused = errors.find((error) => error instanceof CommandError)
   // A refusal says more than the answer of a node without a log.
@@ -87,6 +86,16 @@ export async function findNode(
   throw new NoNodeError(`no node answers at ${urls.join(', ')} (${why}): start a node there, or name other nodes with --nodes`, {
     cause: new AggregateError(errors),
   })
+}
+
+/**
+ * Returns the nodes of one cluster. An address may be outdated, or a node may have a wrong cluster id, so several
+ * clusters may answer. The one with the most nodes that have a log is chosen. If there is a tie, the first one is.
+ */
+function ofLikeliestCluster(found: readonly FoundNode[]): readonly FoundNode[] {
+  const withLog = (nodes: readonly FoundNode[]): number => nodes.filter(({ state }) => statesWithLog.includes(state)).length
+  const clusters = [...Map.groupBy(found, ({ answer }) => answer.cluster).values()]
+  return clusters.toSorted((one, other) => withLog(other) - withLog(one))[0] ?? []
 }
 
 async function askNode(url: string, signal: AbortSignal, ask: Ask): Promise<FoundNode> {

@@ -173,3 +173,15 @@ describe('if --nodes names a serving node of another cluster', () => {
     expect(await describeCluster(nodes, AbortSignal.timeout(30_000), answeringLast('http://other'))).toMatchObject({ cluster: '11' })
   })
 })
+
+test.each([
+  ['foreign', ['http://n1']],
+  ['unavailable', ['http://n1', 'http://n2']],
+])('a node with a wrong cluster id that is %s does not hide %j by answering first', async (state, others) => {
+  const ask: CommandRun['ask'] = async (to, options) => {
+    if (to.startsWith('http://wrong')) return Response.json({ ...cluster, cluster: '11', nodes: [{ id: 'n1', state, ...place }] })
+    await sleep(20, undefined, { signal: options?.signal ?? undefined })
+    return Response.json({ ...cluster, nodes: [{ id: 'n1', state: 'serving', ...place }] })
+  }
+  expect(await describeCluster(['http://wrong', ...others], AbortSignal.timeout(30_000), ask)).toMatchObject({ cluster: '00' })
+})

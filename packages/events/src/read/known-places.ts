@@ -84,7 +84,7 @@ export class KnownPlaces {
     const ending = AbortSignal.any([this.#closing.signal, signal])
     const { scheduler } = this.#machine.index
     let progress = { position: this.#machine.position(), at: scheduler.now() }
-    while (!(await this.#look(ending)) && !ending.aborted) {
+    while (!ending.aborted && !(await this.#look(ending))) {
       const position = this.#machine.position()
       if (position !== progress.position || statesWorthWaitingIn.has(this.#log.status().state)) progress = { position, at: scheduler.now() }
       if (scheduler.now() - progress.at >= cutOffMs) return

@@ -90,6 +90,7 @@ export class StoreSubscriptions {
       subscription?.close()
       this.#subscriptions.delete(ending)
       signal?.removeEventListener('abort', abort)
+      abort() // `isCurrent` may still be waiting
     }
   }
 
