@@ -46,7 +46,7 @@ test('a table is copied in order and with its ids, also while it grows', { timeo
   // The saved position means nothing in another database, whose first events would be skipped.
   await using other = await testDatabase()
   await expect(copy('table', other.connectionString)).rejects.toThrow(/a copy from .*events has begun/)
-  const { rows } = await database.query('SELECT id, stream, revision, type, data FROM events ORDER BY position')
+  const { rows } = await database.query('SELECT id, stream, revision::text, type, data FROM events ORDER BY position')
   await database.end()
   await using client = connect({ nodes: cluster.urls })
   await client.deleteStream('migration')
