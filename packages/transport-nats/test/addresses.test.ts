@@ -180,7 +180,7 @@ describe('a server that requires credentials', () => {
     const stranger = await nodes.open('n1', { warn: (message) => warned.push(message), options: { ...options, ...wrong(options) } })
     await counted(stranger, { dialsFailed: 3 })
     expect(warned).toEqual([expect.stringMatching(/refuses the credentials of n1: correct user, password or token in transport.options/)])
-    expect(warned[0]).not.toMatch(/secret/)
+    expect(warned[0]).not.toMatch(/secret|a token/)
     const n1 = await nodes.open('n1', { options })
     await nodes.openEcho('n2', { options })
     await echoed(n1, 'n2')

@@ -75,7 +75,8 @@ test('a node is down, has lost its store, or has moved, and then two are down', 
 
   await machines.stop('n2')
   await machines.stop('n3')
-  await expect.poll(names).toEqual(['noQuorum: the cluster'])
+  // Do not poll here: the doctor has to notice the outage while n1 still says that it is serving.
+  expect(await names()).toEqual(['noQuorum: the cluster'])
   const { code, out } = await runSynod(['doctor', '--json'], urls)
   expect({ code, ...(JSON.parse(out) as object) }).toMatchObject({
     code: 1,
