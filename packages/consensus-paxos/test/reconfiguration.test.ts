@@ -31,6 +31,36 @@ test('clusters that were founded with the same id exchange nothing, and both rep
   expect(cluster.warnings).toContainEqual(expect.stringMatching(/^n1 ignores n3, which belongs to another cluster/))
 })
 
+describe('a node that has not heard of the previous change yet', () => {
+  const addition: Change = { kind: 'add', node: 'n4', address: 'n4', url: 'http://n4' }
+
+  async function changeAfter(previous: Change, wanted: Change): Promise<Configuration> {
+    await open()
+    await cluster.startEmpty('n4')
+    const leader = cluster.node('n1').log.status().leader!
+    const slow = cluster.members.find((id) => id !== leader)!
+    cluster.writeMs.set(slow, 1500)
+    await change(leader, previous)
+    cluster.writeMs.delete(slow)
+    const { log } = cluster.node(slow)
+    expect(log.status()).toMatchObject({ state: 'serving', epoch: 1 })
+    return cluster.wait(log.reconfigure(wanted))
+  }
+
+  test('switches back', async () => {
+    expect(await changeAfter(to('basic'), to('multi'))).toMatchObject({ epoch: 3, protocolOptions: 'multi' })
+  })
+
+  test('removes the new member', async () => {
+    const { voters } = await changeAfter(addition, { kind: 'remove', node: 'n4' })
+    expect(voters.map(({ node }) => node)).toEqual(['n1', 'n2', 'n3'])
+  })
+
+  test('does not refuse to replace the new member', async () => {
+    expect(await changeAfter(addition, { kind: 'replace', node: 'n4' })).toMatchObject({ epoch: 2 })
+  })
+})
+
 describe('switching the protocol', () => {
   test('while commands are proposed, each is executed once and in order, and slots continue', async () => {
     await open()

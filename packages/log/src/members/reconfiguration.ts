@@ -75,6 +75,8 @@ export class Reconfiguration {
   async apply(change: Change, signal?: AbortSignal): Promise<Configuration> {
     if (change.kind === 'force') return this.#forcedEnd.apply(change, signal)
     const { self, epochs } = this.#options
+    // Catch up first. With an outdated configuration, this node could refuse a valid change or find nothing to do.
+    await this.#options.read(signal)
     let admitted: Voter | undefined
     for (;;) {
       refuseAborted(signal)
