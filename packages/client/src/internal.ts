@@ -1,3 +1,4 @@
-/** Other Synod packages use these exports to check input as the client does. They are not part of the public API. */
+/** Other Synod packages share these functions with the client. They are not part of the public API. */
+export { abortable } from './abortable.ts'
 export { toFilter } from './arguments.ts'
 export { EventCodec, type EventJson } from './event-codec.ts'

@@ -22,6 +22,7 @@ import {
 } from '@synod/client'
 import { idempotencyKey } from './idempotency-key.ts'
 import { MessageQueue } from './message-queue.ts'
+import { OpenFollowUps, postpone, type FollowUp, type FollowUpEvent } from './open-follow-ups.ts'
 
 const anything = { '~standard': { version: 1, vendor: 'synod', validate: (value: unknown) => ({ value }) } } as const
 
@@ -31,24 +32,10 @@ export const followUpEvents: Readonly<Record<FollowUpEvent['type'], EventSchemas
   FollowUpAppended: anything,
 }
 
-/** The events that schedule follow-ups and record that they were appended. */
-export type FollowUpEvent =
-  | { readonly type: 'FollowUpScheduled'; readonly data: { readonly due: string; readonly stream: string; readonly event: NewEvent } }
-  | { readonly type: 'FollowUpAppended'; readonly data: { readonly followUp: string } }
-
 /** How many messages are read ahead. */
 const queueMax = 500
 /** The longest single wait for the next follow-up to become due. A newly scheduled follow-up ends the wait early. */
 const waitMsMax = 60_000
-/** A failed follow-up is first tried again within this time. The time doubles with each failure of that follow-up. */
-const retryMsMin = 100
-const retryMsMax = 30_000
-/**
- * The minimum time for which `FollowUpScheduled` and `FollowUpAppended` events stay visible. While they are visible, a
- * handler that runs again for the same event cannot schedule its follow-up twice. When a reactor starts, it hides the
- * events that are older than this, provided that their follow-ups have been appended.
- */
-const keptMs = 30 * 24 * 60 * 60 * 1000
 /**
  * The minimum number of old events that are hidden in one go. There is a minimum because hiding events takes an entry
  * in the log.
@@ -178,69 +165,6 @@ export class FollowUps {
       // without it.
       if (!(error instanceof ForbiddenError)) throw error
     }
-  }
-}
-
-interface FollowUp {
-  /** The event that scheduled the follow-up. */
-  readonly scheduled: RecordedEvent<FollowUpEvent>
-  readonly due: number
-  readonly stream: string
-  readonly event: NewEvent
-  /** The time of the next attempt. It equals `due` until an attempt fails. */
-  attemptAt: number
-  failures: number
-}
-
-/**
- * Sets the time of the next attempt after a failure. The time is rounded up to a multiple of the pause. That way,
- * several failing follow-ups tend to get the same time, so they are retried together and reported in one error.
- */
-function postpone(followUp: FollowUp): void {
-  const pause = Math.min(retryMsMin * 2 ** followUp.failures++, retryMsMax)
-  followUp.attemptAt = (Math.floor(Date.now() / pause) + 1) * pause
-}
-
-/** The follow-ups that were scheduled but not appended yet. */
-class OpenFollowUps {
-  readonly #followUps = new Map<string, FollowUp>()
-  readonly #oldest = Date.now() - keptMs
-  /** The first revision that was read. */
-  first = 0n
-  /** The revision of the first event that is too recent to hide (see `keptMs`). */
-  #young: bigint | undefined
-  #last = -1n
-
-  /** The first revision that must stay visible. */
-  get keptFrom(): bigint {
-    const [oldest] = this.#followUps.values()
-    const young = this.#young ?? this.#last + 1n
-    return oldest === undefined || oldest.scheduled.revision > young ? young : oldest.scheduled.revision
-  }
-
-  add(event: RecordedEvent<FollowUpEvent>): void {
-    const { id, revision, recordedAt } = event
-    if (this.#last < 0n) this.first = revision
-    this.#last = revision
-    if (recordedAt.getTime() > this.#oldest) this.#young ??= revision
-    if (event.forgotten) return
-    if (event.type === 'FollowUpAppended') return this.done(event.data.followUp)
-    const due = Date.parse(event.data.due)
-    this.#followUps.set(id, { ...event.data, due, attemptAt: due, failures: 0, scheduled: event })
-  }
-
-  done(id: string): void {
-    this.#followUps.delete(id)
-  }
-
-  nextDue(): number {
-    let next = Infinity
-    for (const { attemptAt } of this.#followUps.values()) next = Math.min(next, attemptAt)
-    return next
-  }
-
-  due(now: number): readonly FollowUp[] {
-    return [...this.#followUps.values()].filter(({ attemptAt }) => attemptAt <= now).toSorted((one, other) => one.due - other.due)
   }
 }
 

@@ -1,4 +1,3 @@
-import { addAbortListener } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import {
   handleEvent,
@@ -10,6 +9,7 @@ import {
   type RecordedEvent,
   type SubscriptionMessage,
 } from '@synod/client'
+import { abortable } from '@synod/client/internal'
 import { BackgroundWork } from './background-work.ts'
 import { LagMetric } from './lag-metric.ts'
 import { MessageQueue } from './message-queue.ts'
@@ -236,14 +236,6 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
       throw new Error(`position ${event.position} (${event.type} in ${event.stream}): ${reason}`, { cause: error })
     }
   }
-}
-
-/** Settles like `work`, but rejects with the signal's reason as soon as the signal aborts. The work itself goes on. */
-function abortable<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
-  return new Promise((resolve, reject) => {
-    const listener = addAbortListener(signal, () => reject(signal.reason as Error))
-    void work.then(resolve, reject).then(() => listener[Symbol.dispose]())
-  })
 }
 
 /** Returns the checkpoint that is saved in place of a refused one. It matches no log, because none has identity 0. */

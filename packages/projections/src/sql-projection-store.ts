@@ -42,6 +42,8 @@ export interface SqlDialect {
 }
 
 const table = 'synod_projection'
+/** The alias has no underscore, because a client may convert the names in its results to camel case. */
+const liveColumn = 'is_live as live'
 const schema = `create table if not exists ${table} (
   name text not null,
   version integer not null,
@@ -81,7 +83,7 @@ export class SqlProjectionStore<Db> implements ProjectionStore<Db> {
       const [taken] = await this.#client.query(
         db,
         `update ${table} set owner = $1, leased_until = ${now} + ${leaseMs}
-        where name = $2 and version = $3 and leased_until < ${now} returning position, checkpoint, is_live, ${limitPause}`,
+        where name = $2 and version = $3 and leased_until < ${now} returning position, checkpoint, ${liveColumn}, ${limitPause}`,
         [owner, name, version],
       )
       return taken
@@ -92,9 +94,9 @@ export class SqlProjectionStore<Db> implements ProjectionStore<Db> {
 
   async versions(name: string): Promise<readonly VersionState[]> {
     await this.#createTable()
-    const statement = `select version, position, is_live from ${table} where name = $1 order by version desc`
+    const statement = `select version, position, ${liveColumn} from ${table} where name = $1 order by version desc`
     const rows = await this.#client.transaction((db) => this.#client.query(db, statement, [name]))
-    return rows.map((row) => ({ version: Number(row.version), position: toPosition(row), isLive: Number(row.is_live) === 1 }))
+    return rows.map((row) => ({ version: Number(row.version), position: toPosition(row), isLive: Number(row.live) === 1 }))
   }
 
   async #createTable(): Promise<void> {
@@ -138,7 +140,7 @@ class SqlLease<Db> implements ProjectionLease<Db> {
     this.#options = options
     this.#owner = owner
     this.#position = toPosition(row)
-    this.#isLive = Number(row.is_live) === 1
+    this.#isLive = Number(row.live) === 1
     this.start = { position: this.#position, checkpoint: typeof row.checkpoint === 'string' ? row.checkpoint : undefined }
   }
 

@@ -32,6 +32,7 @@ export function sqliteStore(database: DatabaseSync): ProjectionStore<DatabaseSyn
     async query(_, text, values) {
       const statement = database.prepare(text)
       statement.setReadBigInts(true)
+      statement.setReturnArrays?.(false) // Node has this method from version 22.16
       return statement.all(Object.fromEntries(values.map((value, index) => [`$${index + 1}`, value])))
     },
   }

@@ -2,7 +2,7 @@ import { Socket } from 'node:net'
 import { runStatement, testDatabase } from '@synod/local-servers'
 import { postgresStore, type ProjectionStore } from '@synod/projections'
 import { projectionStoreConformance, type ProjectionDatabase } from '@synod/projections/conformance'
-import { CompiledQuery, Kysely, PostgresDialect, sql, type Transaction } from 'kysely'
+import { CamelCasePlugin, CompiledQuery, Kysely, PostgresDialect, sql, type Transaction } from 'kysely'
 import { Pool, type PoolClient } from 'pg'
 import { expect, test, vi } from 'vitest'
 
@@ -22,7 +22,8 @@ projectionStoreConformance<Transaction<Tables>>({
   name: 'Postgres with kysely',
   create: () =>
     openDatabase((pool) => {
-      const kysely = new Kysely<Tables>({ dialect: new PostgresDialect({ pool }) })
+      // This plugin also renames the columns in the store's own results.
+      const kysely = new Kysely<Tables>({ dialect: new PostgresDialect({ pool }), plugins: [new CamelCasePlugin()] })
       return {
         store: () => kyselyStore(kysely),
         createTable: async (db, table) => void (await sql`create table ${sql.table(table)} (id serial, text text)`.execute(db)),

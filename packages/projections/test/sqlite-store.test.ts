@@ -55,3 +55,10 @@ test('a transaction that waits for another one fails, instead of blocking all pr
   await expect(outer).rejects.toThrow(/a handler on SQLite cannot call/)
   expect(await store.acquire(inner)).toBeDefined()
 })
+
+test('the store works on a connection that returns rows as arrays', async () => {
+  using database = new DatabaseSync(':memory:', { returnArrays: true })
+  const store = sqliteStore(database)
+  await store.acquire({ name: 'seats', version: 1, leaseMs: 1_000, create: () => undefined })
+  expect(await store.versions('seats')).toEqual([{ version: 1, position: 0n, isLive: true }])
+})
