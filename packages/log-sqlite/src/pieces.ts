@@ -18,6 +18,8 @@ export class Pieces {
   readonly #sql: (text: string) => StatementSync
   readonly #bytesMax: number
   readonly #open = new Map<Epoch, OpenPiece>()
+  /** A cache of the table. The scrub and snapshots ask for all pieces at every step. */
+  readonly #complete = new Map<Epoch, readonly Piece[]>()
 
   constructor(sql: (text: string) => StatementSync, bytesMax: number) {
     this.#sql = sql
@@ -26,14 +28,22 @@ export class Pieces {
 
   /** Returns the complete pieces that end at or before `through`. */
   through(epoch: Epoch, through: Index): Piece[] {
-    const rows = this.#sql('SELECT first, last, kept FROM piece WHERE epoch = ? AND last <= ? ORDER BY first').all(epoch, through)
-    return (rows as PieceRow[]).map(({ first, last, kept }) => ({ from: first, to: last, ...(kept !== null && { keptBytes: kept }) }))
+    let pieces = this.#complete.get(epoch)
+    if (pieces === undefined) {
+      const rows = this.#sql('SELECT first, last, kept FROM piece WHERE epoch = ? ORDER BY first').all(epoch) as PieceRow[]
+      pieces = rows.map(({ first, last, kept }) => ({ from: first, to: last, ...(kept !== null && { keptBytes: kept }) }))
+      this.#complete.set(epoch, pieces)
+    }
+    return pieces.filter(({ to }) => to <= through)
   }
 
   /** Returns the first reclaimed slot from `from` to `to`, or Infinity if there is none. */
   firstReclaimed(epoch: Epoch, from: Index, to: Index): Index {
-    const text = 'SELECT first FROM piece WHERE epoch = ? AND last >= ? AND first <= ? AND kept IS NOT NULL ORDER BY first LIMIT 1'
-    const row = this.#sql(text).get(epoch, from, to) as Pick<PieceRow, 'first'> | undefined
+    // The subquery lets the search begin at the piece that contains `from`, instead of at the first piece.
+    const text = `SELECT first FROM piece WHERE epoch = :epoch AND last >= :from AND kept IS NOT NULL
+      AND first BETWEEN coalesce((SELECT max(first) FROM piece WHERE epoch = :epoch AND first <= :from), 0) AND :to
+      ORDER BY first LIMIT 1`
+    const row = this.#sql(text).get({ epoch, from, to }) as Pick<PieceRow, 'first'> | undefined
     return row === undefined || from > to ? Infinity : Math.max(row.first, from)
   }
 
@@ -58,6 +68,7 @@ export class Pieces {
 
   /** Marks the piece as reclaimed. Returns false if there is no such piece. */
   reclaim(epoch: Epoch, { from, to }: Piece, kept: number): boolean {
+    this.#complete.delete(epoch)
     const { changes } = this.#sql('UPDATE piece SET kept = ? WHERE epoch = ? AND first = ? AND last = ?').run(kept, epoch, from, to)
     if (changes === 0) return false
     // Adjacent pieces with no kept parts are merged, so that the list of pieces stays short even in a long log.
@@ -69,6 +80,7 @@ export class Pieces {
 
   /** Adds slots that a peer has reclaimed. They come after `decided`, the last slot that is decided here. */
   add(epoch: Epoch, { to }: Pick<Piece, 'to'>, decided: Index, kept: number): void {
+    this.#complete.delete(epoch)
     // Existing pieces may extend past `decided`, or lie entirely after it, because they also hold slots that were only
     // accepted. The new slots replace everything that is not decided.
     this.#sql('DELETE FROM piece WHERE epoch = ? AND first > ?').run(epoch, decided)
@@ -100,6 +112,7 @@ export class Pieces {
   }
 
   #insert(epoch: Epoch, first: Index, last: Index, kept: number | null): void {
+    this.#complete.delete(epoch)
     this.#sql('INSERT INTO piece VALUES (?, ?, ?, ?)').run(epoch, first, last, kept)
   }
 }

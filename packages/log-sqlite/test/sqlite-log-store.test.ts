@@ -6,6 +6,7 @@ import type { LogStore } from '@synod/log'
 import { logStoreConformance } from '@synod/log/conformance'
 import { sqliteLogStore } from '@synod/log-sqlite'
 import { afterAll, expect, it } from 'vitest'
+import { Pieces } from '../src/pieces.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-log-sqlite-'))
 let files = 0
@@ -96,4 +97,15 @@ it('a reclaim is refused as closed if the store is closed in the meantime', asyn
     yield []
   }
   await expect(store.reclaim(1, { from: 1, to: 1 }, keep())).rejects.toMatchObject({ name: 'StoreError', code: 'closed' })
+})
+
+it('does not read all pieces of a long log for each question', () => {
+  using database = new DatabaseSync(':memory:')
+  database.exec(`CREATE TABLE piece (epoch, first, last, kept, PRIMARY KEY (epoch, first));
+    WITH RECURSIVE numbers (n) AS (SELECT 1 UNION SELECT n + 1 FROM numbers LIMIT 20000) INSERT INTO piece SELECT 1, n, n, null FROM numbers`)
+  const pieces = new Pieces((text) => database.prepare(text), 1)
+  const before = process.threadCpuUsage()
+  for (let asked = 0; asked < 3000; asked++) pieces.firstReclaimed(1, 19_999, 20_000)
+  for (let asked = 0; asked < 200; asked++) pieces.through(1, 20_000)
+  expect(process.threadCpuUsage(before).user / 1e6).toBeLessThan(2)
 })
