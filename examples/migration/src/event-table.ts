@@ -30,7 +30,7 @@ interface Row {
   readonly type: string
   readonly data: unknown
   readonly metadata: unknown
-  readonly time: Date
+  readonly milliseconds: number
 }
 
 const pageRows = 1000
@@ -40,10 +40,11 @@ export function tableStore(database: Client, { name, query }: EventTable): OldSt
     let from = after
     const end = await endOf(database, name, query)
     for (;;) {
-      const page = `SELECT * FROM (${query}) AS event WHERE position > $1 AND position <= $2 ORDER BY position LIMIT ${pageRows}`
+      const page = `SELECT *, (extract(epoch FROM time) * 1000)::float8 AS milliseconds FROM (${query}) AS event
+        WHERE position > $1 AND position <= $2 ORDER BY position LIMIT ${pageRows}`
       const { rows } = await database.query<Row>(page, [from, end])
-      for (const { position, id, stream, type, data, metadata, time } of rows) {
-        const event = { type, data, metadata: metadataWith(time, metadata), ...(id !== null && { id }) }
+      for (const { position, id, stream, type, data, metadata, milliseconds } of rows) {
+        const event = { type, data, metadata: metadataWith(new Date(milliseconds), metadata), ...(id !== null && { id }) }
         yield { place: position, stream, event }
         from = position
       }

@@ -19,7 +19,9 @@ export function isAlive(pid: number): boolean {
  * distinguishes processes that had the same id.
  */
 export function startedAt(pid: number): string {
-  return process.platform === 'linux' ? (statFields(pid)[19] ?? '') : ps(pid, 'lstart=')
+  if (process.platform === 'linux') return statFields(pid)[19] ?? ''
+  // Every process must get the same text, whatever its time zone and language.
+  return ps(pid, 'lstart=', { TZ: 'UTC', LC_ALL: 'C' })
 }
 
 /**
@@ -105,10 +107,11 @@ function statFields(pid: number): string[] {
   }
 }
 
-function ps(pid: number, column: string): string {
+function ps(pid: number, column: string, environment: NodeJS.ProcessEnv = {}): string {
   try {
     return execFileSync('ps', ['-o', column, '-p', String(pid)], {
       encoding: 'utf8',
+      env: { ...process.env, ...environment },
       stdio: ['ignore', 'pipe', 'ignore'],
     }).trim()
   } catch {

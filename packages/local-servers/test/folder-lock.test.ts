@@ -53,3 +53,13 @@ it('releases a lock that cannot be read', () => {
   lock.release()
   expect(readdirSync(folder.path)).toEqual([])
 })
+
+it('respects a lock that was taken in another time zone, on a system that reads start times from ps', ({ onTestFinished }) => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-lock-'))
+  using _platform = vi.spyOn(process, 'platform', 'get').mockReturnValue('darwin')
+  onTestFinished(() => void vi.unstubAllEnvs())
+  vi.stubEnv('TZ', 'CET-1')
+  lockFolder(join(folder.path, 'lock'))
+  vi.stubEnv('TZ', 'EST5')
+  expect(() => lockFolder(join(folder.path, 'lock'))).toThrow('in use by process')
+})

@@ -122,6 +122,8 @@ export class Supervisor {
   }
 
   async #startAll(): Promise<void> {
+    // Variables such as PGSSLMODE are meant for other servers, but `pg` would apply them here and in the nodes.
+    for (const name of Object.keys(process.env)) if (name.startsWith('PG')) delete process.env[name]
     const { data, report, host, port } = this.#options
     await makeDataFolder(data)
     this.#lock = lockFolder(join(data, 'start.lock'))

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { getPostgreSQLEventStore } from '@event-driven-io/emmett-postgresql'
 import { connect, type RecordedEvent } from '@synod/client'
-import { testDatabase } from '@synod/local-servers'
+import { runStatement, testDatabase } from '@synod/local-servers'
 import { Client } from 'pg'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { startCluster, type LocalCluster } from '../fixtures/local-cluster.ts'
@@ -78,6 +78,21 @@ test('the streams of Emmett are copied in order and with their ids', { timeout: 
   const { events: old } = await store.readStream('cart-0')
   await store.close()
   expect(events.filter(({ stream }) => stream === 'cart-0').map(({ id }) => id)).toEqual(old.map(({ metadata }) => metadata.messageId))
+})
+
+test('the original time depends on neither the date style nor the time zone', async ({ onTestFinished }) => {
+  await using database = await testDatabase()
+  await runStatement(
+    database.connectionString,
+    `CREATE TABLE events AS SELECT 1 AS position, null AS id, 'dated-1' AS stream, 'Dated' AS type, '{}'::jsonb AS data,
+      '{}'::jsonb AS metadata, '2020-02-01 12:00:00.123'::timestamp AS created_at`,
+  )
+  await using client = connect({ nodes: cluster.urls })
+  await client.deleteStream('migration')
+  vi.stubEnv('TZ', 'America/New_York').stubEnv('PGOPTIONS', '-c DateStyle=SQL,DMY -c TimeZone=UTC+3')
+  onTestFinished(() => void vi.unstubAllEnvs())
+  await copy('table', database.connectionString)
+  expect(await eventsOf('dated')).toMatchObject([{ metadata: { recordedAt: '2020-02-01T12:00:00.123Z' } }])
 })
 
 async function copy(kind: string, connectionString: string): Promise<string> {

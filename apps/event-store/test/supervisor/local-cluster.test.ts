@@ -24,6 +24,11 @@ test('a node has a higher priority than its Postgres', { timeout: 120_000 }, asy
   expect(getPriority(pidIn('node.lock'))).toBeLessThan(getPriority(pidIn('postgres/postmaster.pid')))
 })
 
+test('a cluster starts even if the environment has settings for another Postgres server', async () => {
+  await using cluster = await startCluster({ nodes: 1, environment: { PGSSLMODE: 'require', PGOPTIONS: '-c role=app' } })
+  expect(await cluster.isReady('n1')).toBe(true)
+})
+
 test('a cluster starts even if it may not change the priority of Postgres', { timeout: 120_000 }, async () => {
   const refusing = `
     import { syncBuiltinESMExports } from 'node:module'
