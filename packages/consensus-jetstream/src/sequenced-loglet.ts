@@ -227,7 +227,13 @@ export class SequencedLoglet implements Loglet {
     const decidedHigh = Math.max(this.#entries.released, this.#replicas.reported)
     const { available, why: before } = this.#status
     if (decidedHigh === this.#status.decidedHigh && why === before && available === (why === undefined)) return
-    this.#status = { role: 'replica', available: why === undefined, decidedHigh, ...(why !== undefined && { why }) }
+    this.#status = {
+      role: 'replica',
+      available: why === undefined,
+      decidedHigh,
+      ...(why !== undefined && { why }),
+      ...(this.#broken !== undefined && { isEpochBroken: true }),
+    }
     if (available !== this.#status.available || why !== before) for (const listener of this.#listeners) listener()
   }
 

@@ -202,7 +202,7 @@ test.each(['n1', 'n3'])(
     for (const id of ['n2', 'n3']) await logs.start(id)
     await logs.until(() => logs.logs.get('n3')!.status().state === 'serving')
     void logs.logs.get('n3')!.propose(command('another'))
-    const isBroken = (id: string): boolean => /is broken at/.test(logs.logs.get(id)!.status().why ?? '')
+    const isBroken = (id: string): boolean => logs.logs.get(id)!.status().isEpochBroken === true
     await logs.until(() => isBroken('n2'))
     await logs.start('n1')
     await logs.until(() => members.every(isBroken))

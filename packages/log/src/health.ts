@@ -33,8 +33,8 @@ export class Health {
   readonly #openedAt: number
   /**
    * The time at which the epoch lost its quorum, as far as this node can tell. Infinity while the epoch has a quorum.
-   * The initial value is -Infinity, so a node that has just started reports itself as unavailable immediately. Such a
-   * node has no callers yet, so it needs no grace period for an election.
+   * The initial value is -Infinity, so a node that has just started reports itself as unavailable immediately.
+   * Otherwise, it would count as ready before it has reached any peer.
    */
   #unavailableSince = -Infinity
 

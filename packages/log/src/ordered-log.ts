@@ -46,6 +46,8 @@ export interface LogStatus {
   readonly state: 'serving' | 'catchingUp' | 'unavailable' | 'recovering' | 'diverged' | 'wiped' | 'foreign' | 'stopped'
   /** Tells an operator why the state is not `serving`. */
   readonly why?: string
+  /** Set if this node can never take part in the running epoch again. */
+  readonly isEpochBroken?: true
   /**
    * A message that tells the operator what to do about a split log. Present if the log has two branches, which happens
    * when an epoch was ended by force but continues on other nodes.
@@ -126,9 +128,10 @@ export interface OrderedLog<O> {
   counters(): Readonly<Record<string, number>>
   /**
    * Answers a request from `takeBackup`. Returns undefined if this node cannot answer, for example because it takes no
-   * part in the current epoch or is busy with other requests.
+   * part in the current epoch or is busy with other requests. A node without a quorum may lack acknowledged commands,
+   * so it begins a backup only if `acceptsStale` is set.
    */
-  answerSnapshot(request: Bytes): Promise<Bytes | undefined>
+  answerSnapshot(request: Bytes, options?: { readonly acceptsStale?: boolean }): Promise<Bytes | undefined>
   /** Hands over the leadership if this node is the leader. */
   stepDown(): Promise<void>
   close(): Promise<void>

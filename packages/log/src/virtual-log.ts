@@ -38,7 +38,7 @@ import { answerJoin, Reconfiguration } from './members/reconfiguration.ts'
 import type { Slot } from './slot.ts'
 import { SlotWaiters } from './entries/slot-waiters.ts'
 import type { MachineSnapshots } from './snapshot/machine-snapshots.ts'
-import { isFreshRequest } from './snapshot/snapshot-messages.ts'
+import { mayBeginSnapshot } from './snapshot/snapshot-messages.ts'
 import { SnapshotSource } from './snapshot/snapshot-source.ts'
 import type { StateMachine } from './state-machine.ts'
 import { returnVotes } from './members/vote-return.ts'
@@ -306,7 +306,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
 
   status(): LogStatus {
     const { record, loglet, mode } = this.#epochs.running
-    const { role, leader, decidedHigh } = loglet.status()
+    const { role, leader, decidedHigh, isEpochBroken } = loglet.status()
     const { slot, hash } = this.#state
     const { damage } = this.#options.store
     return {
@@ -321,6 +321,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
       ...this.#readiness(),
       ...(leader === undefined ? {} : { leader }),
       ...(damage !== undefined && { damage }),
+      ...(isEpochBroken && { isEpochBroken }),
     }
   }
 
@@ -341,12 +342,12 @@ export class VirtualLog<O> implements OrderedLog<O> {
     }
   }
 
-  async answerSnapshot(request: Bytes): Promise<Bytes | undefined> {
+  async answerSnapshot(request: Bytes, { acceptsStale = false } = {}): Promise<Bytes | undefined> {
     if (this.#epochs.running.isFollowed) return undefined
     // Do a linearizable read first, so that a backup contains every command that was acknowledged before the backup
-    // began. Without a quorum, the read fails, and the backup contains whatever this node has applied.
-    if (isFreshRequest(request)) await this.read().catch(() => undefined)
-    return this.#snapshots?.answer(request, true)
+    // began. Without a quorum, the read fails.
+    const isStale = mayBeginSnapshot(request) && (await this.read().catch(() => undefined)) === undefined
+    return isStale && !acceptsStale ? undefined : this.#snapshots?.answer(request, true)
   }
 
   stepDown(): Promise<void> {

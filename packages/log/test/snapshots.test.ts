@@ -484,6 +484,29 @@ it('a backup removes all unreadable pages before it fetches one, because the nod
   expect(read.mock.invocationCallOrder.at(-1)).toBeLessThan(add.mock.invocationCallOrder[0]!)
 })
 
+it('a backup keeps the snapshot alive while it looks for old pages on a slow disk', async () => {
+  const answer = asking(sourceOf(await sender(new Sequencer())), true)
+  const folder = await backupFolder()
+  const { pages } = await takeBackup({ folder, node: 'n1', ask: answer })
+  const scheduler = hurriedScheduler()
+  let [requestedAt, idleMsMax] = [0, 0]
+  folder.hasPage = async () => {
+    await pause(scheduler, 900_000 / pages)
+    idleMsMax = Math.max(idleMsMax, scheduler.now() - requestedAt)
+    return true
+  }
+  await takeBackup({
+    folder,
+    node: 'n1',
+    scheduler,
+    ask: (request, kind) => {
+      if (kind === 'log' || kind === 'machine') requestedAt = scheduler.now()
+      return answer(request)
+    },
+  })
+  expect(idleMsMax).toBeLessThan(600_000)
+})
+
 it('a backup replaces a page that was damaged in the folder, which also mends the earlier backups', async () => {
   const ask = asking(sourceOf(await sender(new Sequencer())), true)
   const folder = await backupFolder()

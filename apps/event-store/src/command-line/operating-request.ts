@@ -66,7 +66,7 @@ export async function requestOperation(
     try {
       const { best, found } = await findNode(urls, over, ask, { preferred: wanted.at, waitsForAll: urlOfCluster.size === 0 })
       for (const { answer, url } of found) urlOfCluster.set(answer.cluster, url)
-      if (urlOfCluster.size > 1) throw differentClusters(urlOfCluster)
+      requireOneCluster(urlOfCluster)
       const { cluster, nodes } = best.answer
       const able = nodes.filter(({ id, state }) =>
         wanted.at === undefined ? state === 'serving' : id === wanted.at && state !== 'unreachable',
@@ -110,9 +110,11 @@ export async function requestOperation(
   }
 }
 
-function differentClusters(urlOfCluster: ReadonlyMap<string, string>): UsageError {
+/** Throws a UsageError if more than one cluster has answered. The keys of the map are the ids of the clusters. */
+export function requireOneCluster(urlOfCluster: ReadonlyMap<string, string>): void {
+  if (urlOfCluster.size <= 1) return
   const places = [...urlOfCluster].map(([cluster, url]) => `${cluster} at ${url}`).join(', ')
-  return new UsageError(`nodes of different clusters have answered (${places}): correct --nodes, so that it names only one cluster`)
+  throw new UsageError(`nodes of different clusters have answered (${places}): correct --nodes, so that it names only one cluster`)
 }
 
 export function operatedElsewhere(nodes: readonly ClusterNode[]): CommandError {

@@ -87,21 +87,14 @@ function wrongAddress(peer: ObservedNode, missing: readonly Missing[], site: Sit
 function notConnected({ node, peer, link }: Missing, site: Site): Finding {
   const about = peer.state === 'serving' ? node.id : peer.id
   const what = `${node.id} is not connected to ${peer.id}, although both are running.`
-  if (link.why?.includes('certificate') === true)
+  // The transport knows the cause, and its message says what to do.
+  if (link.why !== undefined)
     return {
       name: 'notConnected',
       about,
       what,
-      meaning: `${node.id} says: ${link.why}.`,
-      steps: [{ what: `Check the certificates of ${node.id} and ${peer.id}, and their tls settings (docs/security.md).`, commands: [] }],
-    }
-  if (link.why !== undefined)
-    return {
-      name: 'wrongAddress',
-      about,
-      what,
-      meaning: `${node.id} says: ${link.why}.`,
-      steps: [site.correct(node.id, 'correct the ids and the addresses in peers, and restart the node:')],
+      meaning: `${node.id} says about ${peer.id}: ${link.why}.`,
+      steps: [{ what: `Correct what ${node.id} reports. If you change the config of a node, restart that node.`, commands: [] }],
     }
   const address = peer.checkup?.address ?? ''
   return {

@@ -82,6 +82,6 @@ async function askFor<T>(url: string, shape: z.ZodType<T>, signal: AbortSignal, 
 }
 
 /** Whether the node has left its epoch for good, because the JetStream stream that orders the epoch has lost entries. */
-export function hasBrokenEpoch({ state, why = '' }: ObservedNode): boolean {
-  return state === 'unavailable' && /epoch \d+ is broken/.test(why)
+export function hasBrokenEpoch({ state, isEpochBroken }: ObservedNode): boolean {
+  return state === 'unavailable' && isEpochBroken === true
 }

@@ -98,6 +98,7 @@ export class NodeLife implements NodeView {
     return {
       state,
       ...(why !== undefined && { why }),
+      ...(log?.isEpochBroken && { isEpochBroken: true }),
       ...(log?.split !== undefined && { split: log.split }),
       ...common,
       role: log?.role === 'leader' || log?.role === 'replica' ? log.role : 'follower',
@@ -177,8 +178,8 @@ export class NodeLife implements NodeView {
     return readAudit(this.#node.log, query)
   }
 
-  answerSnapshot(request: Bytes): Promise<Bytes | undefined> {
-    return this.#node?.log.answerSnapshot(request) ?? Promise.resolve(undefined)
+  answerSnapshot(request: Bytes, options?: { readonly acceptsStale?: boolean }): Promise<Bytes | undefined> {
+    return this.#node?.log.answerSnapshot(request, options) ?? Promise.resolve(undefined)
   }
 
   #cannotAnswer(): Error {

@@ -58,8 +58,8 @@ export interface NodeView {
   reconfigure(change: Change, signal: AbortSignal): Promise<ClusterConfiguration>
   /** Finds out who requested which changes. Rejects with an HttpError 503 if this node cannot read its log now. */
   audit(query: AuditQuery): Promise<AuditPage>
-  /** Answers a request for a part of a backup. Resolves with undefined if this node cannot answer it now. */
-  answerSnapshot(request: Bytes): Promise<Bytes | undefined>
+  /** Answers a request for a part of a backup. See `OrderedLog.answerSnapshot`. */
+  answerSnapshot(request: Bytes, options?: { readonly acceptsStale?: boolean }): Promise<Bytes | undefined>
 }
 
 /**
@@ -84,6 +84,8 @@ export interface NodeStatus {
   readonly state: (typeof nodeStates)[number]
   /** Says in plain words why the state is not `serving`, or what needs attention even though the node is serving. */
   readonly why?: string
+  /** Set if this node can never take part in the running epoch again. */
+  readonly isEpochBroken?: true
   /**
    * Set if the log is split, meaning that an epoch was ended by force but continues elsewhere. The text says what an
    * operator has to decide.

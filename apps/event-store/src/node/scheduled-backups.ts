@@ -117,7 +117,9 @@ export class ScheduledBackups {
       () => reject(new Error(`${id} has not answered within ${answerMilliseconds / 1000} seconds: check its disk`)),
       answerMilliseconds,
     )
-    const answer = await Promise.race([this.#node.answerSnapshot(request), givenUp]).finally(() => clearTimeout(late))
+    // Back up even without a quorum, because this may be the last node that has the data.
+    const answering = this.#node.answerSnapshot(request, { acceptsStale: true })
+    const answer = await Promise.race([answering, givenUp]).finally(() => clearTimeout(late))
     if (answer === undefined) throw new Error(`${id} is not taking part in the cluster, or is busy`)
     return answer
   }

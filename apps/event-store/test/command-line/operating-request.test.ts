@@ -2,6 +2,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { nodesToAsk } from '../../src/command-line/backup/backup.ts'
 import { describeCluster } from '../../src/command-line/describe-cluster.ts'
 import { requestOperation, type OperatingRequest } from '../../src/command-line/operating-request.ts'
 import type { CommandRun } from '../../src/command-line/run-command.ts'
@@ -167,6 +168,11 @@ describe('if --nodes names a serving node of another cluster', () => {
       return answeringLast('http://other')(to, options)
     }
     await expect(change(ask)).rejects.toThrow(/different clusters/)
+  })
+
+  test.each(nodes)('no backup is taken when %s answers last', async (last) => {
+    const run = runWith({ ask: answeringLast(last) })
+    await expect(nodesToAsk({ nodes, timeout: 5 }, undefined, run)).rejects.toThrow(/different clusters/)
   })
 
   test('its later answer does not hide an outage', async () => {

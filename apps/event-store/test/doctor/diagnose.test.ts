@@ -69,7 +69,8 @@ function group(name: string, changed: Partial<ObservedGroup>): ObservedGroup {
 const found = (observed: ObservedCluster): string[] => diagnose(observed).map(({ name, about = 'all' }) => `${name} ${about}`)
 const commands = ({ steps }: Finding): string[] => steps.flatMap((step) => step.commands)
 const unavailable = { state: 'unavailable', why: 'this node cannot reach a quorum of the cluster' }
-const broken = (id: string): ObservedNode => node(id, { state: 'unavailable', why: `epoch 1 is broken at ${id}: the stream is gone` })
+const broken = (id: string): ObservedNode =>
+  node(id, { state: 'unavailable', isEpochBroken: true, why: `epoch 1 is broken at ${id}: the stream is gone` })
 const external = { mode: 'durability external' }
 const linksTo = (peer: string, link: Partial<Checkup['links'][number]>): Checkup['links'] => [
   { peer, addresses: [addressOf(peer)], isUp: false, ...link },
@@ -354,10 +355,14 @@ describe('the doctor finds', () => {
     expect(finding!.meaning).toMatch(/is lost\. n1, n2, and n3 say: the stream contains a message of version 2\.$/)
   })
 
-  test('a refused certificate, for which it does not advise a restart with other addresses', () => {
-    const links = linksTo('n3', { why: 'its certificate has expired. Make a new one' })
-    const [finding] = diagnose(cluster({ n1: node('n1', { checkup: checkup('n1', { links }) }) }))
-    expect(finding).toMatchObject({ name: 'notConnected', steps: [{ what: expect.stringMatching(/certificates of n1 and n3/) as string }] })
+  test.each([
+    'its certificate has expired. Make a new one',
+    'it does not answer with TLS (ECONNRESET): turn on tls in the config of n3',
+    'n3 runs a different version: upgrade the older of the two nodes',
+  ])('why a peer refuses a connection, without blaming its correct address: %s', (why) => {
+    const [finding] = diagnose(cluster({ n1: node('n1', { checkup: checkup('n1', { links: linksTo('n3', { why }) }) }) }))
+    expect(finding).toMatchObject({ name: 'notConnected', meaning: `n1 says about n3: ${why}.` })
+    expect(JSON.stringify(finding!.steps)).not.toContain('address')
   })
 
   test('only the clock that is off, although the node with the median clock has answered late', () => {

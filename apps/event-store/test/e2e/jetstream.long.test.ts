@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -51,3 +51,23 @@ test('start also runs a NATS server for a switch to JetStream that has options',
   expect(await runSynod(['switch', ...wanted, '--wait', '30'], single.urls)).toMatchObject({ code: 0 })
   expect(await single.describe()).toMatchObject({ protocol: '@synod/consensus-jetstream', epoch: 2 })
 }, 120_000)
+
+test('if JetStream has lost its data, the doctor advises ending the epoch, and that keeps the events', async () => {
+  await using single = await startCluster({
+    nodes: 1,
+    arguments: ['--consensus', '@synod/consensus-jetstream'],
+    environment: { NATS_URL: '' },
+  })
+  const background = appendInBackground(single, 1, 'kept')
+  await expect.poll(() => background.acknowledged.length).toBeGreaterThan(0)
+  await background.stop()
+  const pid = Number(readFileSync(join(single.data, 'jetstream', 'nats.pid'), 'utf8'))
+  process.kill(pid, 'SIGSTOP')
+  for (const streams of globSync(join(single.data, 'jetstream', '**', 'streams'))) rmSync(streams, { recursive: true })
+  process.kill(pid, 'SIGKILL')
+  await expect
+    .poll(async () => (await runSynod(['doctor'], single.urls)).out, { timeout: 90_000, interval: 1000 })
+    .toContain('End the epoch by force')
+  expect(await runSynod(['members', 'force', 'n1', '--wait', '60'], single.urls)).toMatchObject({ code: 0 })
+  requireAcknowledged(await readEverywhere(single), background.acknowledged)
+}, 240_000)

@@ -7,6 +7,7 @@
  */
 import { mkdir, readdir, readFile, rm, stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
+import { setImmediate } from 'node:timers/promises'
 import { bytesToHex, type Bytes } from '@synod/codec'
 import { makeFolder, syncFolder, writeWhole } from '@synod/durable-files'
 import { decodeManifest, digestOf, nameOf, type Manifest, type PageDigest } from '../snapshot/manifest.ts'
@@ -22,6 +23,7 @@ export interface Backup {
   readonly name: string
 }
 
+const pagesPerTurn = 4096
 const extension = '.backup'
 const fileForm = /^([\d-]+)T(\d\d)-(\d\d)-([\d.]+Z)_(.+)_([0-9a-f]{64})\.backup$/
 
@@ -103,8 +105,7 @@ export class BackupFolder {
     await makeFolder(join(this.path, 'pages'))
     // Sync the folders of all pages, because an interrupted backup may have left a page whose directory entry is not
     // durable yet.
-    const parts = new Set(pagesOf(decodeManifest(manifest)).map((digest) => dirname(this.#pathOf(digest))))
-    for (const part of parts) await syncFolder(part)
+    for (const folder of await this.#pageFolders()) await syncFolder(folder)
     await writeWhole(join(this.path, backup.file), manifest)
     return backup
   }
@@ -121,20 +122,29 @@ export class BackupFolder {
     // Sync before any page is deleted, or a power failure could bring back a manifest whose pages are gone.
     await syncFolder(this.path)
     const needed = new Set<string>()
-    for (const backup of all.slice(old.length))
-      for (const { sha256 } of pagesOf(await this.manifest(backup))) needed.add(bytesToHex(sha256))
+    for (const backup of all.slice(old.length)) {
+      for (const [at, { sha256 }] of pagesOf(await this.manifest(backup)).entries()) {
+        // A scheduled backup runs inside the node, which has to keep serving.
+        if (at % pagesPerTurn === 0) await setImmediate()
+        needed.add(Buffer.from(sha256).toString('hex')) // these strings need much less memory than those of `bytesToHex`
+      }
+    }
     let pages = 0
-    const folder = join(this.path, 'pages')
-    // Other programs may have left files here, such as `.DS_Store`.
-    for (const part of (await readdir(folder)).filter((name) => /^[0-9a-f]{2}$/.test(name))) {
-      const unneeded = (await readdir(join(folder, part))).filter((page) => !needed.has(page))
-      for (const page of unneeded) await rm(join(folder, part, page))
+    for (const folder of await this.#pageFolders()) {
+      const unneeded = (await readdir(folder)).filter((page) => !needed.has(page))
+      for (const page of unneeded) await rm(join(folder, page))
       // Make the deletions durable. A page may contain the keys of personal data that has since been forgotten, so a
       // power failure must not bring the page back.
-      if (unneeded.length > 0) await syncFolder(join(folder, part))
+      if (unneeded.length > 0) await syncFolder(folder)
       pages += unneeded.length
     }
     return { backups: old.length, pages }
+  }
+
+  async #pageFolders(): Promise<string[]> {
+    const parent = join(this.path, 'pages')
+    // Other programs may have left files here, such as `.DS_Store`.
+    return (await readdir(parent)).filter((name) => /^[0-9a-f]{2}$/.test(name)).map((name) => join(parent, name))
   }
 
   #pathOf(digest: PageDigest): string {

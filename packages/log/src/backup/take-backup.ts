@@ -1,5 +1,5 @@
 import { pause, type Scheduler, systemScheduler } from '@synod/scheduler'
-import { encodeManifest, type Manifest, type PageDigest } from '../snapshot/manifest.ts'
+import type { Manifest, PageDigest } from '../snapshot/manifest.ts'
 import { PeerSnapshot, type AskForSnapshot } from '../snapshot/peer-snapshot.ts'
 import { SnapshotError } from '../snapshot/snapshot-error.ts'
 import type { SnapshotPart } from '../snapshot/snapshot-messages.ts'
@@ -53,6 +53,8 @@ const attemptsMax = 5
 /** How long to keep retrying a failed request. This is long enough for the node to restart. */
 const silenceMsMax = 60_000
 const repeatMs = 500
+/** How often a page is requested only to keep the node from dropping its snapshot. */
+const keepAliveMs = 60_000
 
 /**
  * Takes a backup from a running node. Pages that are already in the folder are fetched again only if they are damaged,
@@ -122,7 +124,13 @@ async function take(peer: PeerSnapshot, options: TakeBackupOptions): Promise<Tak
     onProgress({ ...progress })
   }
   const found: WantedPage[] = []
+  let keptAliveAt = scheduler.now()
   for (const page of wanted) {
+    // On a network file system, it takes many minutes to find the first missing page of a long log.
+    if (scheduler.now() - keptAliveAt >= keepAliveMs) {
+      await peer.page(page.part, page.place, page.digest)
+      keptAliveAt = scheduler.now()
+    }
     if (await folder.hasPage(page.digest)) found.push(page)
     else await store(page, true)
   }
@@ -135,7 +143,7 @@ async function take(peer: PeerSnapshot, options: TakeBackupOptions): Promise<Tak
     else await store(page, false)
   }
   for (const page of damaged) await store(page, true)
-  return { ...progress, manifest, backup: await folder.add(encodeManifest(manifest), node, takenAt) }
+  return { ...progress, manifest, backup: await folder.add(peer.encoded, node, takenAt) }
 }
 
 function pagesWithPlaces({ logPages, machinePages }: Manifest): readonly WantedPage[] {

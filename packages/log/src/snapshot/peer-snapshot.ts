@@ -24,6 +24,8 @@ export class PeerSnapshot {
   readonly #ask: AskForSnapshot
   #manifest: Manifest | undefined
   name = ''
+  /** The bytes of the manifest that `latest` last returned. */
+  encoded: Bytes = new Uint8Array(0)
 
   constructor(ask: AskForSnapshot) {
     this.#ask = ask
@@ -51,6 +53,7 @@ export class PeerSnapshot {
     if (nameOf(encoded) !== name) throw wrong('manifest', 0)
     this.#manifest = decoded(encoded)
     this.name = name
+    this.encoded = encoded
     return this.#manifest
   }
 

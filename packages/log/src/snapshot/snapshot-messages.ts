@@ -40,12 +40,13 @@ export type SnapshotReply =
   | { readonly kind: 'part'; readonly bytes: Bytes }
 
 const parts: readonly SnapshotPart[] = ['manifest', 'log', 'machine']
+const latestKind = 1
 const freshKind = 5
 const doneKind = 6
 
 export function encodeRequest(request: SnapshotRequest): Bytes {
   const writer = new ByteWriter(48).u8(version)
-  if (request.kind === 'latest') return writer.u8(1).finish()
+  if (request.kind === 'latest') return writer.u8(latestKind).finish()
   if (request.kind === 'fresh') return writer.u8(freshKind).finish()
   if (request.kind === 'done') return writer.u8(doneKind).raw(hexToBytes(request.name)).finish()
   return writer
@@ -55,8 +56,9 @@ export function encodeRequest(request: SnapshotRequest): Bytes {
     .finish()
 }
 
-export function isFreshRequest(request: Bytes): boolean {
-  return request[1] === freshKind
+/** Whether this request can make the node take a snapshot. */
+export function mayBeginSnapshot(request: Bytes): boolean {
+  return request[1] === latestKind || request[1] === freshKind
 }
 
 /** Throws a MalformedError if the bytes are invalid. */
@@ -70,7 +72,7 @@ export function decodeRequest(bytes: Bytes): SnapshotRequest {
 }
 
 function readRequest(kind: number, reader: ByteReader): SnapshotRequest {
-  if (kind === 1) return { kind: 'latest' }
+  if (kind === latestKind) return { kind: 'latest' }
   if (kind === freshKind) return { kind: 'fresh' }
   if (kind === doneKind) return { kind: 'done', name: bytesToHex(reader.raw(nameBytes)) }
   const part = parts[kind - 2]

@@ -7,9 +7,9 @@ import { exitCodes } from '../../exit-codes.ts'
 import { answerMilliseconds, backUp, takeMeasured, type BackedUp } from '../../node/back-up.ts'
 import { BackupArchive, standardStream } from './backup-archive.ts'
 import { CommandError, NoNodeError, OutputClosedError, UsageError } from '../command-errors.ts'
-import { describeCluster } from '../describe-cluster.ts'
+import { findNode } from '../describe-cluster.ts'
 import { keepTrying } from '../keep-trying.ts'
-import { noNodeServes, operableFromHere, operatedElsewhere, type OperableNode } from '../operating-request.ts'
+import { noNodeServes, operableFromHere, operatedElsewhere, requireOneCluster, type OperableNode } from '../operating-request.ts'
 import { printable } from '../terminal/printable.ts'
 import { ProgressBar } from '../terminal/progress-bar.ts'
 import { runCommand, type ClusterOptions, type CommandRun } from '../run-command.ts'
@@ -81,11 +81,19 @@ async function backUpToArchive(archive: BackupArchive, options: Omit<Parameters<
 /**
  * Returns the nodes to back up from, in the order in which they are tried. The node that the last backup came from is
  * first, because that node's pages are already in the folder. Among the other nodes, the leader is last.
- * @throws NoNodeError if no node is serving, CommandError `operated_elsewhere`
+ * @throws NoNodeError if no node is serving, UsageError if several clusters answer, CommandError `operated_elsewhere`
  */
-async function nodesToAsk({ nodes: urls, timeout }: ClusterOptions, last: string | undefined, run: CommandRun): Promise<OperableNode[]> {
+export async function nodesToAsk(
+  { nodes: urls, timeout }: ClusterOptions,
+  last: string | undefined,
+  run: CommandRun,
+): Promise<OperableNode[]> {
+  const urlOfCluster = new Map<string, string>()
   const { cluster, serving, leader } = await keepTrying(timeout, run, async () => {
-    const answer = await describeCluster(urls, run.signal, run.ask)
+    const { best, found } = await findNode(urls, run.signal, run.ask, { waitsForAll: true })
+    for (const node of found) urlOfCluster.set(node.answer.cluster, node.url)
+    requireOneCluster(urlOfCluster)
+    const { answer } = best
     const serving = answer.nodes.filter(({ state }) => state === 'serving')
     if (serving.length === 0) throw new NoNodeError(noNodeServes(answer.nodes))
     return { ...answer, serving }

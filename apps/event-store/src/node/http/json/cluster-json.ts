@@ -12,6 +12,7 @@ const appended = integerFrom(0).describe('The number of appends that this proces
 
 // The shapes document the known states and roles, and the format of URLs. But parsing an answer does not enforce any of
 // them, because a newer node may report other values.
+const isEpochBroken = z.literal(true).exactOptional().describe('Set if the node can never take part in the running epoch again.')
 
 /** The answer to `GET /node`. */
 export const nodeShape = z
@@ -25,6 +26,7 @@ export const nodeShape = z
       .meta({ format: 'uri', description: 'The operating address of this node, for changes of the cluster and for metrics.' }),
     state: z.string().meta({ enum: nodeStates }),
     why: z.string().exactOptional().describe('Why the node is not serving, or what needs attention.'),
+    isEpochBroken,
     decidedSlot: slot,
     appliedSlot: slot,
     position: positionShape,
@@ -67,6 +69,7 @@ export const clusterShape = z
             .describe(
               'Why the node is not serving or is not connected to the node that answers, or what needs attention although it is serving.',
             ),
+          isEpochBroken,
           decidedSlot: slot.nullable(),
           appliedSlot: slot.nullable(),
           position: positionShape.nullable(),

@@ -105,7 +105,7 @@ export function clusterRoutes(app: App, node: NodeView, metrics: NodeMetrics): v
 }
 
 function describeThisNode(node: NodeView, metrics: NodeMetrics): NodeAnswer {
-  const { state, why, decidedSlot, appliedSlot, position } = node.status()
+  const { state, why, isEpochBroken, decidedSlot, appliedSlot, position } = node.status()
   return {
     cluster: node.cluster,
     id: node.id,
@@ -114,6 +114,7 @@ function describeThisNode(node: NodeView, metrics: NodeMetrics): NodeAnswer {
     operating: node.operating,
     state,
     ...(why !== undefined && { why }),
+    ...(isEpochBroken && { isEpochBroken }),
     decidedSlot,
     appliedSlot,
     position,
