@@ -636,6 +636,18 @@ describe('a consumer', () => {
     expect(() => once.messages()).toThrow(expect.objectContaining({ code: 'invalid_argument' }))
   })
 
+  test('of a group that was created again does not end together with the consumers of the old group', async () => {
+    const { store } = await open()
+    const old = new Reader(store)
+    await old.next()
+    await Promise.all([store.groups.delete('g'), store.groups.put('g', {})])
+    const reader = new Reader(store)
+    expect(await reader.next()).toMatchObject({ kind: 'assigned' })
+    await expect(old.next()).rejects.toMatchObject({ code: 'group_not_found' })
+    await appendEvents(store, { stream: 'later', events: [event('A')] })
+    expect(await reader.next()).toMatchObject({ kind: 'events' })
+  })
+
   test('ends if the group is deleted directly after it has joined', async () => {
     const { store, log } = await open()
     const slots = log.slots.length

@@ -17,7 +17,7 @@ const betterAnswerMilliseconds = 2500
 /** The states in which a node has a log, from the least reliable to the most reliable. */
 export const statesWithLog = ['diverged', 'recovering', 'learning', 'unavailable', 'catchingUp', 'serving']
 
-interface FoundNode {
+export interface FoundNode {
   readonly url: string
   readonly state: ClusterNode['state']
   readonly answer: ClusterAnswer
@@ -96,6 +96,11 @@ function ofLikeliestCluster(found: readonly FoundNode[]): readonly FoundNode[] {
   const withLog = (nodes: readonly FoundNode[]): number => nodes.filter(({ state }) => statesWithLog.includes(state)).length
   const clusters = [...Map.groupBy(found, ({ answer }) => answer.cluster).values()]
   return clusters.toSorted((one, other) => withLog(other) - withLog(one))[0] ?? []
+}
+
+/** Whether the node that gave this answer is serving. */
+export function isServing({ id, nodes }: ClusterAnswer): boolean {
+  return nodes.some((node) => node.id === id && node.state === 'serving')
 }
 
 async function askNode(url: string, signal: AbortSignal, ask: Ask): Promise<FoundNode> {

@@ -9,7 +9,7 @@ import { askNode } from '../node/ask-node.ts'
 import { pause } from '../pause.ts'
 import { CommandError, NoNodeError, UsageError } from './command-errors.ts'
 import type { Ask } from './credentials.ts'
-import { findNode, refusalShape } from './describe-cluster.ts'
+import { findNode, refusalShape, type FoundNode } from './describe-cluster.ts'
 import type { ClusterOptions, CommandRun } from './run-command.ts'
 
 export interface OperatingRequest {
@@ -21,6 +21,8 @@ export interface OperatingRequest {
   readonly node?: string
   /** The node that must get the request, whether or not it is serving. */
   readonly at?: string
+  /** The members that are given up, if the request ends an epoch by force. */
+  readonly without?: readonly string[]
 }
 
 /** The timeout for one request. A node reports its progress within eight seconds. */
@@ -64,9 +66,13 @@ export async function requestOperation(
   }
   for (let round = 0; ; round++) {
     try {
-      const { best, found } = await findNode(urls, over, ask, { preferred: wanted.at, waitsForAll: urlOfCluster.size === 0 })
+      const { best, found } = await findNode(urls, over, ask, {
+        preferred: wanted.at,
+        waitsForAll: urlOfCluster.size === 0 || wanted.at !== undefined,
+      })
       for (const { answer, url } of found) urlOfCluster.set(answer.cluster, url)
       requireOneCluster(urlOfCluster)
+      requireKnownSurvivors(wanted, found)
       const { cluster, nodes } = best.answer
       const able = nodes.filter(({ id, state }) =>
         wanted.at === undefined ? state === 'serving' : id === wanted.at && state !== 'unreachable',
@@ -115,6 +121,21 @@ export function requireOneCluster(urlOfCluster: ReadonlyMap<string, string>): vo
   if (urlOfCluster.size <= 1) return
   const places = [...urlOfCluster].map(([cluster, url]) => `${cluster} at ${url}`).join(', ')
   throw new UsageError(`nodes of different clusters have answered (${places}): correct --nodes, so that it names only one cluster`)
+}
+
+/** A node that ends an epoch by force asks only the members that it knows. It may have been down when one was added. */
+function requireKnownSurvivors({ at, without = [] }: OperatingRequest, found: readonly FoundNode[]): void {
+  const forcing = found.find(({ answer }) => answer.id === at)?.answer
+  if (forcing === undefined) return
+  const known = [...forcing.nodes.map(({ id }) => id), ...without]
+  const id = found.find(({ answer, state }) => answer.epoch > forcing.epoch && state !== 'learning' && !known.includes(answer.id))?.answer
+    .id
+  if (id === undefined) return
+  throw new CommandError(
+    'change_refused',
+    exitCodes.conflict,
+    `${at} does not know that ${id} has become a member, so events that ${id} has would be lost: add ${id} to the peers in the config of ${at}, restart ${at}, and try again when it has caught up`,
+  )
 }
 
 export function operatedElsewhere(nodes: readonly ClusterNode[]): CommandError {

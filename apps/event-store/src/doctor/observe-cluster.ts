@@ -2,6 +2,7 @@
 import type { z } from 'zod'
 import { CommandError } from '../command-line/command-errors.ts'
 import type { Ask } from '../command-line/credentials.ts'
+import { isServing } from '../command-line/describe-cluster.ts'
 import { checkupShape, type Checkup } from '../node/http/json/checkup-json.ts'
 import { clusterShape, nodeShape, type ClusterAnswer, type ClusterNode } from '../node/http/json/cluster-json.ts'
 import { groupsShape } from '../node/http/json/group-json.ts'
@@ -46,10 +47,6 @@ export async function observeCluster(first: ClusterAnswer, signal: AbortSignal, 
     serving && ask(`${serving.url}/groups`, groupsShape),
   ])
   return { ...best, nodes, groups: groups?.groups }
-}
-
-function isServing({ id, nodes }: ClusterAnswer): boolean {
-  return nodes.some((node) => node.id === id && node.state === 'serving')
 }
 
 async function observeNode(node: ClusterNode, cluster: string, ask: AskFor): Promise<ObservedNode> {

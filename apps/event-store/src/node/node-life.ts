@@ -22,6 +22,7 @@ import { readAudit, type AuditPage, type AuditQuery } from './read-audit.ts'
 const againMilliseconds = 50
 
 const servingMilliseconds = 2_000
+const catchUpMilliseconds = 5_000
 /**
  * States that may last a long time. In these states, a request to change the cluster fails immediately instead of
  * waiting for the state to change.
@@ -151,6 +152,8 @@ export class NodeLife implements NodeView {
     const node = await this.#servingNode(signal)
     for (;;) {
       try {
+        // The options of a switch depend on the current protocol, so this node must not have missed an earlier switch.
+        if (change.kind === 'switch') await node.log.read({ signal })
         const asked = await completeChange(change, node.log.configuration())
         const now = this.#described(await node.log.reconfigure(asked, { signal }))
         await this.#requireNewVoterServes(change, now)
@@ -175,7 +178,14 @@ export class NodeLife implements NodeView {
   async audit(query: AuditQuery): Promise<AuditPage> {
     // A node that is wiped or foreign has an empty log, which would look as if nobody had changed anything.
     if (this.#node?.events === undefined) throw this.#cannotAnswer()
-    return readAudit(this.#node.log, query)
+    const { log } = this.#node
+    // Callers expect a serving node to list every acknowledged change.
+    if (query.before === undefined && this.#state().state === 'serving') {
+      await log.read({ signal: AbortSignal.timeout(catchUpMilliseconds) }).catch((error: Error) => {
+        throw unavailable(`${this.id} cannot catch up with the others (${error.message}): try again, or ask another node`)
+      })
+    }
+    return readAudit(log, query)
   }
 
   answerSnapshot(request: Bytes, options?: { readonly acceptsStale?: boolean }): Promise<Bytes | undefined> {

@@ -16,7 +16,7 @@ import type { NodeId } from '@synod/codec'
 import { systemScheduler } from '@synod/scheduler'
 
 export interface OpenNode {
-  readonly log: Pick<OrderedLog<unknown>, 'identity' | 'status' | 'configuration' | 'reconfigure' | 'entries' | 'answerSnapshot'>
+  readonly log: Pick<OrderedLog<unknown>, 'identity' | 'status' | 'configuration' | 'reconfigure' | 'read' | 'entries' | 'answerSnapshot'>
   /** Absent if the store was wiped or belongs to another node: there is nothing to read from. */
   readonly events?: EventStore
   counters(): NodeCounters

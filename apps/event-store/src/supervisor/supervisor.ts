@@ -10,7 +10,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { lockFolder, ServerError, type PortReservation, type PostgresServer } from '@synod/local-servers'
 import { makeFolder } from '@synod/durable-files'
 import { NoNodeError } from '../command-line/command-errors.ts'
-import { askWith, describeCluster } from '../command-line/describe-cluster.ts'
+import { askWith, describeCluster, isServing } from '../command-line/describe-cluster.ts'
 import { keepTrying } from '../command-line/keep-trying.ts'
 import type { ClusterAnswer } from '../node/http/json/cluster-json.ts'
 import { checkPackages, initStore } from '../node/found-store.ts'
@@ -321,14 +321,16 @@ export class Supervisor {
     }
   }
 
-  #describe(): Promise<ClusterAnswer> {
+  async #describe(): Promise<ClusterAnswer> {
     const passes = this.#certificates?.passes
     const described = this.#nodes.map(async ({ id }, index) =>
       describeCluster([this.#urls[index] ?? ''], this.#stopping.signal, askWith(await passes?.issue(id))),
     )
-    return Promise.any(described).catch((cause: unknown) => {
-      throw new NoNodeError('no node says which protocol it runs', { cause })
-    })
+    const answers = (await Promise.allSettled(described)).flatMap((outcome) => (outcome.status === 'fulfilled' ? [outcome.value] : []))
+    // A node that is wiped or behind names an earlier protocol.
+    const [newest] = answers.filter(isServing).toSorted((one, other) => other.epoch - one.epoch)
+    if (newest === undefined) throw new NoNodeError('no node says which protocol it runs')
+    return newest
   }
 
   async #stopAll(databases: 'fast' | 'immediate'): Promise<void> {

@@ -191,3 +191,20 @@ test.each([
   }
   expect(await describeCluster(['http://wrong', ...others], AbortSignal.timeout(30_000), ask)).toMatchObject({ cluster: '00' })
 })
+
+test('an epoch is not ended by force at a node that has never heard of a running member, unless that member is given up', async () => {
+  const member = (id: string) => ({ ...place, id, state: 'unavailable', url, operating: url })
+  const ask: CommandRun['ask'] = async (to, options) => {
+    if (options?.method === 'POST') return Response.json('forced')
+    const isNew = to.startsWith('http://n4')
+    return Response.json({
+      ...cluster,
+      nodes: ['n1', 'n2'].map(member),
+      ...(isNew && { id: 'n4', epoch: 2, nodes: ['n1', 'n2', 'n4'].map(member) }),
+    })
+  }
+  const force = (...without: string[]) =>
+    requestOperation({ path, body: {}, at: 'n1', without }, { nodes: ['http://n1', 'http://n4'], timeout: 5 }, runWith({ ask }))
+  await expect(force('n2')).rejects.toThrow(/n1 does not know that n4 has become a member/)
+  expect(await force('n2', 'n4')).toBe('forced')
+})

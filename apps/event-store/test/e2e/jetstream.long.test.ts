@@ -69,5 +69,5 @@ test('if JetStream has lost its data, the doctor advises ending the epoch, and t
     .poll(async () => (await runSynod(['doctor'], single.urls)).out, { timeout: 90_000, interval: 1000 })
     .toContain('End the epoch by force')
   expect(await runSynod(['members', 'force', 'n1', '--wait', '60'], single.urls)).toMatchObject({ code: 0 })
-  requireAcknowledged(await readEverywhere(single), background.acknowledged)
+  requireAcknowledged(await readEverywhere(single, ['n1']), background.acknowledged)
 }, 240_000)

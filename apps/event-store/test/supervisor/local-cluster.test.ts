@@ -40,14 +40,20 @@ test('a cluster starts even if it may not change the priority of Postgres', { ti
   expect(await cluster.isReady('n1')).toBe(true)
 })
 
-test('`start --consensus` asks again if no node says in time which protocol it runs', { timeout: 120_000 }, async () => {
-  const losingFirst = `
+test('`start --consensus` asks again until a serving node says which protocol it runs', { timeout: 120_000 }, async () => {
+  const unhelpful = `
     const send = fetch
     let asked = 0
-    globalThis.fetch = (to, options) => String(to).endsWith('/cluster') && asked++ === 0 ? Promise.reject(new Error('late')) : send(to, options)`
-  const NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --import=data:text/javascript,${encodeURIComponent(losingFirst)}`
+    globalThis.fetch = async (to, options) => {
+      if (!String(to).endsWith('/cluster') || ++asked > 2) return send(to, options)
+      if (asked === 1) throw new Error('late')
+      const answer = await (await send(to, options)).json()
+      return Response.json({ ...answer, protocol: 'the-first-protocol', nodes: [{ ...answer.nodes[0], state: 'wiped' }] })
+    }`
+  const NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --import=data:text/javascript,${encodeURIComponent(unhelpful)}`
   await using cluster = await startCluster({ nodes: 1, arguments: ['--consensus', '@synod/consensus-raft'], environment: { NODE_OPTIONS } })
   await expect.poll(() => cluster.printed).toContain('no node says which protocol it runs. Still trying')
+  expect(await cluster.isReady('n1')).toBe(true)
 })
 
 test('`start` stops the databases and fails when its last node has ended for good', { timeout: 120_000 }, async ({ onTestFinished }) => {

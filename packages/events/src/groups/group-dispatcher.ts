@@ -207,7 +207,7 @@ export class GroupDispatcher implements EventSource {
     if (view !== undefined) for (const consumer of this.#consumers) consumer.follow(view.members.has(memberId(instance, consumer.number)))
     if (this.#local === undefined && ![...this.#consumers].some(({ state }) => state === 'member')) return
     // If the view is a different object, the group was deleted and then created again with the same name.
-    if (view === undefined || view !== (this.#local?.view ?? view)) return this.#onDeleted()
+    if (view === undefined || view !== (this.#local?.view ?? view)) return this.#onDeleted(view !== undefined)
     if (view.generation !== this.#local?.generation) {
       this.#local?.end()
       for (const consumer of this.#consumers) consumer.clear()
@@ -220,10 +220,17 @@ export class GroupDispatcher implements EventSource {
     this.#pump()
   }
 
-  #onDeleted(): void {
+  /**
+   * Ends the consumers of the deleted group. A new consumer may be meant for a later group of the same name, which this
+   * node may not know yet. So the verdict on its join decides.
+   */
+  #onDeleted(isCreatedAgain: boolean): void {
     this.#local = undefined
-    for (const consumer of this.#consumers) consumer.number = 0
-    this.end(new EventStoreError('group_not_found', `group ${JSON.stringify(this.#options.group)} was deleted`))
+    const ended = [...this.#consumers].filter(({ isNew, state }) => !isNew || (state === 'member' && !isCreatedAgain))
+    const error = new EventStoreError('group_not_found', `group ${JSON.stringify(this.#options.group)} was deleted`)
+    for (const consumer of ended) consumer.number = 0
+    for (const consumer of ended) this.remove(consumer, error)
+    this.#look()
   }
 
   #armProgress(): void {

@@ -40,6 +40,8 @@ export class LocalConsumer {
   state: 'joining' | 'member' | 'leaving' = 'joining'
   /** The generation of the last `assigned` notice. */
   assignedGeneration: number | undefined
+  /** True until the consumer gets its first notice. */
+  isNew = true
   /**
    * The time at which the consumer gives up trying to join. It is set to Infinity after the first join, so a consumer
    * that has to join again never gives up.
@@ -113,6 +115,7 @@ export class LocalConsumer {
    * extended, because each merge copies all its positions.
    */
   notify(notice: GroupNotice): void {
+    this.isNew = false
     const last = this.#notices.at(-1)
     if (notice.kind === 'assigned') this.assignedGeneration = notice.generation
     else if (notice.positions.length === 0) return

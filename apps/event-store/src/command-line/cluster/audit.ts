@@ -28,10 +28,13 @@ const actions: Readonly<Record<string, string>> = {
 /** The command `audit`. It reads the log backward until it has found enough changes. */
 export function audit(stream: string | undefined, options: AuditOptions): Promise<number> {
   return runCommand(options, async (run) => {
-    const url = await keepTrying(options.timeout, run, () => nodeToAsk(options.nodes, run))
+    const { url, first } = await keepTrying(options.timeout, run, async () => {
+      const found = await nodeToAsk(options.nodes, run)
+      return { url: found, first: await ask(found, { stream, before: undefined }, run) }
+    })
     let printed = 0
     for (let before: number | undefined; printed < options.limit;) {
-      const page = await ask(url, { stream, before }, run)
+      const page = before === undefined ? first : await ask(url, { stream, before }, run)
       for (const change of page.changes.slice(0, options.limit - printed)) {
         await run.output.line(options.json === true ? JSON.stringify(change) : textOf(change))
         printed++
@@ -60,8 +63,9 @@ async function ask(
 ): Promise<Page> {
   const query = new URLSearchParams({ ...(stream !== undefined && { stream }), ...(before !== undefined && { before: String(before) }) })
   const response = await send(`${url}/audit?${query.toString()}`, { signal })
-  if (!response.ok) throw new InputError(`${url} answered ${response.status}: ${(await response.text()).slice(0, 500)}`)
-  return auditShape.parse(await response.json())
+  if (response.ok) return auditShape.parse(await response.json())
+  const message = `${url} answered ${response.status}: ${(await response.text()).slice(0, 500)}`
+  throw response.status === 503 ? new NoNodeError(message) : new InputError(message)
 }
 
 function textOf({ slot, time, principal, action, names }: Change): string {

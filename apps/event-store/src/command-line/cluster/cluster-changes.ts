@@ -60,7 +60,7 @@ export function forceEpoch(id: string, given: ForceOptions): Promise<number> {
   if (consensus === undefined && (options !== undefined || acceptDurability !== undefined))
     throw new UsageError('--options and --accept-durability need --consensus: name the package that they are for')
   const force = { without, ...(consensus !== undefined && { switch: protocolOf(consensus, given) }) }
-  return changed({ path: '/cluster/members', body: { force }, at: id }, given, membersText)
+  return changed({ path: '/cluster/members', body: { force }, at: id, without }, given, membersText)
 }
 
 function protocolOf(consensus: string, { options, acceptDurability }: ProtocolCommandOptions): object {

@@ -1,0 +1,45 @@
+/** A node that is serving may still lack the newest entries. It has to catch up before it relies on its own log. */
+import { LogError, type Change } from '@synod/log'
+import { expect, test } from 'vitest'
+import { nodeConfigSchema } from '../../src/config/node-config.ts'
+import type { ComposedNode } from '../../src/node/compose-node.ts'
+import { NodeLife } from '../../src/node/node-life.ts'
+
+function lifeWith(log: object): NodeLife {
+  const peers = { n1: { address: '127.0.0.1:1', url: 'http://127.0.0.1:2' } }
+  const unused = { package: 'unused' }
+  const life = new NodeLife(
+    nodeConfigSchema.parse({
+      id: 'n1',
+      cluster: '0'.repeat(32),
+      peers,
+      http: { port: 2 },
+      consensus: unused,
+      transport: unused,
+      store: unused,
+      readSide: unused,
+    }),
+  )
+  life.started({ log, events: {}, onStatus: () => {}, refusals: () => new Map() } as unknown as ComposedNode)
+  return life
+}
+
+test('the audit fails if a node claims to be serving but cannot catch up', async () => {
+  const auditAt = (state: string) =>
+    lifeWith({ status: () => ({ state, applied: 0 }), read: () => Promise.reject(new LogError('unavailable', 'no quorum')) }).audit({})
+  await expect(auditAt('serving')).rejects.toMatchObject({ code: 'unavailable' })
+  expect(await auditAt('unavailable')).toMatchObject({ changes: [] })
+})
+
+test('the options of a switch are compared with the newest configuration', async () => {
+  let configuration = { protocol: 'old', protocolOptions: '{}', voters: [] }
+  const changes: Change[] = []
+  const life = lifeWith({
+    status: () => ({ state: 'serving' }),
+    configuration: () => configuration,
+    read: async () => (configuration = { ...configuration, protocol: 'new', protocolOptions: '{"a":1,"b":2}' }),
+    reconfigure: async (change: Change) => (changes.push(change), configuration),
+  })
+  await life.reconfigure({ kind: 'switch', protocol: 'new', protocolOptions: '{"b":2,"a":1}' }, new AbortController().signal)
+  expect(changes).toMatchObject([{ protocolOptions: '{"a":1,"b":2}' }])
+})
