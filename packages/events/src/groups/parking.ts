@@ -32,11 +32,14 @@ export class Parking {
   readonly waiting = new Map<number, Failure>()
   /** The parked events of each key, with their positions. */
   #parked = new Map<string, (readonly [number, Parked])[]>()
+  /** The positions in `#parked` that no longer count. They stay in their list until they are at its end. */
+  readonly #forgotten = new Set<number>()
 
   /** Loads the parked events from the replicated state, except for those that are about to be settled. */
   read(parked: ReadonlyMap<number, Parked>, acknowledged: ReadonlySet<number>): void {
     const remaining = [...parked].filter(([position]) => !acknowledged.has(position))
     this.#parked = Map.groupBy(remaining, ([, { key }]) => key)
+    this.#forgotten.clear()
   }
 
   /**
@@ -44,8 +47,9 @@ export class Parking {
    * it.
    */
   forget(position: number, key: string): void {
-    const others = this.#parked.get(key)?.filter(([other]) => other !== position) ?? []
-    this.#parked.set(key, others)
+    const events = this.#parked.get(key) ?? []
+    this.#forgotten.add(position)
+    while (events.length > 0 && this.#forgotten.has(events.at(-1)![0])) events.pop()
   }
 
   hasKey(key: string): boolean {
@@ -59,7 +63,9 @@ export class Parking {
    */
   follows({ event, key, reopened }: OpenEvent): boolean {
     if (reopened === undefined) return /* @fault parked-key-lets-later-pass */ this.hasKey(key)
-    return (this.#parked.get(key) ?? []).some(([position, { generation }]) => position < event.position && generation >= reopened)
+    return (this.#parked.get(key) ?? []).some(
+      ([position, { generation }]) => position < event.position && generation >= reopened && !this.#forgotten.has(position),
+    )
   }
 
   mayDeliver({ reopened }: OpenEvent): boolean {

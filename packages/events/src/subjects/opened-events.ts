@@ -7,10 +7,8 @@ import type { StoreSubjects } from './store-subjects.ts'
  * that were read ahead may wait a long time for a slow subscriber. If their subject is forgotten in that time, they
  * must be delivered without their data.
  */
-export function openedEvents(store: OpenedEventStore, subjects: Pick<StoreSubjects, 'open' | 'openPage'>): OpenedEventStore {
+export function openedEvents(store: OpenedEventStore, subjects: Pick<StoreSubjects, 'open' | 'openBatch' | 'openPage'>): OpenedEventStore {
   const { groups } = store
-  const openMessage = <E extends RecordedEvent, M extends { readonly kind: string; readonly events?: readonly E[] }>(message: M): M =>
-    message.events === undefined ? message : { ...message, events: subjects.open(message.events) }
   return {
     ...store,
     readStream: async (stream, options) => subjects.openPage(await store.readStream(stream, options)),
@@ -24,7 +22,7 @@ export function openedEvents(store: OpenedEventStore, subjects: Pick<StoreSubjec
       const { lastEvent, ...info } = await store.streamInfo(stream, options)
       return lastEvent === undefined ? info : { ...info, lastEvent: subjects.open([lastEvent])[0]! }
     },
-    subscribe: (options) => changed(store.subscribe(options), openMessage),
+    subscribe: (options) => opened(store.subscribe(options), subjects),
     groups: {
       put: (group, definition, options) => groups.put(group, definition, options),
       delete: (group, options) => groups.delete(group, options),
@@ -39,7 +37,7 @@ export function openedEvents(store: OpenedEventStore, subjects: Pick<StoreSubjec
       consume(group, options) {
         const consumer = groups.consume(group, options)
         return {
-          messages: () => changed(consumer.messages(), openMessage),
+          messages: () => opened(consumer.messages(), subjects),
           begin: (generation, positions) => consumer.begin(generation, positions),
           acknowledge: (generation, positions) => consumer.acknowledge(generation, positions),
           reject: (generation, position, rejection, reason) => consumer.reject(generation, position, rejection, reason),
@@ -49,16 +47,20 @@ export function openedEvents(store: OpenedEventStore, subjects: Pick<StoreSubjec
   }
 }
 
-function changed<T>(messages: AsyncIterable<T>, change: (message: T) => T): AsyncIterable<T> {
+function opened<M extends { readonly kind: string; readonly events?: readonly RecordedEvent[] }>(
+  messages: AsyncIterable<M>,
+  subjects: Pick<StoreSubjects, 'openBatch'>,
+): AsyncIterable<M> {
   return {
     [Symbol.asyncIterator]() {
       const iterator = messages[Symbol.asyncIterator]()
       return {
         async next() {
           const taken = await iterator.next()
-          if (taken.done === true) return taken
+          if (taken.done === true || taken.value.events === undefined) return taken
           try {
-            return { done: false, value: change(taken.value) }
+            const events = subjects.openBatch(taken.value.events)
+            return { done: false, value: { ...taken.value, events: events instanceof Promise ? await events : events } }
           } catch (error) {
             // Close the source iterator here, because `for await` does not call `return` when `next` throws.
             await iterator.return?.()

@@ -16,6 +16,7 @@ import { EventStoreError } from '../event-store-error.ts'
 import { formatLimits } from '../limits/event-limits.ts'
 import type { ChangeOptions } from '../retention/stream-retention.ts'
 import type { StoreParts } from '../store-parts.ts'
+import { TurnBudget } from '../turn-budget.ts'
 import { encodeSubjectCommand, forgottenSubjectsMax, type SubjectCommand } from './subjects-part.ts'
 
 const cipher = 'aes-256-gcm'
@@ -47,10 +48,12 @@ export interface Subjects {
 
 export class StoreSubjects implements Subjects {
   readonly #parts: Pick<StoreParts, 'log' | 'machine' | 'proposing'>
+  readonly #turns: TurnBudget
   #founding: Promise<void> | undefined
 
   constructor(parts: Pick<StoreParts, 'log' | 'machine' | 'proposing'>) {
     this.#parts = parts
+    this.#turns = new TurnBudget(parts.machine.index.scheduler, eventsPerTurn)
   }
 
   async forget(subject: string, options: ChangeOptions = {}): Promise<ForgottenData> {
@@ -79,6 +82,16 @@ export class StoreSubjects implements Subjects {
   open<E extends RecordedEvent>(events: readonly E[]): readonly E[] {
     if (!events.some(({ record }) => hasSubject(record))) return events
     return events.map((event) => (hasSubject(event.record) ? { ...event, record: this.#open(event.record) } : event))
+  }
+
+  /**
+   * Like `open`, but takes turns with all other subscribers and consumers. The events are decrypted together after the
+   * wait, so a subject that is forgotten in the meantime is delivered without its data.
+   */
+  openBatch<E extends RecordedEvent>(events: readonly E[]): readonly E[] | Promise<readonly E[]> {
+    const count = events.reduce((sum, { record }) => sum + Number(hasSubject(record)), 0)
+    if (count === 0) return events
+    return this.#turns.spend(count)?.then(() => this.open(events)) ?? this.open(events)
   }
 
   /** Like `open`, but yields to other requests while it decrypts a large page. */

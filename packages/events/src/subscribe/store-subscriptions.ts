@@ -11,7 +11,10 @@ import { PageBudget } from '../read/page-budget.ts'
 import type { StoreParts } from '../store-parts.ts'
 import { readFailure } from '../read/store-reads.ts'
 import { Subscription, type SubscriptionParts, type SubscriptionRange } from './subscription.ts'
+import { TurnBudget } from '../turn-budget.ts'
 
+/** How many events all subscriptions together deliver before the node turns to other work. */
+const deliveriesPerTurn = 16_384
 /** The default `room` function. It reports room for one byte, so the reader gets one event at a time. */
 const oneEvent = (): number => 1
 
@@ -24,7 +27,8 @@ export class StoreSubscriptions {
 
   constructor({ machine: { index }, limits, reader, places }: StoreParts) {
     const clock = new CheckpointClock(index.scheduler, () => index.tail.head, limits)
-    this.#parts = { index, reader, limits, clock, budget: new PageBudget(limits.subscriptionBytesMax) }
+    const turns = new TurnBudget(index.scheduler, deliveriesPerTurn)
+    this.#parts = { index, reader, limits, clock, turns, budget: new PageBudget(limits.subscriptionBytesMax) }
     this.#places = places
   }
 

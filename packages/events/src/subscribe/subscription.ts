@@ -28,6 +28,7 @@ import { tombstoned } from '../event-store-error.ts'
 import type { PageBudget, PageSource } from '../read/page-budget.ts'
 import type { StreamState } from '../machine/stream-state.ts'
 import { untilAborted } from '../read/until-aborted.ts'
+import type { TurnBudget } from '../turn-budget.ts'
 import { PageAhead, type Delivery } from './page-ahead.ts'
 
 export interface SubscriptionRange {
@@ -49,6 +50,7 @@ export interface SubscriptionParts {
   readonly index: EventIndex
   readonly reader: EventReader
   readonly budget: PageBudget
+  readonly turns: TurnBudget
   readonly clock: CheckpointClock
   readonly limits: EventLimits
 }
@@ -66,6 +68,8 @@ interface End {
   readonly head: number
 }
 
+/** Delivering a page takes about as long as this many events, in addition to the events in it. */
+const pageCost = 32
 const nothing: readonly RecordedEvent[] = []
 
 export class Subscription implements Checkpointed {
@@ -272,8 +276,11 @@ export class Subscription implements Checkpointed {
 
   /** Returns the first events of the next page. */
   async #deliver(): Promise<readonly RecordedEvent[]> {
-    const { index, budget } = this.#parts
+    const { index, budget, turns, limits } = this.#parts
     const { stream } = this.#range
+    const turn = turns.spend(pageCost + Math.min(this.#end.last - this.#next + 1, limits.subscriptionPageEventsMax))
+    if (turn !== undefined) await turn
+    if (this.#signal.aborted) return nothing
     // Wait until the reader has room before reading the page. This avoids holding a page for a reader that is not
     // consuming events.
     const room = this.#room()

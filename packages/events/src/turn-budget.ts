@@ -1,0 +1,39 @@
+import type { Scheduler } from '@synod/scheduler'
+
+/**
+ * Spreads the work of many callers over turns of the event loop, so that the node still sends its heartbeats in time.
+ * Callers continue in the order in which they arrive. The budget is renewed only after it has been used up, so it needs
+ * no timer. Each subscription or consumer waits here at most once at a time, which limits the queue.
+ */
+export class TurnBudget {
+  readonly #scheduler: Scheduler
+  readonly #perTurn: number
+  readonly #waiting: { readonly cost: number; readonly resolve: () => void }[] = []
+  #left: number
+
+  constructor(scheduler: Scheduler, perTurn: number) {
+    this.#scheduler = scheduler
+    this.#perTurn = perTurn
+    this.#left = perTurn
+  }
+
+  /** Returns undefined if the work may begin now, and otherwise a promise that resolves when it may. */
+  spend(cost: number): Promise<void> | undefined {
+    if (this.#left > 0) {
+      this.#left -= cost
+      return undefined
+    }
+    if (this.#waiting.length === 0) this.#scheduler.defer(() => this.#renew())
+    return new Promise((resolve) => this.#waiting.push({ cost, resolve }))
+  }
+
+  #renew(): void {
+    this.#left = this.#perTurn
+    while (this.#left > 0 && this.#waiting.length > 0) {
+      const { cost, resolve } = this.#waiting.shift()!
+      this.#left -= cost
+      resolve()
+    }
+    if (this.#waiting.length > 0) this.#scheduler.defer(() => this.#renew())
+  }
+}
