@@ -316,3 +316,12 @@ describe('2.5 the implementation', () => {
     expect(lab.packets('prepare')[0]!.message.ballot.round).toBeGreaterThan(tried.round)
   })
 })
+
+test('an acceptor answers a stale proposal with the decision, even if an earlier slot is still undecided', () => {
+  const lab = new Lab({ mode: 'multi' })
+  const decision = { kind: 'decision', index: 2, entry: value('x') } as const
+  for (const to of ['n1', 'n3']) answer(lab, 'n2', to, accept(ballot(2, 'n2'), 'x', 2))
+  answer(lab, 'n3', 'n2', decision)
+  expect(answer(lab, 'n1', 'n2', accept(ballot(1, 'n1'), 'y', 2))).toEqual([decision])
+  expect(name(lab.node('n2').slots.get(2)!.entry)).toBe('x')
+})

@@ -197,3 +197,13 @@ describe('the journal is damaged', () => {
     expect((await open()).recovered.setBack).toMatch(/ends at record \d+, but its database has record \d+/)
   })
 })
+
+it('is set back if the database has lost kept parts that came from a peer', async () => {
+  const { store } = await open()
+  await store.write([{ op: 'meta', epoch: 1, key: 'k', value: Uint8Array.of(1) }])
+  const before = database.writes
+  await store.writeKept(1, { from: 1, to: 5 }, [])
+  await store.close()
+  database.setBack(before)
+  expect((await open()).recovered.setBack).toBe('its database has lost slots that came from a peer')
+})

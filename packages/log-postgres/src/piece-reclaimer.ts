@@ -17,6 +17,7 @@ import type { ClientBase } from 'pg'
 import type { KnownPiece, PieceDirectory, PieceRow } from './piece-directory.ts'
 import { beginOwned, createKeptTable, insertParts, nextNumber, replacePieces } from './piece-tables.ts'
 import type { StoreSettings } from './postgres-log-store-options.ts'
+import type { SlotReader } from './slot-reader.ts'
 import { withConnection } from './write-connection.ts'
 
 /** The maximum number of parts and bytes that one transaction copies, unless a single part is larger. */
@@ -35,6 +36,7 @@ export class PieceReclaimer {
   readonly #settings: StoreSettings
   readonly #boot: number
   readonly #directory: PieceDirectory
+  readonly #reader: SlotReader
   /** The tables that belong to no piece, but could not be dropped yet. The newest one comes first. */
   #unused: string[]
   /** Brings the directory up to date after a commit that was not answered. */
@@ -47,12 +49,14 @@ export class PieceReclaimer {
     settings: StoreSettings,
     boot: number,
     directory: PieceDirectory,
+    reader: SlotReader,
     unused: readonly string[],
     reloadPieces: () => Promise<void>,
   ) {
     this.#settings = settings
     this.#boot = boot
     this.#directory = directory
+    this.#reader = reader
     this.#unused = [...unused]
     this.#reloadPieces = reloadPieces
   }
@@ -164,6 +168,9 @@ export class PieceReclaimer {
     for await (const batch of keep) {
       this.#refuseClosed()
       last = checkKept(piece, batch, last)
+      // Kept parts have no checksums of their own, so this is the last chance to find damage in them.
+      const copied = batch.filter(({ parts }) => parts.some((part) => part.bytes === undefined)).map(({ index }) => index)
+      if (piece.slots !== undefined) await this.#reader.check(piece, copied)
       for (const parts of chunks(batch)) {
         if (table === undefined) {
           table = await nextNumber(client, schema)

@@ -247,7 +247,7 @@ class PostgresLogStore implements LogStore {
       this.#opened = {
         writer,
         repairer,
-        reclaimer: new PieceReclaimer(this.#settings, recovered.boot, this.#directory, unused, () =>
+        reclaimer: new PieceReclaimer(this.#settings, recovered.boot, this.#directory, this.#reader, unused, () =>
           writer.commits.alone(() => writer.reloadPieces()),
         ),
         keptWriter: new KeptWriter(this.#settings, recovered.boot, this.#directory),

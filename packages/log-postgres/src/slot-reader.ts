@@ -7,7 +7,17 @@
  */
 import { applySessionSettings, connectionOptions, openPool, readRows, retry, type CopiedRow } from '@synod/postgres-schema'
 import { plainBytes, type Bytes } from '@synod/codec'
-import { missingSlice, reclaimedError, StoreError, type Epoch, type Index, type KeptEntry, type Slice, type StoredSlot } from '@synod/log'
+import {
+  missingSlice,
+  missingSlot,
+  reclaimedError,
+  StoreError,
+  type Epoch,
+  type Index,
+  type KeptEntry,
+  type Slice,
+  type StoredSlot,
+} from '@synod/log'
 import type pg from 'pg'
 import { slotChecksum } from './checksum.ts'
 import type { KnownPiece, PieceDirectory } from './piece-directory.ts'
@@ -74,12 +84,27 @@ export class SlotReader {
       const piece = this.#directory.holding(epoch, next)
       if (piece === undefined) return []
       if (piece.slots === undefined) throw reclaimedError(epoch, next)
-      const rows = await this.#whilePieceStands(piece, () => this.#rows(piece, next, Math.min(to, piece.to)))
+      const which = `between ${next} and ${Math.min(to, piece.to, Number.MAX_SAFE_INTEGER)}`
+      const rows = await this.#whilePieceStands(piece, () => this.#rows(piece, which))
       if (rows === undefined) continue
       if (rows.length > 0) return rows.map((row) => this.#checked(epoch, row))
       next = piece.to + 1
     }
     return []
+  }
+
+  /**
+   * Compares these slots with their checksums. The indexes must be ascending, and the piece must not be reclaimed.
+   * Throws a StoreError `damaged` or `missing`.
+   */
+  async check(piece: KnownPiece, indexes: readonly Index[]): Promise<void> {
+    for (let at = 0; at < indexes.length;) {
+      const which = `in (${indexes.slice(at, at + rowsMax).join()})`
+      const rows = (await this.#whilePieceStands(piece, () => this.#rows(piece, which))) ?? []
+      const before = at
+      for (const row of rows) if (this.#checked(piece.epoch, row).index === indexes[at]) at++
+      if (at === before) throw missingSlot(piece.epoch, indexes[at]!)
+    }
   }
 
   /**
@@ -128,14 +153,15 @@ export class SlotReader {
     await this.pool.end()
   }
 
-  #rows({ epoch, slots }: KnownPiece, from: Index, to: Index): Promise<readonly CopiedRow[]> {
+  /** `which` is an SQL condition for the index. */
+  #rows({ epoch, slots }: KnownPiece, which: string): Promise<readonly CopiedRow[]> {
     const { schema } = this.#settings
     // Adding up the sizes is cheap: Postgres knows the `octet_length` of an entry without reading the entry, even if it
     // is stored outside its row.
     const query = `select index, checksum, header, entry from (
         select index, checksum, header, entry,
           sum(octet_length(header) + octet_length(entry)) over (order by index rows between unbounded preceding and 1 preceding) as before
-        from (select * from "${schema}".slots_${slots} where epoch = ${epoch} and index between ${from} and ${Math.min(to, Number.MAX_SAFE_INTEGER)} order by index limit ${rowsMax}) first
+        from (select * from "${schema}".slots_${slots} where epoch = ${epoch} and index ${which} order by index limit ${rowsMax}) first
       ) counted
       where before is null or before + octet_length(header) + octet_length(entry) <= ${readBatchBytesMax} order by index`
     return this.#retried(() => readRows(this.pool, query))

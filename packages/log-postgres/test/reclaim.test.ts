@@ -3,7 +3,7 @@ import { StoreError, type KeptSlot, type LogStore, type Piece, type StoreOperati
 import { postgresLogStore } from '@synod/log-postgres'
 import { testDatabase } from '@synod/local-servers'
 import pg from 'pg'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { postgresProxy } from './postgres-proxy.ts'
 import { run } from './store-fixture.ts'
 
@@ -383,4 +383,20 @@ describe('an interrupted reclaim', () => {
     expect(part).toBeUndefined()
     await store.close()
   })
+})
+
+it('does not keep parts of a slot that fails its checksum, because the damage could never be found again', async () => {
+  await using database = await testDatabase()
+  const { connectionString } = database
+  const store = postgresLogStore({ connectionString, pieceBytes: MiB / 2 })
+  onTestFinished(() => store.close())
+  await store.open('n1')
+  await fill(store, 200)
+  const [piece] = store.pieces(epoch, 190)
+  await run(connectionString, 'update synod_log.slots_1 set entry = set_byte(entry, 5, 255 - get_byte(entry, 5)) where index = 2')
+  const keeping = async function* (...indexes: number[]): AsyncIterable<readonly KeptSlot[]> {
+    yield indexes.map((index) => ({ index, parts: [{ offset: 0, length: eventBytes }] }))
+  }
+  await expect(store.reclaim(epoch, piece!, keeping(1, 2, 3))).rejects.toMatchObject({ code: 'damaged' })
+  await store.reclaim(epoch, piece!, keeping(1, 3))
 })

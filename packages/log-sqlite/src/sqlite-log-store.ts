@@ -11,6 +11,7 @@ import {
   fencedError,
   GroupCommit,
   missingSlice,
+  missingSlot,
   reclaimedError,
   readInBatches,
   StoreError,
@@ -239,7 +240,7 @@ function cut(file: LogFile, epoch: Epoch, index: Index, wanted: KeptSlot['parts'
   return wanted.map(({ offset, length, bytes: given }) => {
     const part = stored.find(({ offset: from, bytes }) => from <= offset && offset + length <= from + bytes.length)
     const bytes = given ?? part?.bytes.subarray(offset - part.offset, offset - part.offset + length)
-    if (bytes === undefined) throw reclaimedError(epoch, index)
+    if (bytes === undefined) throw (file.pieces.firstReclaimed(epoch, index, index) === index ? reclaimedError : missingSlot)(epoch, index)
     return { offset, bytes }
   })
 }

@@ -16,6 +16,7 @@ export { foundCluster } from './members/found-cluster.ts'
 export {
   fencedError,
   missingSlice,
+  missingSlot,
   reclaimedError,
   requireOwner,
   StoreError,

@@ -131,9 +131,10 @@ export interface LogStore {
    * keep less.
    *
    * Atomic: if the promise rejects, the piece is either unchanged or reclaimed. Rejects with a StoreError: `reclaimed`
-   * if a part to be kept was already reclaimed, `unavailable` if the caller may try again. Rejects with a RangeError if
-   * there is no such piece. Also rejects with a RangeError unless a slot after the piece is decided. The last decided
-   * slot must stay complete, because a node reads it every time it starts.
+   * if a part to be kept was already reclaimed, `damaged` or `missing` if its slot has to be repaired first,
+   * `unavailable` if the caller may try again. Rejects with a RangeError if there is no such piece. Also rejects with a
+   * RangeError unless a slot after the piece is decided. The last decided slot must stay complete, because a node reads
+   * it every time it starts.
    */
   reclaim(epoch: Epoch, piece: Piece, keep: AsyncIterable<readonly KeptSlot[]>): Promise<void>
   /** Returns the values that `meta` operations have saved in an epoch, by key. */

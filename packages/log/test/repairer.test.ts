@@ -30,3 +30,20 @@ test('damage is counted and reported once if the store cannot write the intact c
   expect(damage.counters).toEqual({ damagedSlots: 1, repairedSlots: 0 })
   expect(warnings).toEqual([expect.stringMatching(/^slot 1 of epoch 1 is damaged, and the store cannot write the copy from n2.*malformed/)])
 })
+
+test.for(['closed', 'fenced', 'disk_full'] as const)(
+  'the peers are not blamed if the store fails with %s during a repair',
+  async (code) => {
+    const damaged = new StoreError('damaged', 'a page is unreadable')
+    const readKept = async function* () {
+      yield await Promise.reject(damaged)
+    }
+    const store = { readKept, reclaim: () => Promise.reject(new StoreError(code, code)) }
+    const warnings: string[] = []
+    const repairer = new Repairer({ store, damage: new DamageRecord(), warn: (message: string) => warnings.push(message) } as never)
+    await expect(repairer.repairPiece(1, { from: 1, to: 2, keptBytes: 1 }, damaged)).rejects.toMatchObject({
+      code: code === 'closed' ? code : 'damaged',
+    })
+    expect(warnings).toEqual(code === 'closed' ? [] : [expect.stringContaining('the store cannot write')])
+  },
+)

@@ -1,7 +1,7 @@
 import { ByteReader, encode, type Bytes } from '@synod/codec'
 import { longestStore } from '@synod/log'
 import { expect, test } from 'vitest'
-import { chainStart } from '../src/history/chain-hash.ts'
+import { chainStart, nextHash } from '../src/history/chain-hash.ts'
 import { readSurvivingLog } from '../src/forced-end/surviving-log.ts'
 import { slotsShape } from '../src/snapshot/log-page.ts'
 
@@ -40,4 +40,19 @@ test.for([
     ]),
   } as never)
   await expect(reading).rejects.toMatchObject({ name: 'LogError', ...error })
+})
+
+test.for(['a', 'b'])('if the history of %s differs, a forced end at a names that node and the one that is furthest ahead', async (odd) => {
+  const entry = Uint8Array.of(0)
+  const hash = nextHash(chainStart, 1, entry)
+  const stored = [1, 2].map((index) => ({ index, header }))
+  const behind = (node: string) => [node, { applied: 1, hash: node === odd ? chainStart : hash, stored: stored.slice(0, 1) }] as const
+  const reading = readSurvivingLog({
+    self: 'a',
+    record: { base: 0, configuration: { epoch: 1, voters: ['a', 'b', 'c'].map((node) => ({ node })) } },
+    rules: longestStore,
+    exchange: { ask: async () => encode(slotsShape, [{ index: 2, header, entry }]) },
+    states: new Map<string, object>([behind('a'), behind('b'), ['c', { applied: 2, hash: nextHash(hash, 2, entry), stored }]]),
+  } as never)
+  await expect(reading).rejects.toThrow(`${odd} and c have applied different events`)
 })

@@ -16,7 +16,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, tes
 import { Handshakes } from '../src/handshakes.ts'
 import { MessageStream } from '../src/message-stream.ts'
 import { decodeMessage, encodeBye, encodeFrames, encodeHandshake, encodeHello, type Message } from '../src/message.ts'
-import { sessionOf } from '../src/session.ts'
+import { Session, sessionOf } from '../src/session.ts'
 import { addressesAt, counted, echoed, Nodes, subjectOf } from './nodes.ts'
 
 let server: NatsServer
@@ -243,4 +243,13 @@ test('an unanswered handshake does not hold up the next subject of the peer', as
   handshakes.begin('n2', 'current')
   await expect.poll(() => subjects).toEqual(['outdated', 'current'])
   expect(warned).toEqual([])
+})
+
+test('a message that was changed on its way is refused, and does not block the real one', () => {
+  const socket = { exportKeyingMaterial: (bytes: number) => Buffer.alloc(bytes, 7) } as unknown as TLSSocket
+  const session = (isOwn: boolean) => new Session({ id: '00'.repeat(8), peer: 'n1', socket, isOwn })
+  const sealed = session(true).seal(secret)
+  const receiver = session(false)
+  for (const [at, byte] of sealed.entries()) expect(receiver.open(sealed.with(at, byte ^ 1))).toBeUndefined()
+  expect(receiver.open(sealed)).toEqual(Buffer.from(secret))
 })

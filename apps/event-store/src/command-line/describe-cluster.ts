@@ -24,7 +24,7 @@ export interface FoundNode {
 }
 
 interface Search {
-  /** The id of a node that outranks all others. */
+  /** The id of a node that outranks all others. If it is set, slow nodes get their full timeout. */
   readonly preferred?: string | undefined
   /** Whether to wait a moment for the remaining nodes, even after an ideal answer. */
   readonly waitsForAll?: boolean
@@ -70,7 +70,7 @@ export async function findNode(
       const node = await askNode(url, AbortSignal.any([signal, enough.signal]), ask)
       found.push(node)
       if (!waitsForAll && ofLikeliestCluster(found).some(isIdeal)) enough.abort()
-      patience ??= setTimeout(() => enough.abort(), betterAnswerMilliseconds)
+      if (preferred === undefined) patience ??= setTimeout(() => enough.abort(), betterAnswerMilliseconds)
     }),
   )
   clearTimeout(patience)

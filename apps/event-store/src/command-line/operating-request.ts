@@ -54,7 +54,8 @@ export async function requestOperation(
   options: ChangeOptions,
   { ask, token, signal, note }: CommandRun,
 ): Promise<unknown> {
-  const { nodes: urls, timeout, wait } = options
+  const { timeout, wait } = options
+  const urls = new Set(options.nodes)
   const over = wait === undefined ? signal : AbortSignal.any([signal, AbortSignal.timeout(Math.round(wait * 1000))])
   let heardAt = performance.now()
   let isChangeSent = false
@@ -66,7 +67,7 @@ export async function requestOperation(
   }
   for (let round = 0; ; round++) {
     try {
-      const { best, found } = await findNode(urls, over, ask, {
+      const { best, found } = await findNode([...urls], over, ask, {
         preferred: wanted.at,
         waitsForAll: urlOfCluster.size === 0 || wanted.at !== undefined,
       })
@@ -90,6 +91,11 @@ export async function requestOperation(
       if (able.length === 0) report(whyNoNodeCanBeAsked(wanted, nodes))
       else if (asked === undefined) {
         if (performance.now() - heardAt > operatingMilliseconds) throw operatedElsewhere(able)
+      } else if (wanted.at !== undefined && best.answer.id !== wanted.at) {
+        // `requireKnownSurvivors` needs that node's own view of the cluster.
+        const { url } = able[0]!
+        if (urls.has(url)) report(`${asked.id} does not answer at ${url}: give its URL with --nodes`)
+        urls.add(url)
       } else {
         isChangeSent = wanted.method !== 'GET'
         const answer = await send(asked.operating, wanted, over, ask)

@@ -94,7 +94,7 @@ function notConnected({ node, peer, link }: Missing, site: Site): Finding {
       about,
       what,
       meaning: `${node.id} says about ${peer.id}: ${link.why}.`,
-      steps: [{ what: `Correct what ${node.id} reports. If you change the config of a node, restart that node.`, commands: [] }],
+      steps: [{ what: `Fix the problem that ${node.id} reports. If you change the config of a node, restart that node.`, commands: [] }],
     }
   const address = peer.checkup?.address ?? ''
   return {

@@ -80,7 +80,12 @@ export class Site {
 
   /** Returns a `synod` command line. It always includes `--nodes`, because SYNOD_NODES may name another cluster. */
   synod(command: string, at = this.#cluster.nodes.find(({ state }) => state === 'serving') ?? this.#cluster.nodes[0]): string {
-    return `synod ${command} --nodes ${quoteForShell(at?.url ?? '')}${this.#trust}`
+    return this.synodAtAll(command, at === undefined ? [] : [at])
+  }
+
+  /** Like `synod`, for a command that has to reach several nodes. */
+  synodAtAll(command: string, nodes: readonly ObservedNode[]): string {
+    return `synod ${command} --nodes ${quoteForShell(nodes.map(({ url }) => url).join())}${this.#trust}`
   }
 
   /** The command that finds the first event at which two nodes differ. */

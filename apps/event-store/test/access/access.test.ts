@@ -168,3 +168,19 @@ test('the time before events were sent does not pay for them, if the allowance w
   vi.advanceTimersByTime(10_000)
   expect(() => caller.spend(0)).not.toThrow()
 })
+
+test('an invalid access file changes no rights, and a later revocation still works', async () => {
+  const path = join(folder, 'renewed.json')
+  const write = (all: object): void => writeFileSync(path, JSON.stringify({ names: all }))
+  write(names)
+  const warn = vi.fn<(message: string) => void>()
+  const access = new AccessFile({ path, cluster: '', passes: { holderOf: async () => undefined }, warn })
+  onTestFinished(() => access.close())
+  const request = { headers: bearer('of-orders') } as never
+  const caller = await access.identify(request)
+  write({ ...names, other: { ...names.admin, tokens: names.orders.tokens } })
+  await vi.waitFor(() => expect(warn).toHaveBeenCalledWith(expect.stringMatching(/same token.*stay in force/)), 30_000)
+  expect(await access.identify(request)).toBe(caller)
+  write({ admin: names.admin })
+  await expect.poll(() => caller.ended.aborted).toBe(true)
+})

@@ -5,10 +5,13 @@ import { syncBuiltinESMExports } from 'node:module'
 import type { AddressInfo } from 'node:net'
 import os from 'node:os'
 import { join } from 'node:path'
+import { Writable } from 'node:stream'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { hexToBytes } from '@synod/codec'
 import { memoryReadSideStorage } from '@synod/events/memory'
 import { MemoryDisk } from '@synod/log/memory'
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest'
+import { BackupArchive } from '../../src/command-line/backup/backup-archive.ts'
 import { openSoloNode } from '../fixtures/solo-node.ts'
 import { runSynodHere } from './run-synod-here.ts'
 
@@ -67,4 +70,16 @@ test('the leader is asked last, and the backup fails only if no node can send a 
   expect(await backUp('-')).toMatchObject({ code: 0, err: expect.stringMatching(/from n2.*from n3.*from n1/s) as string })
   unable.add('n1')
   expect(await backUp()).toMatchObject({ code: 69, err: expect.stringMatching(/error: .*n1 cannot send/) as string })
+})
+
+test.for([1, 20])('an archive of %i files reports why its output has failed', async (files) => {
+  const archive = new BackupArchive(new Writable({ write: (_chunk, _encoding, done) => done(new Error('no space left')) }))
+  const write = async (): Promise<void> => {
+    for (let file = 0; file < files; file++) {
+      await archive.add(new Uint8Array(1), 'n1', new Date())
+      await sleep(10)
+    }
+    await archive.close()
+  }
+  await expect(write()).rejects.toMatchObject({ message: 'no space left' })
 })

@@ -192,19 +192,22 @@ test.each([
   expect(await describeCluster(['http://wrong', ...others], AbortSignal.timeout(30_000), ask)).toMatchObject({ cluster: '00' })
 })
 
-test('an epoch is not ended by force at a node that has never heard of a running member, unless that member is given up', async () => {
-  const member = (id: string) => ({ ...place, id, state: 'unavailable', url, operating: url })
-  const ask: CommandRun['ask'] = async (to, options) => {
-    if (options?.method === 'POST') return Response.json('forced')
-    const isNew = to.startsWith('http://n4')
-    return Response.json({
-      ...cluster,
-      nodes: ['n1', 'n2'].map(member),
-      ...(isNew && { id: 'n4', epoch: 2, nodes: ['n1', 'n2', 'n4'].map(member) }),
-    })
+describe('an epoch is not ended by force at a node that has never heard of a running member', () => {
+  const member = (id: string) => ({ ...place, id, state: 'unavailable', url: `http://${id}`, operating: url })
+
+  function force(nodes: readonly string[], without: readonly string[], delayOfNew = 0): Promise<unknown> {
+    const ask: CommandRun['ask'] = async (to, options) => {
+      if (options?.method === 'POST') return Response.json('forced')
+      if (to.startsWith('http://n1')) return Response.json({ ...cluster, nodes: ['n1', 'n2'].map(member) })
+      await sleep(delayOfNew, undefined, { signal: options?.signal ?? undefined })
+      return Response.json({ ...cluster, id: 'n4', epoch: 2, nodes: ['n1', 'n2', 'n4'].map(member) })
+    }
+    return requestOperation({ path, body: {}, at: 'n1', without }, { nodes, timeout: 30 }, runWith({ ask }))
   }
-  const force = (...without: string[]) =>
-    requestOperation({ path, body: {}, at: 'n1', without }, { nodes: ['http://n1', 'http://n4'], timeout: 5 }, runWith({ ask }))
-  await expect(force('n2')).rejects.toThrow(/n1 does not know that n4 has become a member/)
-  expect(await force('n2', 'n4')).toBe('forced')
+
+  const both = ['http://n1', 'http://n4']
+  const refusal = 'n1 does not know that n4 has become a member'
+  test('if that member answers slowly', () => expect(force(both, ['n2'], 2700)).rejects.toThrow(refusal))
+  test('if --nodes names only that member', () => expect(force(['http://n4'], ['n2'])).rejects.toThrow(refusal))
+  test('unless that member is given up', () => expect(force(both, ['n2', 'n4'])).resolves.toBe('forced'))
 })

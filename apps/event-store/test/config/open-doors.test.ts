@@ -1,6 +1,10 @@
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { nodeConfigSchema, type NodeConfig } from 'synod'
 import { explainOpenDoors, openDoors } from '../../src/config/open-doors.ts'
+import { runSynod } from '../command-line/run-synod.ts'
 
 function configWith(more: object, address = '127.0.0.1:7001', transport = '@synod/transport-tcp'): NodeConfig {
   return nodeConfigSchema.parse({
@@ -47,4 +51,13 @@ describe('the doors that others can open', () => {
     expect(text).toContain('synod certificates node --config /etc/synod/node.json\n')
     expect(text).toContain('"access", "tls": true in "http", "tls": { "mode": "require" } (docs/security.md)')
   })
+})
+
+test('a node with an open door refuses to start', async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'synod-doors-'))
+  const file = join(folder.path, 'n1.json')
+  writeFileSync(file, JSON.stringify(configWith({}, '10.0.0.1:7001')))
+  const { code, err } = await runSynod(['node', '--config', file], [])
+  expect(code).toBe(78)
+  expect(err).toContain('would not authenticate them')
 })

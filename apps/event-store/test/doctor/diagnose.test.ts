@@ -330,7 +330,7 @@ describe('the doctor finds', () => {
     expect(diagnose(cluster({ n3: broken('n3') })).flatMap(commands)).toContainEqual(expect.stringContaining('members replace n3'))
     const [finding] = diagnose(cluster({ n1: node('n1', unavailable), n2: broken('n2'), n3: broken('n3') }))
     expect(finding!.meaning).toMatch(/do not continue on their own.*the stream is gone/)
-    expect(commands(finding!)).toEqual(['synod members force n2 --nodes http://10.0.0.2:2113'])
+    expect(commands(finding!)).toEqual(['synod members force n2 --nodes http://10.0.0.1:2113,http://10.0.0.2:2113,http://10.0.0.3:2113'])
   })
 
   test('no reason to empty a node with a broken epoch if the serving nodes are about to stop too', () => {
@@ -341,7 +341,7 @@ describe('the doctor finds', () => {
   test.each([node('n1', unavailable), broken('n1')])('that a broken epoch has to be ended without a wiped node: $why', (n1) => {
     const [finding] = diagnose(cluster({ n1, n2: broken('n2'), n3: node('n3', { state: 'wiped' }) }))
     expect(finding!.steps[0]!.what).toMatch(/If the store of n3 still exists/)
-    expect(commands(finding!)[0]).toContain('members force n1 --without n3')
+    expect(commands(finding!)[0]).toContain('members force n1 --without n3 --nodes http://10.0.0.1:2113,http://10.0.0.2:2113')
   })
 
   test('that one broken node stops a cluster with external durability', () => {

@@ -51,10 +51,13 @@ async function mend(name: Finding['name']): Promise<void> {
 }
 
 test('a node is down, has lost its store, or has moved, and then two are down', { timeout: 180_000 }, async () => {
-  expect(await runSynod(['doctor'], urls)).toMatchObject({
-    code: 0,
-    out: expect.stringMatching(/is healthy: 3 nodes are serving, and n\d is the leader\n$/) as string,
-  })
+  // On a busy machine, the nodes may be electing another leader.
+  await expect
+    .poll(() => runSynod(['doctor'], urls))
+    .toMatchObject({
+      code: 0,
+      out: expect.stringMatching(/is healthy: 3 nodes are serving, and n\d is the leader\n$/) as string,
+    })
   await machines.stop('n3')
   await expect.poll(names).toEqual(['nodeDown: n3'])
 

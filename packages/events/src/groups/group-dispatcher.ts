@@ -222,7 +222,7 @@ export class GroupDispatcher implements EventSource {
 
   /**
    * Ends the consumers of the deleted group. A new consumer may be meant for a later group of the same name, which this
-   * node may not know yet. So the verdict on its join decides.
+   * node may not know yet. Such a consumer is kept, and ends only if its join is refused.
    */
   #onDeleted(isCreatedAgain: boolean): void {
     this.#local = undefined

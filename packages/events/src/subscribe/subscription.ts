@@ -68,7 +68,7 @@ interface End {
   readonly head: number
 }
 
-/** Delivering a page takes about as long as this many events, in addition to the events in it. */
+/** The fixed cost of delivering a page, measured in events. */
 const pageCost = 32
 const nothing: readonly RecordedEvent[] = []
 

@@ -53,7 +53,7 @@ const attemptsMax = 5
 /** How long to keep retrying a failed request. This is long enough for the node to restart. */
 const silenceMsMax = 60_000
 const repeatMs = 500
-/** How often a page is requested only to keep the node from dropping its snapshot. */
+/** The interval between requests that keep the node's snapshot alive. */
 const keepAliveMs = 60_000
 
 /**

@@ -72,6 +72,17 @@ export function repairCases({ newDisk, opened }: StoreFixture): void {
       expect(plainSlots(next.recovered.epochs[0]?.window ?? [])).toEqual([stored(1, total + 1)])
     })
 
+    it('a missing slot stops a reclaim only if parts of it are to be kept', async () => {
+      const disk = await filled()
+      await disk.damage(1, 2, 'gone')
+      const { store } = await opened(disk)
+      const [piece] = store.pieces(1, total)
+      const keeping = (...indexes: Index[]) =>
+        store.reclaim(1, piece!, batch(indexes.map((index) => ({ index, parts: [{ offset: 0, length: 5 }] }))))
+      await expect(keeping(1, 2, 3)).rejects.toMatchObject({ name: 'StoreError', code: 'missing' })
+      await keeping(1, 3)
+    })
+
     it('allows writes at the same time and afterwards', async () => {
       const disk = await filled()
       await disk.damage(1, 50, 'unreadable')

@@ -86,14 +86,17 @@ export async function readSurvivingLog(options: SurvivingLogOptions): Promise<Su
     size += entry.length
     if (size > bytesMax) throw tooFarBehind(self, furthest)
   }
-  for (const [node, state] of states) {
-    const hash = hashes.get(state.applied)
-    if (hash !== undefined && !bytesEqual(hash, state.hash))
-      throw new LogError(
-        'refused',
-        `${node} and ${furthest} have applied different events: decide which of them is right, and abandon the other one (--without ${node}, or --without ${furthest})`,
-      )
-  }
+  const differing = [...states]
+    .filter(([, state]) => !bytesEqual(hashes.get(state.applied) ?? state.hash, state.hash))
+    .map(([node]) => node)
+  // The hashes continue this node's history with the entries of `furthest`. So if the hash of `furthest` itself differs,
+  // its history differs from that of this node.
+  const odd = differing.includes(furthest) ? self : differing[0]
+  if (odd !== undefined)
+    throw new LogError(
+      'refused',
+      `${odd} and ${furthest} have applied different events: decide which of them is right, and abandon the other one (force ${furthest} --without ${odd}, or force ${odd} --without ${furthest})`,
+    )
   const digests = [...above].map(
     ([node, headers]) =>
       [

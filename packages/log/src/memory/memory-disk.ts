@@ -3,6 +3,7 @@ import { type Bytes, bytesEqual, firstWhere, type NodeId } from '@synod/codec'
 import type { Genesis } from '../members/configuration.ts'
 import {
   fencedError,
+  missingSlot,
   reclaimedError,
   requireOwner,
   StoreError,
@@ -183,7 +184,11 @@ export class MemoryDisk {
     this.#refuseUnwritable(boot)
     const records = this.#epoch(epoch)
     checkKept(piece, keep, 0)
-    const kept = cutKept(keep, (index, offset, length) => this.part(epoch, index, offset, length) ?? undefined)
+    const kept = cutKept(keep, (index, offset, length) => {
+      const part = this.part(epoch, index, offset, length)
+      if (part === null) throw missingSlot(epoch, index)
+      return part ?? undefined
+    })
     if (kept === undefined) throw reclaimedError(epoch, piece.from)
     const before = records.pieces.keptBytes
     if (!records.pieces.reclaim(piece, new Map(kept)))

@@ -114,7 +114,10 @@ export class Repairer {
     try {
       await store.reclaim(epoch, piece, this.#keptByPeers(epoch, piece))
     } catch (error) {
-      this.#reportLost(keptPart(epoch, piece), error as Error)
+      const { code } = error as StoreError
+      if (code === 'closed') throw error
+      const reason = code === 'fenced' || code === 'disk_full' ? 'the store cannot write the copy from the peers' : undefined
+      this.#reportLost(keptPart(epoch, piece), error as Error, reason)
       throw why
     }
     damage.onPieceReplaced(epoch, piece)

@@ -45,12 +45,14 @@ export class BackupArchive implements BackupTarget {
 
   /** Resolves when everything has been written. */
   async close(): Promise<void> {
-    await this.#writer.close()
-    await this.#written
+    await this.#writer.close().finally(() => this.#written)
   }
 
   async #add(path: string, content: Bytes): Promise<void> {
-    await this.#writer.write(new WriteEntry({ path, mode: 0o644, mtime: new Date() }, content))
+    await this.#writer.write(new WriteEntry({ path, mode: 0o644, mtime: new Date() }, content)).catch(async (error: unknown) => {
+      await this.#written // only this promise has the reason why the output has failed
+      throw error
+    })
   }
 }
 

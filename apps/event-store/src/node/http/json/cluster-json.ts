@@ -9,10 +9,10 @@ import { integerFrom, positionShape } from './json-shapes.ts'
 const slot = integerFrom(0)
 const version = z.string().describe('The version of Synod that the node runs.')
 const appended = integerFrom(0).describe('The number of appends that this process has acknowledged.')
+const isEpochBroken = z.literal(true).exactOptional().describe('Set if the node can never take part in the running epoch again.')
 
 // The shapes document the known states and roles, and the format of URLs. But parsing an answer does not enforce any of
 // them, because a newer node may report other values.
-const isEpochBroken = z.literal(true).exactOptional().describe('Set if the node can never take part in the running epoch again.')
 
 /** The answer to `GET /node`. */
 export const nodeShape = z

@@ -33,6 +33,8 @@ const commentMilliseconds = 800
  * stream.
  */
 const refusalMilliseconds = 250
+/** How many bytes of records are taken from the store at once. Subscribers take turns, so single events would be slow. */
+const batchBytes = 16_384
 
 const common = {
   requestHeaders: z.object({
@@ -59,7 +61,7 @@ export function subscriptionRoutes(app: App, node: NodeView, limits: HttpLimits,
     const store = subscribedStore({ node, caller: request.caller })
     const controller = subscriptions.open()
     reply.raw.once('close', () => subscriptions.close(controller))
-    const messages = store.subscribe({ ...options, signal: controller.signal })[Symbol.asyncIterator]()
+    const messages = store.subscribe({ ...options, room: () => batchBytes, signal: controller.signal })[Symbol.asyncIterator]()
     try {
       const first = messages.next()
       await atMost(refusalMilliseconds, first)
