@@ -1,9 +1,20 @@
 import type { Scheduler } from '@synod/scheduler'
+import type { RecordedEvent } from './event-store.ts'
+
+/** The budget of all subscriptions together, measured in small events. Consumer groups have one of the same size. */
+export const deliveriesPerTurn = 16_384
+/** The fixed cost of a page, measured in small events. */
+export const pageCost = 32
+
+/** Returns the extra cost of large events. Each full KiB of a record counts as one small event. */
+export function sizeCost(events: readonly RecordedEvent[]): number {
+  return events.reduce((sum, { record }) => sum + (record.length >> 10), 0)
+}
 
 /**
  * Spreads the work of many callers over turns of the event loop, so that the node still sends its heartbeats in time.
  * Callers continue in the order in which they arrive. The budget is renewed only after it has been used up, so it needs
- * no timer. Each subscription or consumer waits here at most once at a time, which limits the queue.
+ * no timer. The queue has at most one entry per read, subscription, group or consumer, and these are limited.
  */
 export class TurnBudget {
   readonly #scheduler: Scheduler

@@ -9,16 +9,19 @@ import type { EventFilter, EventPlace, RecordedEvent } from '../event-store.ts'
 import type { Ticket } from '../machine/advance.ts'
 import { readFailure } from '../read/store-reads.ts'
 import { isShown } from '../machine/visibility.ts'
+import { deliveriesPerTurn, pageCost, TurnBudget } from '../turn-budget.ts'
 
 export class GroupPages {
   readonly #index: Pick<EventIndex, 'tail' | 'advance' | 'streams' | 'visibility'>
   readonly #reader: EventReader
   readonly #limits: EventLimits
+  readonly #turns: TurnBudget
 
-  constructor(index: Pick<EventIndex, 'tail' | 'advance' | 'streams' | 'visibility'>, reader: EventReader, limits: EventLimits) {
+  constructor(index: EventIndex, reader: EventReader, limits: EventLimits) {
     this.#index = index
     this.#reader = reader
     this.#limits = limits
+    this.#turns = new TurnBudget(index.scheduler, deliveriesPerTurn)
   }
 
   /**
@@ -27,6 +30,8 @@ export class GroupPages {
    */
   async page(filter: EventFilter, from: number): Promise<{ readonly events: readonly RecordedEvent[]; readonly considered: number }> {
     const { subscriptionPageEventsMax: limit, subscriptionPageBytesMax: bytesMax, scanEventsMax: scanMax } = this.#limits
+    const turn = this.#turns.spend(pageCost + Math.min(this.head() - from + 1, limit))
+    if (turn !== undefined) await turn
     const page = { from, to: this.head(), backward: false, limit, bytesMax, scanMax }
     const isAll = Object.keys(filter).length === 0
     const { events, next } = await (isAll ? this.#reader.all(page) : this.#reader.filtered(filter, page))

@@ -24,17 +24,22 @@ import { ReadSideError } from '../read-side/read-side.ts'
 import type { StoreParts } from '../store-parts.ts'
 import type { StreamState } from '../machine/stream-state.ts'
 import { parseChangePlace, StreamList } from './stream-list.ts'
+import { sizeCost, TurnBudget } from '../turn-budget.ts'
 
 /** The maximum number of streams in a page of the list. The last event of each has to be looked up. */
 const listedStreamsMax = 1024
+/** The budget of all reads together. It is small, because callers may still have to encode the events as JSON. */
+const readEventsPerTurn = 4096
 
 export class StoreReads {
   readonly #parts: StoreParts
   readonly #list: StreamList
+  readonly #turns: TurnBudget
 
   constructor(parts: StoreParts) {
     this.#parts = parts
     this.#list = new StreamList(parts.machine.index, parts.log)
+    this.#turns = new TurnBudget(parts.machine.index.scheduler, readEventsPerTurn)
   }
 
   async readStream(stream: string, options: ReadOptions): Promise<readonly RecordedEvent[]> {
@@ -50,7 +55,7 @@ export class StoreReads {
         await this.#parts.places.requireRevision(stream, from - 1, signal)
         state = await this.#stream(stream)
       }
-      return this.#streamPage(state, isBackward, options)
+      return this.#inTurn(await this.#streamPage(state, isBackward, options))
     })
   }
 
@@ -64,7 +69,7 @@ export class StoreReads {
       while (range.from <= range.to) {
         const { events, next } = await this.#parts.reader.all({ ...range, ...page })
         // An empty page does not mean that the read is finished: its events are hidden, and more events may follow.
-        if (events.length > 0) return events
+        if (events.length > 0) return await this.#inTurn(events)
         range = backward ? { ...range, to: next } : { ...range, from: next }
         considered = backward ? next + 1 : next - 1
       }
@@ -88,7 +93,7 @@ export class StoreReads {
     const { events, next } = await this.#reading(() =>
       this.#parts.reader.filtered(filter, { ...range, ...this.#page(backward, options), scanMax }),
     )
-    return { events, considered: backward ? next + 1 : next - 1, isEnd: next < range.from || next > range.to }
+    return { events: await this.#inTurn(events), considered: backward ? next + 1 : next - 1, isEnd: next < range.from || next > range.to }
   }
 
   async streamInfo(stream: string, options: StreamInfoOptions): Promise<StreamInfo> {
@@ -154,6 +159,10 @@ export class StoreReads {
       // events.
       state = await this.#parts.machine.index.streams.findAny(state.name)
     }
+  }
+
+  #inTurn(events: readonly RecordedEvent[]): readonly RecordedEvent[] | Promise<readonly RecordedEvent[]> {
+    return this.#turns.spend(events.length + sizeCost(events))?.then(() => events) ?? events
   }
 
   #page(backward: boolean, { limit, bytesMax = Infinity, signal }: ReadOptions): Omit<ScanPage, 'from' | 'to' | 'scanMax'> {

@@ -85,7 +85,7 @@ export class StoreSubjects implements Subjects {
   }
 
   /**
-   * Like `open`, but takes turns with all other subscribers and consumers. The events are decrypted together after the
+   * Like `open`, but takes turns with all other readers. The events are decrypted together after the
    * wait, so a subject that is forgotten in the meantime is delivered without its data.
    */
   openBatch<E extends RecordedEvent>(events: readonly E[]): readonly E[] | Promise<readonly E[]> {
@@ -94,18 +94,15 @@ export class StoreSubjects implements Subjects {
     return this.#turns.spend(count)?.then(() => this.open(events)) ?? this.open(events)
   }
 
-  /** Like `open`, but yields to other requests while it decrypts a large page. */
+  /** Like `openBatch`, but spreads a large page over several turns. */
   openPage<E extends RecordedEvent>(events: readonly E[]): readonly E[] | Promise<readonly E[]> {
-    if (events.length <= eventsPerTurn || !events.some(({ record }) => hasSubject(record))) return this.open(events)
+    if (events.length <= eventsPerTurn || !events.some(({ record }) => hasSubject(record))) return this.openBatch(events)
     return this.#openInTurns(events)
   }
 
   async #openInTurns<E extends RecordedEvent>(events: readonly E[]): Promise<readonly E[]> {
     const opened: E[] = []
-    while (opened.length < events.length) {
-      opened.push(...this.open(events.slice(opened.length, opened.length + eventsPerTurn)))
-      await this.#nextTurn()
-    }
+    while (opened.length < events.length) opened.push(...(await this.openBatch(events.slice(opened.length, opened.length + eventsPerTurn))))
     return opened
   }
 

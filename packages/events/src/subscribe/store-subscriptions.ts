@@ -11,10 +11,8 @@ import { PageBudget } from '../read/page-budget.ts'
 import type { StoreParts } from '../store-parts.ts'
 import { readFailure } from '../read/store-reads.ts'
 import { Subscription, type SubscriptionParts, type SubscriptionRange } from './subscription.ts'
-import { TurnBudget } from '../turn-budget.ts'
+import { deliveriesPerTurn, sizeCost, TurnBudget } from '../turn-budget.ts'
 
-/** How many events all subscriptions together deliver before the node turns to other work. */
-const deliveriesPerTurn = 16_384
 /** The default `room` function. It reports room for one byte, so the reader gets one event at a time. */
 const oneEvent = (): number => 1
 
@@ -84,7 +82,9 @@ export class StoreSubscriptions {
       subscription = new Subscription(this.#parts, range, { room, releaseRoom }, ending.signal, isCurrent)
       for (;;) {
         const message = subscription.ready() ?? (await subscription.next())
-        if (message === undefined) return
+        const cost = message?.kind === 'events' ? sizeCost(message.events) : 0
+        if (cost > 0) await this.#parts.turns.spend(cost)
+        if (message === undefined || ending.signal.aborted) return
         if (message.kind === 'events') fingerprints.onDelivered(message.events.at(-1)!)
         yield message.kind === 'events' ? message : { ...message, fingerprint: await fingerprints.at(message.position) }
       }

@@ -28,7 +28,7 @@ import { tombstoned } from '../event-store-error.ts'
 import type { PageBudget, PageSource } from '../read/page-budget.ts'
 import type { StreamState } from '../machine/stream-state.ts'
 import { untilAborted } from '../read/until-aborted.ts'
-import type { TurnBudget } from '../turn-budget.ts'
+import { pageCost, type TurnBudget } from '../turn-budget.ts'
 import { PageAhead, type Delivery } from './page-ahead.ts'
 
 export interface SubscriptionRange {
@@ -68,8 +68,6 @@ interface End {
   readonly head: number
 }
 
-/** The fixed cost of delivering a page, measured in events. */
-const pageCost = 32
 const nothing: readonly RecordedEvent[] = []
 
 export class Subscription implements Checkpointed {

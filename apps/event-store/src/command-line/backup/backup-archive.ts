@@ -45,14 +45,18 @@ export class BackupArchive implements BackupTarget {
 
   /** Resolves when everything has been written. */
   async close(): Promise<void> {
-    await this.#writer.close().finally(() => this.#written)
+    await this.#writer.close().catch((error: unknown) => this.#fail(error))
+    await this.#written
   }
 
   async #add(path: string, content: Bytes): Promise<void> {
-    await this.#writer.write(new WriteEntry({ path, mode: 0o644, mtime: new Date() }, content)).catch(async (error: unknown) => {
-      await this.#written // only this promise has the reason why the output has failed
-      throw error
-    })
+    await this.#writer.write(new WriteEntry({ path, mode: 0o644, mtime: new Date() }, content)).catch((error: unknown) => this.#fail(error))
+  }
+
+  /** If the output has failed, only `#written` has the reason. The writer merely says that it is closed. */
+  async #fail(error: unknown): Promise<never> {
+    await this.#written
+    throw error
   }
 }
 

@@ -1,0 +1,64 @@
+/** A node that spends too long on its readers in one turn of the event loop misses its heartbeats. */
+import { setImmediate } from 'node:timers/promises'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import { EventReader } from '../src/read/event-reader.ts'
+import { appendEvents, event, openNode } from './node.ts'
+import { turns } from './subscribing.ts'
+
+async function openStore() {
+  const { store } = await openNode()
+  onTestFinished(() => store.close())
+  return store
+}
+
+/** Waits until the counter has reached `total`. Returns the largest share of it that was counted in one turn. */
+async function largestShare(counter: () => number, total: number): Promise<number> {
+  let most = 0
+  for (let before = 0; counter() < total; before = counter()) {
+    await setImmediate()
+    most = Math.max(most, counter() - before)
+  }
+  return most / total
+}
+
+describe.for([
+  { kind: 'plain', data: 1, fields: {}, readers: 300, count: 500 },
+  { kind: 'personal', data: 1, fields: { subject: 'ada' }, readers: 30, count: 100 },
+  { kind: 'large', data: 'x'.repeat(1_000_000), fields: {}, readers: 200, count: 1 },
+])('$kind events are delivered over several turns', ({ data, fields, readers, count }) => {
+  const write = () => ({ stream: 's', events: Array.from({ length: count }, () => event('A', data, fields)) })
+
+  test('to many subscribers', async () => {
+    const store = await openStore()
+    let delivered = 0
+    const subscribe = async (): Promise<void> => {
+      for await (const message of store.subscribe({ room: () => 65_536 })) if (message.kind === 'events') delivered += message.events.length
+    }
+    for (let reader = 0; reader < readers; reader++) void subscribe()
+    await turns()
+    void appendEvents(store, write())
+    expect(await largestShare(() => delivered, readers * count)).toBeLessThan(0.27)
+  })
+
+  test.for(['readStream', 'readAll', 'query'] as const)('to many callers of %s', async (method) => {
+    const store = await openStore()
+    await appendEvents(store, write())
+    const options = { limit: count, consistency: 'local', filter: {} } as const
+    const read = (): Promise<unknown> => (method === 'readStream' ? store.readStream('s', options) : store[method](options))
+    let answered = 0
+    for (let reader = 0; reader < readers; reader++) void read().then(() => answered++)
+    expect(await largestShare(() => answered, readers)).toBeLessThan(0.27)
+  })
+})
+
+test('many consumer groups read new events over several turns', async () => {
+  const store = await openStore()
+  const groups = 150
+  for (let group = 0; group < groups; group++) {
+    await store.groups.put(`g${group}`, { partitions: 1 })
+    await store.groups.consume(`g${group}`, {}).messages()[Symbol.asyncIterator]().next()
+  }
+  using read = vi.spyOn(EventReader.prototype, 'all')
+  void appendEvents(store, { stream: 's', events: Array.from({ length: 1000 }, () => event('A')) })
+  expect(await largestShare(() => read.mock.calls.length, groups)).toBeLessThan(0.27)
+})
