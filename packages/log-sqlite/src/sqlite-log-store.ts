@@ -240,8 +240,9 @@ function cut(file: LogFile, epoch: Epoch, index: Index, wanted: KeptSlot['parts'
   return wanted.map(({ offset, length, bytes: given }) => {
     const part = stored.find(({ offset: from, bytes }) => from <= offset && offset + length <= from + bytes.length)
     const bytes = given ?? part?.bytes.subarray(offset - part.offset, offset - part.offset + length)
-    if (bytes === undefined) throw (file.pieces.firstReclaimed(epoch, index, index) === index ? reclaimedError : missingSlot)(epoch, index)
-    return { offset, bytes }
+    if (bytes !== undefined) return { offset, bytes }
+    const isMissing = stored.length === 0 && file.pieces.firstReclaimed(epoch, index, index) !== index
+    throw isMissing ? missingSlot(epoch, index) : reclaimedError(epoch, index)
   })
 }
 

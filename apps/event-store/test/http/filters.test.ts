@@ -57,7 +57,7 @@ describe('a filter', () => {
   test('can be combined with the other parameters of a subscription', async () => {
     const response = await fetch(`${served.url}/events/subscription?types=A&from=3`, { headers: { 'last-event-id': '9' } })
     await response.body?.cancel()
-    const { signal: _signal, ...options } = served.store.subscriptions[0] ?? {}
+    const { signal: _signal, room: _room, ...options } = served.store.subscriptions[0] ?? {}
     expect(options).toEqual({ filter: { items: [{ types: ['A'] }] }, after: { position: 9 } })
   })
 })

@@ -60,8 +60,9 @@ describe('a subscription', () => {
     ['/events/subscription?from=5', { 'last-event-id': '' }, { from: 5 }],
   ])('%s with %j', async (path, headers, expected) => {
     await (await fetch(served.url + path, { headers })).text()
-    const { signal: _signal, ...asked } = served.store.subscriptions[0] ?? {}
+    const { signal: _signal, room, ...asked } = served.store.subscriptions[0] ?? {}
     expect(asked).toEqual(expected)
+    expect(room?.()).toBeGreaterThan(1)
   })
 
   test.each([

@@ -74,10 +74,23 @@ export class Reconfiguration {
    */
   async apply(change: Change, signal?: AbortSignal): Promise<Configuration> {
     if (change.kind === 'force') return this.#forcedEnd.apply(change, signal)
+    const { epochs, read } = this.#options
+    const { configuration } = epochs.running.record
+    try {
+      return await this.#change(change, signal)
+    } catch (error) {
+      if (!(error instanceof LogError && error.code === 'refused')) throw error
+      // A refusal is final, so make sure that it is not based on an outdated configuration.
+      await read(signal)
+      if (epochs.running.record.configuration === configuration) throw error
+      return this.#change(change, signal)
+    }
+  }
+
+  async #change(change: Exclude<Change, { kind: 'force' }>, signal: AbortSignal | undefined): Promise<Configuration> {
     const { self, epochs } = this.#options
-    // Catch up first. With an outdated configuration, this node could refuse a valid change or find nothing to do.
-    await this.#options.read(signal)
     let admitted: Voter | undefined
+    let hasCaughtUp = false
     for (;;) {
       refuseAborted(signal)
       if (this.#options.hasEnded()) throw notDone()
@@ -108,7 +121,11 @@ export class Reconfiguration {
       const next = change.kind === 'raiseFormats' ? await this.#withCommonFormats(configuration) : wanted(configuration, change, admitted)
       if (next === undefined) {
         await this.#options.read(signal)
-        return epochs.running.record.configuration
+        if (hasCaughtUp || epochs.running.record.configuration === configuration) return epochs.running.record.configuration
+        // This node was behind, so there may be something to do after all. It looks again only once, or two opposite
+        // requests could keep undoing each other.
+        hasCaughtUp = true
+        continue
       }
       if (configuration.voters.every(({ node }) => node !== self)) throw removed(self)
       if (change.kind === 'remove') await this.#requireQuorum(next, change.node)

@@ -186,7 +186,7 @@ export class MemoryDisk {
     checkKept(piece, keep, 0)
     const kept = cutKept(keep, (index, offset, length) => {
       const part = this.part(epoch, index, offset, length)
-      if (part === null) throw missingSlot(epoch, index)
+      if (part === null && !records.slots.has(index)) throw missingSlot(epoch, index)
       return part ?? undefined
     })
     if (kept === undefined) throw reclaimedError(epoch, piece.from)
