@@ -213,8 +213,8 @@ export class StreamFollower {
     if (this.#closing.signal.aborted) return
     if (error instanceof SequencerError) {
       this.#why = error.message
-      // After an outage, restart the count of how long the stream has been too short. This gives the stream's new
-      // leader the full `suspicionMs` to catch up.
+      // Repeated failures suggest an outage. Forget when the stream was first found to be missing messages, so that its
+      // new leader gets the full `suspicionMs` to catch up.
       if (++this.#failures >= failuresMax) this.#shortSince = undefined
     } else {
       this.stop()

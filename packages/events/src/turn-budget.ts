@@ -14,12 +14,12 @@ export function sizeCost(events: readonly RecordedEvent[]): number {
 /**
  * Spreads the work of many callers over turns of the event loop, so that the node still sends its heartbeats in time.
  * Callers continue in the order in which they arrive. The budget is renewed only after it has been used up, so it needs
- * no timer. The queue has at most one entry per read, subscription, group or consumer, and these are limited.
+ * no timer. The queue has at most one entry per read, subscription, group or consumer.
  */
 export class TurnBudget {
   readonly #scheduler: Scheduler
   readonly #perTurn: number
-  readonly #waiting: { readonly cost: number; readonly resolve: () => void }[] = []
+  readonly #waiting: { readonly cost: number; readonly signal: AbortSignal | undefined; readonly resolve: () => void }[] = []
   #left: number
 
   constructor(scheduler: Scheduler, perTurn: number) {
@@ -28,21 +28,24 @@ export class TurnBudget {
     this.#left = perTurn
   }
 
-  /** Returns undefined if the work may begin now, and otherwise a promise that resolves when it may. */
-  spend(cost: number): Promise<void> | undefined {
-    if (this.#left > 0) {
+  /**
+   * Returns undefined if the work may begin now, and otherwise a promise that resolves when it may. If the signal aborts
+   * in the meantime, nothing is spent, and the caller must skip the work.
+   */
+  spend(cost: number, signal?: AbortSignal): Promise<void> | undefined {
+    if (this.#left > 0 || cost === 0) {
       this.#left -= cost
       return undefined
     }
     if (this.#waiting.length === 0) this.#scheduler.defer(() => this.#renew())
-    return new Promise((resolve) => this.#waiting.push({ cost, resolve }))
+    return new Promise((resolve) => this.#waiting.push({ cost, signal, resolve }))
   }
 
   #renew(): void {
     this.#left = this.#perTurn
     while (this.#left > 0 && this.#waiting.length > 0) {
-      const { cost, resolve } = this.#waiting.shift()!
-      this.#left -= cost
+      const { cost, signal, resolve } = this.#waiting.shift()!
+      if (signal?.aborted !== true) this.#left -= cost
       resolve()
     }
     if (this.#waiting.length > 0) this.#scheduler.defer(() => this.#renew())

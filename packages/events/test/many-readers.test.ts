@@ -62,3 +62,31 @@ test('many consumer groups read new events over several turns', async () => {
   void appendEvents(store, { stream: 's', events: Array.from({ length: 1000 }, () => event('A')) })
   expect(await largestShare(() => read.mock.calls.length, groups)).toBeLessThan(0.27)
 })
+
+test('many consumer groups deliver a large event over several turns', async () => {
+  const store = await openStore()
+  const groups = 150
+  let delivered = 0
+  for (let group = 0; group < groups; group++) {
+    await store.groups.put(`g${group}`, { partitions: 1 })
+    const messages = store.groups.consume(`g${group}`, {}).messages()[Symbol.asyncIterator]()
+    await messages.next()
+    void messages.next().then(() => delivered++)
+  }
+  void appendEvents(store, { stream: 's', events: [event('A', 'x'.repeat(1_000_000))] })
+  expect(await largestShare(() => delivered, groups)).toBeLessThan(0.27)
+})
+
+test('reads wait before they build their pages, and aborted ones do not hold up the others', async () => {
+  const store = await openStore()
+  await appendEvents(store, { stream: 's', events: Array.from({ length: 1000 }, () => event('A')) })
+  using read = vi.spyOn(EventReader.prototype, 'all')
+  const leaving = new AbortController()
+  const options = { limit: 1000, consistency: 'local' } as const
+  const outcomes = Promise.allSettled(Array.from({ length: 600 }, () => store.readAll({ ...options, signal: leaving.signal })))
+  await setImmediate()
+  leaving.abort()
+  expect(await Promise.race([store.readAll(options), turns()])).toHaveLength(1000)
+  expect((await outcomes).at(-1)).toMatchObject({ reason: { code: 'aborted' } })
+  expect(read.mock.calls.length).toBeLessThan(150)
+})

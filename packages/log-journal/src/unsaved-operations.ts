@@ -61,7 +61,7 @@ export class UnsavedOperations {
     for (const operation of operations) this.#apply(sequence, operation)
   }
 
-  /** Returns all unsaved operations, as copies that the inner store must get in this order. */
+  /** Returns all unsaved operations in batches, oldest first. The inner store must get them in that order. */
   copies(): readonly Copy[] {
     this.#pack()
     return [...this.#copies]

@@ -243,7 +243,7 @@ function lostAt(position: bigint): string {
   return `${position}@0`
 }
 
-/** Whether the message is one of several events that were upcast from one stored event, and is not the last of them. */
+/** Upcasting can split a stored event into several events. Returns true for all but the last of them. */
 function isPartial(message: SubscriptionMessage | undefined): boolean {
   return message?.kind === 'event' && message.position < message.event.position
 }

@@ -126,7 +126,7 @@ function endBrokenEpoch(
   const meaning = `The nodes do not continue on their own. ${node.id} says: ${node.why}.`
   if (down.length > 0) return { meaning, steps: [...site.start(...down.map(({ id }) => id)), { what: askAgain, commands: [] }] }
   if (lost.length > 0) return { meaning, steps: [...lost.flatMap(harmlessSteps), ...withoutLost(nodes, lost, site)] }
-  const force = site.synodAtAll(`members force ${node.id}`, nodes)
+  const force = site.synodAtNodes(`members force ${node.id}`, nodes)
   return { meaning, steps: [site.on(node.id, 'end the epoch by force. First read docs/reconfiguration.md#a-majority-is-lost:', force)] }
 }
 
@@ -162,7 +162,7 @@ function withoutLost(nodes: readonly ObservedNode[], lost: readonly ObservedNode
     site.on(
       survivor.id,
       `continue without the stores of ${namesOf(lost)}, but only if nothing can bring them back. Events that were only in those stores will be lost, so first stop your services (docs/reconfiguration.md#clients-after-events-were-lost):`,
-      site.synodAtAll(force, left),
+      site.synodAtNodes(force, left),
     ),
     ...lost.flatMap((node) => [
       // Do not empty a wiped node. It may just be connected to the wrong database, and its real database and its

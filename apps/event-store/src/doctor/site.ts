@@ -80,11 +80,11 @@ export class Site {
 
   /** Returns a `synod` command line. It always includes `--nodes`, because SYNOD_NODES may name another cluster. */
   synod(command: string, at = this.#cluster.nodes.find(({ state }) => state === 'serving') ?? this.#cluster.nodes[0]): string {
-    return this.synodAtAll(command, at === undefined ? [] : [at])
+    return this.synodAtNodes(command, at === undefined ? [] : [at])
   }
 
   /** Like `synod`, for a command that has to reach several nodes. */
-  synodAtAll(command: string, nodes: readonly ObservedNode[]): string {
+  synodAtNodes(command: string, nodes: readonly ObservedNode[]): string {
     return `synod ${command} --nodes ${quoteForShell(nodes.map(({ url }) => url).join())}${this.#trust}`
   }
 

@@ -45,7 +45,7 @@ export interface SupervisorOptions extends WantedCluster {
   /** Consensus packages that the cluster may be switched to from now on, in addition to those that come with Synod. */
   readonly allowed?: readonly string[]
   readonly restarts: boolean
-  /** The nodes whose first process gets the option `--keep-history`. */
+  /** The nodes to start with `--keep-history`. The option is not passed again when a node is restarted. */
   readonly keepHistory?: readonly string[] | undefined
   /** Reports progress to the user. */
   readonly report: (message: string) => void

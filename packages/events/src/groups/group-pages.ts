@@ -9,7 +9,7 @@ import type { EventFilter, EventPlace, RecordedEvent } from '../event-store.ts'
 import type { Ticket } from '../machine/advance.ts'
 import { readFailure } from '../read/store-reads.ts'
 import { isShown } from '../machine/visibility.ts'
-import { deliveriesPerTurn, pageCost, TurnBudget } from '../turn-budget.ts'
+import { deliveriesPerTurn, pageCost, sizeCost, TurnBudget } from '../turn-budget.ts'
 
 export class GroupPages {
   readonly #index: Pick<EventIndex, 'tail' | 'advance' | 'streams' | 'visibility'>
@@ -30,11 +30,11 @@ export class GroupPages {
    */
   async page(filter: EventFilter, from: number): Promise<{ readonly events: readonly RecordedEvent[]; readonly considered: number }> {
     const { subscriptionPageEventsMax: limit, subscriptionPageBytesMax: bytesMax, scanEventsMax: scanMax } = this.#limits
-    const turn = this.#turns.spend(pageCost + Math.min(this.head() - from + 1, limit))
-    if (turn !== undefined) await turn
+    await this.#turns.spend(pageCost + Math.min(this.head() - from + 1, limit))
     const page = { from, to: this.head(), backward: false, limit, bytesMax, scanMax }
     const isAll = Object.keys(filter).length === 0
     const { events, next } = await (isAll ? this.#reader.all(page) : this.#reader.filtered(filter, page))
+    await this.#turns.spend(sizeCost(events))
     return { events, considered: next - 1 }
   }
 

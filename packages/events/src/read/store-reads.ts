@@ -28,24 +28,29 @@ import { sizeCost, TurnBudget } from '../turn-budget.ts'
 
 /** The maximum number of streams in a page of the list. The last event of each has to be looked up. */
 const listedStreamsMax = 1024
-/** The budget of all reads together. It is small, because callers may still have to encode the events as JSON. */
+/** How many events the reads that begin in one turn may ask for. Many reads find far fewer events than they ask for. */
+const requestedEventsPerTurn = 65_536
+/** How many events all reads return in one turn. The callers may still have to encode them as JSON, which is slow. */
 const readEventsPerTurn = 4096
 
 export class StoreReads {
   readonly #parts: StoreParts
   readonly #list: StreamList
-  readonly #turns: TurnBudget
+  readonly #building: TurnBudget
+  readonly #answering: TurnBudget
 
   constructor(parts: StoreParts) {
     this.#parts = parts
     this.#list = new StreamList(parts.machine.index, parts.log)
-    this.#turns = new TurnBudget(parts.machine.index.scheduler, readEventsPerTurn)
+    this.#building = new TurnBudget(parts.machine.index.scheduler, requestedEventsPerTurn)
+    this.#answering = new TurnBudget(parts.machine.index.scheduler, readEventsPerTurn)
   }
 
   async readStream(stream: string, options: ReadOptions): Promise<readonly RecordedEvent[]> {
     checkStreamName(stream, this.#parts.limits)
     const isBackward = this.#checkRead(options)
     await this.#reach(options)
+    await this.#turnToBuild(options)
     const { from = 0, signal } = options
     return this.#reading(async () => {
       let state = await this.#stream(stream)
@@ -55,13 +60,14 @@ export class StoreReads {
         await this.#parts.places.requireRevision(stream, from - 1, signal)
         state = await this.#stream(stream)
       }
-      return this.#inTurn(await this.#streamPage(state, isBackward, options))
+      return this.#inTurn(await this.#streamPage(state, isBackward, options), options)
     })
   }
 
   async readAll(options: ReadOptions): Promise<readonly RecordedEvent[]> {
     const backward = this.#checkRead(options)
     await this.#reachAll(options)
+    await this.#turnToBuild(options)
     let range = allRange(this.#parts.machine.position(), backward, options)
     const page = { ...this.#page(backward, options), scanMax: Math.max(options.limit, this.#parts.limits.scanEventsMax) }
     let considered: number | undefined
@@ -69,7 +75,7 @@ export class StoreReads {
       while (range.from <= range.to) {
         const { events, next } = await this.#parts.reader.all({ ...range, ...page })
         // An empty page does not mean that the read is finished: its events are hidden, and more events may follow.
-        if (events.length > 0) return await this.#inTurn(events)
+        if (events.length > 0) return await this.#inTurn(events, options)
         range = backward ? { ...range, to: next } : { ...range, from: next }
         considered = backward ? next + 1 : next - 1
       }
@@ -86,6 +92,7 @@ export class StoreReads {
     const backward = this.#checkRead(options)
     const filter = checkFilter(options.filter, this.#parts.limits)
     await this.#reachAll(options)
+    await this.#turnToBuild(options)
     const head = this.#parts.machine.position()
     const range = allRange(head, backward, options)
     if (range.from > range.to) return { events: [], considered: backward ? Math.min(1, head) : head, isEnd: true }
@@ -93,7 +100,11 @@ export class StoreReads {
     const { events, next } = await this.#reading(() =>
       this.#parts.reader.filtered(filter, { ...range, ...this.#page(backward, options), scanMax }),
     )
-    return { events: await this.#inTurn(events), considered: backward ? next + 1 : next - 1, isEnd: next < range.from || next > range.to }
+    return {
+      events: await this.#inTurn(events, options),
+      considered: backward ? next + 1 : next - 1,
+      isEnd: next < range.from || next > range.to,
+    }
   }
 
   async streamInfo(stream: string, options: StreamInfoOptions): Promise<StreamInfo> {
@@ -161,8 +172,14 @@ export class StoreReads {
     }
   }
 
-  #inTurn(events: readonly RecordedEvent[]): readonly RecordedEvent[] | Promise<readonly RecordedEvent[]> {
-    return this.#turns.spend(events.length + sizeCost(events))?.then(() => events) ?? events
+  #turnToBuild({ limit, signal }: ReadOptions): Promise<void> | undefined {
+    return waitForTurn(this.#building, Math.min(limit, this.#parts.machine.position()), signal)
+  }
+
+  async #inTurn(events: readonly RecordedEvent[], { signal }: ReadOptions): Promise<readonly RecordedEvent[]> {
+    // A search that has run out of time still returns what it has found.
+    if (signal?.aborted !== true) await waitForTurn(this.#answering, events.length + sizeCost(events), signal)
+    return events
   }
 
   #page(backward: boolean, { limit, bytesMax = Infinity, signal }: ReadOptions): Omit<ScanPage, 'from' | 'to' | 'scanMax'> {
@@ -205,6 +222,12 @@ export class StoreReads {
       throw readFailure(error)
     }
   }
+}
+
+function waitForTurn(budget: TurnBudget, cost: number, signal: AbortSignal | undefined): Promise<void> | undefined {
+  return budget.spend(cost, signal)?.then(() => {
+    if (signal?.aborted === true) throw new EventStoreError('aborted', 'the read was aborted while it waited behind other reads: try again')
+  })
 }
 
 /**

@@ -95,7 +95,7 @@ export async function readSurvivingLog(options: SurvivingLogOptions): Promise<Su
   if (odd !== undefined)
     throw new LogError(
       'refused',
-      `${odd} and ${furthest} have applied different events: decide which of them is right, and abandon the other one (force ${furthest} --without ${odd}, or force ${odd} --without ${furthest})`,
+      `${odd} and ${furthest} have applied different events: decide which of them is right, run the command for that node, and add the other one to --without`,
     )
   const digests = [...above].map(
     ([node, headers]) =>

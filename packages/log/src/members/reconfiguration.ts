@@ -122,8 +122,8 @@ export class Reconfiguration {
       if (next === undefined) {
         await this.#options.read(signal)
         if (hasCaughtUp || epochs.running.record.configuration === configuration) return epochs.running.record.configuration
-        // This node was behind, so there may be something to do after all. It looks again only once, or two opposite
-        // requests could keep undoing each other.
+        // This node was behind, so there may be something to do after all. It looks again only once. Otherwise, two
+        // opposite requests could keep undoing each other.
         hasCaughtUp = true
         continue
       }
