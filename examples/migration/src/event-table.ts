@@ -30,7 +30,7 @@ interface Row {
   readonly type: string
   readonly data: unknown
   readonly metadata: unknown
-  readonly milliseconds: number
+  readonly milliseconds: number | null
 }
 
 const pageRows = 1000
@@ -44,6 +44,7 @@ export function tableStore(database: Client, { name, query }: EventTable): OldSt
         WHERE position > $1 AND position <= $2 ORDER BY position LIMIT ${pageRows}`
       const { rows } = await database.query<Row>(page, [from, end])
       for (const { position, id, stream, type, data, metadata, milliseconds } of rows) {
+        if (milliseconds === null) throw new Error(`the event at position ${position} has no time: give it one in the query`)
         const event = { type, data, metadata: metadataWith(new Date(milliseconds), metadata), ...(id !== null && { id }) }
         yield { place: position, stream, event }
         from = position

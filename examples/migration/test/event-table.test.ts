@@ -11,3 +11,9 @@ test('the table is not searched while it is locked, because the old service cann
   await Array.fromAsync(tableStore({ query } as unknown as Client, emmett)(undefined))
   expect(statements.map((text) => text.split(' ')[0])).toEqual(['SELECT', 'BEGIN', 'LOCK', 'COMMIT', 'SELECT'])
 })
+
+test('an event without a time stops the copy, instead of being dated 1970', async () => {
+  const query = (): object => ({ rows: [{ position: '7', metadata: {}, milliseconds: null }] })
+  const reading = Array.fromAsync(tableStore({ query } as unknown as Client, emmett)(undefined))
+  await expect(reading).rejects.toThrow('the event at position 7 has no time')
+})

@@ -37,7 +37,9 @@ describe.for([
     for (let reader = 0; reader < readers; reader++) void subscribe()
     await turns()
     void appendEvents(store, write())
-    expect(await largestShare(() => delivered, readers * count)).toBeLessThan(0.27)
+    expect(await largestShare(() => delivered, readers * count)).toBeLessThan(0.25)
+    await turns()
+    expect(delivered).toBe(readers * count)
   })
 
   test.for(['readStream', 'readAll', 'query'] as const)('to many callers of %s', async (method) => {
