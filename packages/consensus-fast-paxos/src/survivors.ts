@@ -1,6 +1,5 @@
 import { highestVote, noBallot, survivingVotes } from '@synod/consensus/core-parts'
 import { majorityAndFast } from '@synod/consensus/quorums'
-import type { NodeId } from '@synod/codec'
 import { possibleVotes } from './forced-vote.ts'
 
 /**
@@ -12,11 +11,7 @@ import { possibleVotes } from './forced-vote.ts'
 export const survivors = survivingVotes((votes, { voters, stored }) => {
   if ([...votes.values()].some(({ decided }) => decided)) return [highestVote(votes)]
   const reports = new Map([...stored.keys()].map((node) => [node, { node, ballot: votes.get(node)?.accepted ?? noBallot }]))
-  const voted = new Map<string, NodeId[]>()
-  for (const { node, ballot } of possibleVotes(majorityAndFast(voters), reports)) {
-    const key = JSON.stringify(ballot)
-    voted.set(key, [...(voted.get(key) ?? []), node])
-  }
-  const likeliest = [...voted.values()].toSorted((left, right) => right.length - left.length).map(([node]) => node!)
+  const voted = Map.groupBy(possibleVotes(majorityAndFast(voters), reports), ({ ballot }) => JSON.stringify(ballot))
+  const likeliest = [...voted.values()].toSorted((left, right) => right.length - left.length).map(([vote]) => vote!.node)
   return likeliest.length > 0 ? likeliest : [highestVote(votes)]
 })

@@ -7,7 +7,7 @@ export { createEventMachine, type EventMachine } from './machine/event-machine.t
 export type { EventMachineLimits } from './machine/event-machine-limits.ts'
 export { openEventStore, type OpenedEventStore } from './open-event-store.ts'
 export { clusterLimitsMax, eventLimits, type EventLimits } from './limits/event-limits.ts'
-export type { ClusterLimits, ClusterLimitsControl } from './limits/cluster-limits.ts'
+export type { ClusterLimits } from './limits/cluster-limits.ts'
 export type { Verdict } from './machine/verdict.ts'
 export {
   ReadSideError,
@@ -33,16 +33,10 @@ export type * from './groups/consumer-groups.ts'
 export { keyFolder, memoryKeyStore, type KeyStore } from './subjects/key-store.ts'
 export { KeyTree, leafOf } from './subjects/key-tree.ts'
 export { readSubjectCommand, type SubjectCommand } from './subjects/subjects-part.ts'
-export type { ForgottenData, Subjects } from './subjects/store-subjects.ts'
+export type { ForgottenData } from './subjects/store-subjects.ts'
 export type * from './retention/stream-retention.ts'
 export { readRetentionCommand, type RetentionCommand } from './retention/retention-command.ts'
 export { readTick, type Tick } from './retention/tick-command.ts'
-export {
-  findRestorePoint,
-  RestorePointError,
-  type FindRestorePointOptions,
-  type FoundRestorePoint,
-  type RestoreUntil,
-} from './restore/find-restore-point.ts'
+export { findRestorePoint, RestorePointError, type RestoreUntil } from './restore/find-restore-point.ts'
 export { startReclaiming, type Reclaiming } from './reclaim/start-reclaiming.ts'
 export { startTicking, type Ticking } from './retention/start-ticking.ts'

@@ -1,4 +1,4 @@
-export { pause } from './pause.ts'
+export { nextTurn, pause } from './pause.ts'
 export type { Scheduler } from './scheduler.ts'
 export { systemScheduler, timerMsMax } from './system-scheduler.ts'
 export { within } from './within.ts'

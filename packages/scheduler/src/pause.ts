@@ -16,3 +16,8 @@ export function pause(scheduler: Scheduler, ms: number, signal?: AbortSignal): P
     signal?.addEventListener('abort', end)
   })
 }
+
+/** Resolves after the event loop has had a chance to run other work. See `Scheduler.defer`. */
+export function nextTurn(scheduler: Scheduler): Promise<void> {
+  return new Promise((resolve) => scheduler.defer(resolve))
+}

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { clusterShape, type ClusterAnswer, type ClusterNode } from '../node/http/json/cluster-json.ts'
-import { CommandError, NoNodeError } from './command-errors.ts'
+import { CommandError, NoNodeError, UsageError } from './command-errors.ts'
 import type { Ask } from './credentials.ts'
 
 /**
@@ -86,6 +86,21 @@ export async function findNode(
   throw new NoNodeError(`no node answers at ${urls.join(', ')} (${why}): start a node there, or name other nodes with --nodes`, {
     cause: new AggregateError(errors),
   })
+}
+
+/**
+ * Returns a version of `findNode` for commands that must not guess which cluster is meant. It throws a UsageError once
+ * two clusters have answered, even if they answered different calls. Its first successful call waits for all nodes.
+ */
+export function clusterFinder(signal: AbortSignal, ask: Ask): (urls: readonly string[], search: Search) => ReturnType<typeof findNode> {
+  const urlOfCluster = new Map<string, string>()
+  return async (urls, search) => {
+    const result = await findNode(urls, signal, ask, urlOfCluster.size === 0 ? { ...search, waitsForAll: true } : search)
+    for (const { answer, url } of result.found) urlOfCluster.set(answer.cluster, url)
+    if (urlOfCluster.size === 1) return result
+    const places = [...urlOfCluster].map(([cluster, url]) => `${cluster} at ${url}`).join(', ')
+    throw new UsageError(`nodes of different clusters have answered (${places}): correct --nodes, so that it names only one cluster`)
+  }
 }
 
 /**

@@ -7,9 +7,9 @@ import { exitCodes } from '../exit-codes.ts'
 import type { ClusterNode } from '../node/http/json/cluster-json.ts'
 import { askNode } from '../node/ask-node.ts'
 import { pause } from '../pause.ts'
-import { CommandError, NoNodeError, UsageError } from './command-errors.ts'
+import { CommandError, NoNodeError } from './command-errors.ts'
 import type { Ask } from './credentials.ts'
-import { findNode, refusalShape, type FoundNode } from './describe-cluster.ts'
+import { clusterFinder, refusalShape, type FoundNode } from './describe-cluster.ts'
 import type { ClusterOptions, CommandRun } from './run-command.ts'
 
 export interface OperatingRequest {
@@ -60,19 +60,14 @@ export async function requestOperation(
   let heardAt = performance.now()
   let isChangeSent = false
   let reported = ''
-  const urlOfCluster = new Map<string, string>()
+  const findInCluster = clusterFinder(over, ask)
   const report = (text: string): void => {
     if (text !== reported) note(text)
     reported = text
   }
   for (let round = 0; ; round++) {
     try {
-      const { best, found } = await findNode([...urls], over, ask, {
-        preferred: wanted.at,
-        waitsForAll: urlOfCluster.size === 0 || wanted.at !== undefined,
-      })
-      for (const { answer, url } of found) urlOfCluster.set(answer.cluster, url)
-      requireOneCluster(urlOfCluster)
+      const { best, found } = await findInCluster([...urls], { preferred: wanted.at, waitsForAll: wanted.at !== undefined })
       requireKnownSurvivors(wanted, found)
       const { cluster, nodes } = best.answer
       const able = nodes.filter(({ id, state }) =>
@@ -120,13 +115,6 @@ export async function requestOperation(
     // If the signal has aborted, the next iteration of the loop reports it.
     await pause(pauseMilliseconds, over)
   }
-}
-
-/** Throws a UsageError if more than one cluster has answered. The keys of the map are the ids of the clusters. */
-export function requireOneCluster(urlOfCluster: ReadonlyMap<string, string>): void {
-  if (urlOfCluster.size <= 1) return
-  const places = [...urlOfCluster].map(([cluster, url]) => `${cluster} at ${url}`).join(', ')
-  throw new UsageError(`nodes of different clusters have answered (${places}): correct --nodes, so that it names only one cluster`)
 }
 
 /** A node that ends an epoch by force asks only the members that it knows. It may have been down when one was added. */

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Change, Configuration, WantedProtocol } from '@synod/log'
+import { atMost } from './at-most.ts'
 
 /**
  * Completes a change before it goes to the log, filling in protocol options that the operator left out. `present` is
@@ -51,13 +52,11 @@ async function askSupervisor(name: string): Promise<OptionsAnswer['options']> {
     const answer = message as OptionsAnswer
     if (answer.optionsOf === name) resolve(answer.options)
   }
-  const timer = setTimeout(() => resolve(undefined), answerMillisecondsMax)
   process.on('message', onMessage)
   try {
     process.send({ optionsOf: name } satisfies OptionsQuestion)
-    return await promise
+    return await atMost(answerMillisecondsMax, promise)
   } finally {
-    clearTimeout(timer)
     process.off('message', onMessage)
   }
 }

@@ -4,7 +4,7 @@
  * The scan takes turns: it reads one page for the partition that is farthest behind, and then one for the partition
  * that is farthest ahead. So neither has to wait long.
  */
-import { pause, type Scheduler } from '@synod/scheduler'
+import { nextTurn, pause, type Scheduler } from '@synod/scheduler'
 import type { GroupDefinition } from './consumer-groups.ts'
 import type { GroupPages } from './group-pages.ts'
 import { keyOf } from './partition-key.ts'
@@ -68,7 +68,7 @@ export class GroupScan {
         const hasRead = await this.#read()
         if (!hasRead && !this.#isStopped) await promise
         // Reading from memory never yields to the event loop, so yield here to let other work run.
-        else await new Promise<void>((resolve) => scheduler.defer(resolve))
+        else await nextTurn(scheduler)
       } catch (error) {
         onFailure(error)
         // `onFailure` has ended all of the group's consumers on this node. Keep the scan running for consumers that

@@ -2,7 +2,7 @@
  * The API of consumer groups. It validates the caller's request and proposes it. For each group with consumers on this
  * node, it runs a dispatcher.
  */
-import { type Scheduler, within } from '@synod/scheduler'
+import { nextTurn, type Scheduler, within } from '@synod/scheduler'
 import { checkInteger, checkPrincipal, checkReadLimit, checkText, invalid } from '../check-arguments.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
 import type { Consistency, EventPlace } from '../event-store.ts'
@@ -146,7 +146,7 @@ export class StoreGroups implements ConsumerGroups {
     const views = [...this.#index.groups.all()]
     const status: GroupStatus[] = []
     while (views.length > 0) {
-      await new Promise<void>((resolve) => this.#scheduler.defer(resolve))
+      await nextTurn(this.#scheduler)
       status.push(...(await Promise.all(views.splice(0, groupsPerTurn).map((view) => this.#status(view)))))
     }
     return status.toSorted((a, b) => (a.group < b.group ? -1 : 1))

@@ -3,7 +3,7 @@
  * is one seek in one list of postings (postings-scan.ts). The number of steps is limited, and the scan regularly yields
  * to other work. The caller learns how far the scan got, whether or not it found anything.
  */
-import type { Scheduler } from '@synod/scheduler'
+import { nextTurn, type Scheduler } from '@synod/scheduler'
 import type { EventFilter } from '../event-store.ts'
 import { missing, seekOf, TermLists, type PostingsSource, type Reached, type ScanRange, type Seek } from './postings-scan.ts'
 
@@ -90,8 +90,6 @@ export class FilteredPositions {
 
   #turn(): Promise<void> {
     this.#turnAt = this.#steps + turnSteps
-    const { promise, resolve } = Promise.withResolvers<void>()
-    this.#scheduler.defer(resolve)
-    return promise
+    return nextTurn(this.#scheduler)
   }
 }

@@ -4,7 +4,7 @@
  * state.
  */
 import { bytesEqual, type Bytes } from '@synod/codec'
-import type { Scheduler } from '@synod/scheduler'
+import { nextTurn, type Scheduler } from '@synod/scheduler'
 import { nextHash, type RecentHashes } from '../history/chain-hash.ts'
 import { decodeEntry } from './entry-codec.ts'
 import type { Entry, EntryId, Envelope } from './entry.ts'
@@ -130,7 +130,7 @@ export class Applier<O> {
       if (scheduler.now() - turnBegan < turnMs) continue
       // A node that is far behind always has another batch to apply. Yield between batches so that frames and timers
       // are handled.
-      await new Promise<void>((resolve) => scheduler.defer(resolve))
+      await nextTurn(scheduler)
       turnBegan = scheduler.now()
     }
   }

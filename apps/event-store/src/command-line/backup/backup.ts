@@ -7,9 +7,9 @@ import { exitCodes } from '../../exit-codes.ts'
 import { answerMilliseconds, backUp, takeMeasured, type BackedUp } from '../../node/back-up.ts'
 import { BackupArchive, standardStream } from './backup-archive.ts'
 import { CommandError, NoNodeError, OutputClosedError, UsageError } from '../command-errors.ts'
-import { findNode } from '../describe-cluster.ts'
+import { clusterFinder } from '../describe-cluster.ts'
 import { keepTrying } from '../keep-trying.ts'
-import { noNodeServes, operableFromHere, operatedElsewhere, requireOneCluster, type OperableNode } from '../operating-request.ts'
+import { noNodeServes, operableFromHere, operatedElsewhere, type OperableNode } from '../operating-request.ts'
 import { printable } from '../terminal/printable.ts'
 import { ProgressBar } from '../terminal/progress-bar.ts'
 import { runCommand, type ClusterOptions, type CommandRun } from '../run-command.ts'
@@ -88,12 +88,9 @@ export async function nodesToAsk(
   last: string | undefined,
   run: CommandRun,
 ): Promise<OperableNode[]> {
-  const urlOfCluster = new Map<string, string>()
+  const findInCluster = clusterFinder(run.signal, run.ask)
   const { cluster, serving, leader } = await keepTrying(timeout, run, async () => {
-    const { best, found } = await findNode(urls, run.signal, run.ask, { waitsForAll: true })
-    for (const node of found) urlOfCluster.set(node.answer.cluster, node.url)
-    requireOneCluster(urlOfCluster)
-    const { answer } = best
+    const { answer } = (await findInCluster(urls, { waitsForAll: true })).best
     const serving = answer.nodes.filter(({ state }) => state === 'serving')
     if (serving.length === 0) throw new NoNodeError(noNodeServes(answer.nodes))
     return { ...answer, serving }
