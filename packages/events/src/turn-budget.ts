@@ -14,7 +14,7 @@ export function sizeCost(events: readonly RecordedEvent[]): number {
 /**
  * Spreads the work of many callers over turns of the event loop, so that the node still sends its heartbeats in time.
  * Callers continue in the order in which they arrive. The budget is renewed only after it has been used up, so it needs
- * no timer. The queue has at most one entry per read, subscription, group or consumer.
+ * no timer. The queue has at most one entry per append, read, subscription, group or consumer.
  */
 export class TurnBudget {
   readonly #scheduler: Scheduler

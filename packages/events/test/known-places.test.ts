@@ -5,6 +5,7 @@
 import { describe, expect, test } from 'vitest'
 import type { AppendCondition, EventStore, SubscribeOptions } from '@synod/events'
 import { appendEvents, event, openNode, take, type TestNode, toRequest } from './node.ts'
+import { turns } from './subscribing.ts'
 
 async function openWith(count: number): Promise<TestNode> {
   const node = await openNode()
@@ -65,7 +66,8 @@ describe('a place beyond the log', () => {
   test('in a stream that does not exist', async () => {
     const { store } = await openWith(4)
     const message = expect.stringMatching(/revision 6 of stream "none" does not exist, because the stream has no events/)
-    await expect(firstMessage(store, { stream: 'none', from: 7 })).rejects.toMatchObject({ code: 'unknown_position', message })
+    const answer = Promise.race([firstMessage(store, { stream: 'none', from: 7 }), turns().then(() => 'still waiting')])
+    await expect(answer).rejects.toMatchObject({ code: 'unknown_position', message })
     await firstMessage(store, { stream: 'none', from: 0 })
   })
 

@@ -2,8 +2,9 @@
 import { setImmediate } from 'node:timers/promises'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { EventReader } from '../src/read/event-reader.ts'
-import { appendEvents, event, openNode } from './node.ts'
-import { turns } from './subscribing.ts'
+import { NodeKeys } from '../src/subjects/node-keys.ts'
+import { appendEvents, event, openNode, take } from './node.ts'
+import { isCaughtUp, turns } from './subscribing.ts'
 
 async function openStore() {
   const { store } = await openNode()
@@ -91,4 +92,21 @@ test('reads wait before they build their pages, and aborted ones do not hold up 
   expect(await Promise.race([store.readAll(options), turns()])).toHaveLength(1000)
   expect((await outcomes).at(-1)).toMatchObject({ reason: { code: 'aborted' } })
   expect(read.mock.calls.length).toBeLessThan(150)
+})
+
+test('many small appends with personal data are encrypted over several turns', async () => {
+  const store = await openStore()
+  const append = () => appendEvents(store, { stream: 's', events: Array.from({ length: 100 }, () => event('A', 1, { subject: 'ada' })) })
+  await append()
+  using key = vi.spyOn(NodeKeys.prototype, 'key')
+  const appends = Array.from({ length: 40 }, append)
+  expect(await largestShare(() => key.mock.calls.length, 4000)).toBeLessThan(0.25)
+  await Promise.all(appends)
+})
+
+test('many subscriptions are opened over several turns', async () => {
+  const store = await openStore()
+  let opened = 0
+  for (let at = 0; at < 3000; at++) void take(store.subscribe({}), isCaughtUp).then(() => opened++)
+  expect(await largestShare(() => opened, 3000)).toBeLessThan(0.25)
 })

@@ -7,7 +7,7 @@ import type { StoreSubjects } from './store-subjects.ts'
  * that were read ahead may wait a long time for a slow subscriber. If their subject is forgotten in that time, they
  * must be delivered without their data.
  */
-export function openedEvents(store: OpenedEventStore, subjects: Pick<StoreSubjects, 'open' | 'openBatch' | 'openPage'>): OpenedEventStore {
+export function openedEvents(store: OpenedEventStore, subjects: Pick<StoreSubjects, 'openBatch' | 'openPage'>): OpenedEventStore {
   const { groups } = store
   return {
     ...store,
@@ -20,7 +20,7 @@ export function openedEvents(store: OpenedEventStore, subjects: Pick<StoreSubjec
     },
     async streamInfo(stream, options) {
       const { lastEvent, ...info } = await store.streamInfo(stream, options)
-      return lastEvent === undefined ? info : { ...info, lastEvent: subjects.open([lastEvent])[0]! }
+      return lastEvent === undefined ? info : { ...info, lastEvent: (await subjects.openBatch([lastEvent]))[0]! }
     },
     subscribe: (options) => opened(store.subscribe(options), subjects),
     groups: {
@@ -31,7 +31,7 @@ export function openedEvents(store: OpenedEventStore, subjects: Pick<StoreSubjec
       replay: (group, options) => groups.replay(group, options),
       async parked(group, options) {
         const parked = await groups.parked(group, options)
-        const events = subjects.open(parked.map(({ event }) => event))
+        const events = await subjects.openPage(parked.map(({ event }) => event))
         return parked.map((each, at) => ({ ...each, event: events[at]! }))
       },
       consume(group, options) {

@@ -48,12 +48,15 @@ export interface Subjects {
 
 export class StoreSubjects implements Subjects {
   readonly #parts: Pick<StoreParts, 'log' | 'machine' | 'proposing'>
-  readonly #turns: TurnBudget
+  // Separate budgets keep appends from waiting behind readers.
+  readonly #encrypting: TurnBudget
+  readonly #decrypting: TurnBudget
   #founding: Promise<void> | undefined
 
   constructor(parts: Pick<StoreParts, 'log' | 'machine' | 'proposing'>) {
     this.#parts = parts
-    this.#turns = new TurnBudget(parts.machine.index.scheduler, eventsPerTurn)
+    this.#encrypting = new TurnBudget(parts.machine.index.scheduler, eventsPerTurn)
+    this.#decrypting = new TurnBudget(parts.machine.index.scheduler, eventsPerTurn)
   }
 
   async forget(subject: string, options: ChangeOptions = {}): Promise<ForgottenData> {
@@ -71,27 +74,24 @@ export class StoreSubjects implements Subjects {
   async seal(records: readonly Bytes[], options: ChangeOptions): Promise<readonly Bytes[]> {
     if (!this.#parts.machine.index.subjects.hasKeys) await (this.#founding ??= this.#found().finally(() => (this.#founding = undefined)))
     const sealed: Bytes[] = []
-    for (const record of records) {
-      sealed.push(hasSubject(record) ? await this.#seal(record, options) : record)
-      if (sealed.length % eventsPerTurn === 0) await this.#nextTurn()
+    while (sealed.length < records.length) {
+      const batch = records.slice(sealed.length, sealed.length + eventsPerTurn)
+      await this.#encrypting.spend(batch.filter(hasSubject).length)
+      for (const record of batch) sealed.push(hasSubject(record) ? await this.#seal(record, options) : record)
     }
     return sealed
   }
 
-  /** Decrypts the data of events. Events of forgotten subjects have no data. */
-  open<E extends RecordedEvent>(events: readonly E[]): readonly E[] {
-    if (!events.some(({ record }) => hasSubject(record))) return events
-    return events.map((event) => (hasSubject(event.record) ? { ...event, record: this.#open(event.record) } : event))
-  }
-
   /**
-   * Like `open`, but takes turns with all other readers. The events are decrypted together after the
-   * wait, so a subject that is forgotten in the meantime is delivered without its data.
+   * Decrypts the data of events, taking turns with all other readers. Events of forgotten subjects have no data, even if
+   * the subject is forgotten while this call waits for its turn.
    */
   openBatch<E extends RecordedEvent>(events: readonly E[]): readonly E[] | Promise<readonly E[]> {
     const count = events.reduce((sum, { record }) => sum + Number(hasSubject(record)), 0)
     if (count === 0) return events
-    return this.#turns.spend(count)?.then(() => this.open(events)) ?? this.open(events)
+    const open = (): readonly E[] =>
+      events.map((event) => (hasSubject(event.record) ? { ...event, record: this.#open(event.record) } : event))
+    return this.#decrypting.spend(count)?.then(open) ?? open()
   }
 
   /** Like `openBatch`, but spreads a large page over several turns. */
@@ -104,10 +104,6 @@ export class StoreSubjects implements Subjects {
     const opened: E[] = []
     while (opened.length < events.length) opened.push(...(await this.openBatch(events.slice(opened.length, opened.length + eventsPerTurn))))
     return opened
-  }
-
-  #nextTurn(): Promise<void> {
-    return new Promise((resolve) => this.#parts.machine.index.scheduler.defer(resolve))
   }
 
   /**

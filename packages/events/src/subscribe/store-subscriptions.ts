@@ -15,10 +15,15 @@ import { deliveriesPerTurn, sizeCost, TurnBudget } from '../turn-budget.ts'
 
 /** The default `room` function. It reports room for one byte, so the reader gets one event at a time. */
 const oneEvent = (): number => 1
+/** When a node fails, thousands of its subscribers may arrive here at once. */
+const subscriptionsOpenedPerTurn = 256
+/** The reason for every abort. Without a reason, each call of `abort` would capture a stack trace, which is slow. */
+const ended = new Error('the subscription has ended')
 
 export class StoreSubscriptions {
   readonly #parts: SubscriptionParts
   readonly #places: StoreParts['places']
+  readonly #opening: TurnBudget
   /** The open subscriptions, which `close` ends. */
   readonly #subscriptions = new Set<AbortController>()
   #isClosed = false
@@ -28,6 +33,7 @@ export class StoreSubscriptions {
     const turns = new TurnBudget(index.scheduler, deliveriesPerTurn)
     this.#parts = { index, reader, limits, clock, turns, budget: new PageBudget(limits.subscriptionBytesMax) }
     this.#places = places
+    this.#opening = new TurnBudget(index.scheduler, subscriptionsOpenedPerTurn)
   }
 
   subscribe(options: SubscribeOptions): AsyncIterable<SubscriptionMessage> {
@@ -42,7 +48,9 @@ export class StoreSubscriptions {
     if (from !== undefined && after !== undefined) throw invalid('give from or after, not both')
     const checked = filter === undefined ? {} : checkFilter(filter, limits)
     const ending = new AbortController()
-    return interruptible(this.#messages(options, Object.keys(checked).length === 0 ? undefined : checked, ending), () => ending.abort())
+    return interruptible(this.#messages(options, Object.keys(checked).length === 0 ? undefined : checked, ending), () =>
+      ending.abort(ended),
+    )
   }
 
   counters(): Readonly<Record<string, number>> {
@@ -52,7 +60,7 @@ export class StoreSubscriptions {
 
   close(): void {
     this.#isClosed = true
-    for (const subscription of this.#subscriptions) subscription.abort()
+    for (const subscription of this.#subscriptions) subscription.abort(ended)
   }
 
   async *#messages(
@@ -69,13 +77,16 @@ export class StoreSubscriptions {
         `this node has ${subscriptionsMax} subscriptions, which is its limit: subscribe at another node, or end some subscriptions`,
       )
     }
-    const abort = (): void => ending.abort()
+    const abort = (): void => ending.abort(ended)
     signal?.addEventListener('abort', abort)
     if (signal?.aborted === true) abort()
     this.#subscriptions.add(ending)
-    const isCurrent = this.#places.isCurrent(ending.signal)
     let subscription: Subscription | undefined
     try {
+      const turn = this.#opening.spend(1, ending.signal)
+      if (turn !== undefined) await turn
+      if (ending.signal.aborted) return
+      const isCurrent = this.#places.isCurrent(ending.signal)
       const range = { ...(await this.#rangeOf(options, ending.signal)), filter }
       const fingerprints = new Fingerprints(this.#parts.reader)
       if (after?.fingerprint !== undefined) await fingerprints.require(after.position, after.fingerprint)

@@ -5,6 +5,7 @@
 import type { ClientMessage, NodeMessage, RequestNumber, Start } from '@synod/client-protocol'
 import type { EventStore, GroupConsumer, GroupMessage, SubscribeOptions, SubscriptionMessage } from '@synod/events'
 import { busy, unavailable } from '../http/http-error.ts'
+import { subscriptionEnded } from '../http/open-subscriptions.ts'
 import { requireLog, servingStore, subscribedStore } from '../http/routes/serving.ts'
 import type { ConnectionParts } from './connection-parts.ts'
 import { CreditRoom } from './credit-room.ts'
@@ -73,7 +74,7 @@ export class Subscriptions {
 
   /** Ends every subscription with a refusal, so that its client resumes at another node. */
   endAll(): void {
-    for (const feed of this.#open) feed.end()
+    for (const feed of this.#open) feed.cancel()
   }
 }
 
@@ -95,11 +96,7 @@ abstract class Feed implements OpenRequest {
   }
 
   cancel(): void {
-    this.#controller.abort()
-  }
-
-  end(): void {
-    this.#controller.abort()
+    this.#controller.abort(subscriptionEnded)
   }
 
   /**
@@ -108,7 +105,7 @@ abstract class Feed implements OpenRequest {
    */
   async run(store: EventStore): Promise<void> {
     const { requests, refuse } = this.#parts
-    let why: unknown = unavailable(`this node is stopping: ${this.#advice}`)
+    let why: unknown
     const options = { room: () => this.room.ask(), releaseRoom: () => this.room.release(), signal: this.#controller.signal }
     try {
       for await (const message of this.messages(store, options)) {
@@ -121,9 +118,9 @@ abstract class Feed implements OpenRequest {
     }
     // End the feed first, and then release its room in the outbox. A consumer may still be waiting for room. In the
     // opposite order, it could be granted new room that nothing would ever release.
-    this.end()
+    this.cancel()
     this.room.release()
-    if (requests.close(this.#request, this)) refuse(this.#request, why)
+    if (requests.close(this.#request, this)) refuse(this.#request, why ?? unavailable(`this node is stopping: ${this.#advice}`))
   }
 
   protected abstract messages(store: EventStore, options: FeedOptions): AsyncIterable<SubscriptionMessage | GroupMessage>

@@ -1,6 +1,9 @@
 import { EventStoreError } from '@synod/events'
 import { busy, unavailable } from './http-error.ts'
 
+/** The usual reason for an abort. Without a reason, each call of `abort` would capture a stack trace, which is slow. */
+export const subscriptionEnded = new Error('the subscription has ended')
+
 /** The open subscriptions of this node, over HTTP and on client connections. They share one limit. */
 export class OpenSubscriptions {
   readonly #max: number
@@ -29,7 +32,7 @@ export class OpenSubscriptions {
 
   close(controller: AbortController): void {
     this.#open.delete(controller)
-    controller.abort()
+    controller.abort(subscriptionEnded)
   }
 
   /** Ends all subscriptions and accepts no more, because the node is stopping. */
