@@ -221,6 +221,22 @@ test('an unused slot is closed if it holds up an entry that is too large for any
   expect(lab.node('n1').offers.get(offer)).toBe('offered')
 })
 
+test('a node proposes nothing beyond its window, even when it looks for unused slots again', () => {
+  const lab = new FastLab(undefined, { windowMax: 4, heldBytesMax: 100 })
+  // These entries are too large for any slot but the next one. So the later slots get no votes, and look unused.
+  for (let offer = 1; offer <= 5; offer++) lab.node('n1').offer(value(`v${offer}`.padEnd(101)))
+  lab.sync()
+  lab.tick(25)
+  expect(new Set(lab.packets('accept').map(({ message }) => message.index))).toEqual(new Set([1, 2, 3, 4]))
+})
+
+test('a node assigns no slots beyond its window to another node', () => {
+  const lab = new FastLab(undefined, { windowMax: 4 })
+  lab.inject('n3', 'n1', { kind: 'ask', boot: 1, sequence: 1, count: 10 })
+  lab.sync()
+  expect(lab.packets('grant')).toMatchObject([{ message: { index: 1, count: 4 } }])
+})
+
 test('a node repairs one slot after another without backing off, although the window of its peer is full', () => {
   const lab = new FastLab(undefined, { windowMax: 8, heldMax: 8 })
   // Later slots fill the window of n2, and n3 is down.

@@ -163,6 +163,16 @@ test('if only this node still has a whole slot and the slot is damaged, its piec
   expect(cluster.disks('n2').log.pieces(1, 100)[0]?.keptBytes).toBeGreaterThan(0)
 })
 
+test('a damaged piece can be reclaimed without an error if the peers have already reclaimed it', async () => {
+  await filled({ pieceBytes: 1024 })
+  const right = await partOf('n1', 4)
+  for (const id of ['n1', 'n3']) await reclaim(id)
+  damage('n2', [4])
+  await reclaim('n2')
+  expect(cluster.disks('n2').log.pieces(1, 100)[0]?.keptBytes).toBeGreaterThan(0)
+  expect(await partOf('n2', 4)).toEqual(right)
+})
+
 test('a dead node that was removed from the cluster does not prevent the repair of a reclaimed slot', async () => {
   await filled({ pieceBytes: 1024 })
   const right = await partOf('n1', 4)

@@ -356,6 +356,18 @@ describe('changing the members', () => {
     })
   })
 
+  test('a node that is removed while it handles a request to add itself does not ask itself to join', async () => {
+    await open()
+    cluster.loadMs.set('n3', 500)
+    const added = cluster.node('n3').log.reconfigure({ kind: 'add', node: 'n3', address: 'n3', url: 'http://n3' })
+    added.catch(() => undefined)
+    await change('n1', { kind: 'remove', node: 'n3' })
+    await expect(cluster.wait(added)).rejects.toMatchObject({
+      code: 'unavailable',
+      message: expect.stringMatching(/n3 was removed/) as string,
+    })
+  })
+
   test('a removed node does not count towards a quorum, and reports that it was removed', async () => {
     await open()
     await change('n1', { kind: 'remove', node: 'n3' })

@@ -166,6 +166,25 @@ test('members follow a forced end although they cannot read their stores at firs
   expect(failures).toBe(2)
 })
 
+test('a member that is already following a forced end does not mistake a second copy of the seal for a split', async () => {
+  // Without a leader, n3 hears from both other members.
+  await cluster.close()
+  cluster = await LogCluster.open({ mode: 'basic' })
+  cluster.faults.set({ kind: '1' }, { cut: true })
+  await cluster.until(() => cluster.members.every((id) => status(id).state === 'unavailable'))
+  const forced = cluster.node('n1').log.reconfigure({ kind: 'force' })
+  await cluster.until(() => status('n1').epoch === 2)
+  cluster.faults.isolate('n3')
+  await cluster.wait(forced)
+  await cluster.until(() => status('n2').epoch === 2)
+  // n3 asks both members for the seal. The second answer arrives while n3 is fetching the rest of the epoch.
+  cluster.faults.heal()
+  cluster.faults.set({ from: 'n3', to: 'n1' }, { delayMsMin: 300, delayMsMax: 300 })
+  cluster.faults.set({ from: 'n3', to: 'n2' }, { delayMsMin: 400, delayMsMax: 400 })
+  await cluster.until(() => status('n3').epoch === 2)
+  expect(status('n3').split).toBeUndefined()
+})
+
 test('a forged frame in the name of a member does not split the log', async () => {
   await cluster.crash('n3')
   await cluster.crash('n2')

@@ -110,3 +110,14 @@ test('many subscriptions are opened over several turns', async () => {
   for (let at = 0; at < 3000; at++) void take(store.subscribe({}), isCaughtUp).then(() => opened++)
   expect(await largestShare(() => opened, 3000)).toBeLessThan(0.25)
 })
+
+test.for(['forward', 'backward'] as const)('a small page does not look up flushed events that it cannot hold: %s', async (direction) => {
+  const { store, machine } = await openNode({ machine: { tailBytesMax: 1, flushDelayMs: 0 } })
+  onTestFinished(() => store.close())
+  for (let stream = 0; stream < 100; stream++) await appendEvents(store, { stream: `s${stream}`, events: [event('A', 'x'.repeat(400))] })
+  await machine.flush()
+  using namesOf = vi.spyOn(machine.index.streams, 'namesOf')
+  expect(await store.readAll({ direction, limit: 100, bytesMax: 1000, consistency: 'local' })).toHaveLength(2)
+  // Each event has its own stream. The third event shows that the page is full.
+  expect(namesOf.mock.calls.flatMap(([streams]) => [...streams])).toHaveLength(3)
+})

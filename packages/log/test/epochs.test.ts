@@ -1,5 +1,8 @@
-import { encodeEntry, type Configuration } from '@synod/log'
+import type { Bytes } from '@synod/codec'
+import { encodeEntry, EpochChain, type Configuration } from '@synod/log'
+import { VirtualScheduler } from '@synod/scheduler/virtual'
 import { expect, it, vi } from 'vitest'
+import { OtherEpochs } from '../src/epochs/other-epochs.ts'
 import { emptyDisks, genesis, openNode } from './support/open-node.ts'
 import { WrittenEpochs } from './support/written-epochs.ts'
 
@@ -81,4 +84,30 @@ it('a read requests no barriers from a sealed epoch while a slow machine is stil
   expect(await reading).toBe(3)
   expect(epochs.barriers.filter((epoch) => epoch === 1).length).toBe(0)
   await log.close()
+})
+
+it('two members stop reporting a split once they are in the same epoch and branch', async () => {
+  type Answerer = (from: string, question: Bytes) => Bytes
+  const scheduler = new VirtualScheduler()
+  const answerers = new Map<string, Answerer>()
+  const sealedAt = (slot: number) => EpochChain.begin(genesis.configuration).sealed(slot, { ...genesis.configuration, epoch: 2 })
+  const chains = { n1: sealedAt(1), n2: sealedAt(2) }
+  const member = (self: 'n1' | 'n2', peer: string) => {
+    const router = { onOtherEpoch(_from: string, _epoch: number) {} }
+    const exchange = {
+      answer: (_topic: string, answerer: Answerer) => answerers.set(self, answerer),
+      ask: async (to: string, _topic: string, question: Bytes) => answerers.get(to)!(self, question),
+    }
+    const part = () => ({ hasVote: true, isAvailable: true })
+    const options = { router, exchange, scheduler, part, peers: () => [peer], chain: () => chains[self], onSplit() {} }
+    return { router, others: new OtherEpochs(options as never) }
+  }
+  const [n1, n2] = [member('n1', 'n2'), member('n2', 'n1')]
+  n1.router.onOtherEpoch('n2', 2)
+  await scheduler.run(2000)
+  expect([n1.others.split?.members, n2.others.split?.members]).toEqual([['n2'], ['n1']])
+  // Neither may keep believing in the split just because the other one does.
+  chains.n2 = chains.n1
+  await scheduler.run(10_000)
+  expect([n1.others.split, n2.others.split]).toEqual([undefined, undefined])
 })
