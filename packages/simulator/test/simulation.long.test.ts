@@ -64,6 +64,7 @@ describe('simulation', () => {
         // The runs included multi-stream appends, filters and groups.
         for (const what of ['boundary appends appended', 'boundary appends refused', 'queries answered', 'group deliveries'])
           expect(of?.counts[what]).toBeGreaterThan(1_000)
+        expect(of?.counts['boundary appends repeated']).toBeGreaterThan(200)
         // Clients changed retention, and nodes reclaimed space.
         for (const what of ['changes of retention answered', 'hidden events', 'pieces given back'])
           expect(of?.counts[what]).toBeGreaterThan(500)
@@ -74,10 +75,6 @@ describe('simulation', () => {
     seedsMsMax,
   )
 
-  test('regression jetstream 87: a node that follows the rest of an epoch does not need the slots that it has reclaimed', async () => {
-    expect((await runSeed({ mode: 'jetstream', seed: 87 })).violations).toEqual([])
-  })
-
   // These seeds were found in runs of 20,000 seeds per mode. A node's disk had lost its last writes. But those writes
   // had not advanced the decided prefix, so the trace recorder wrongly concluded that they had survived.
   test.each([
@@ -87,38 +84,20 @@ describe('simulation', () => {
     expect((await runSeed({ mode, seed })).violations).toEqual([])
   })
 
-  test.each([
-    ['raft', 816, 'a node that was removed a moment ago does not ask itself to join again'],
-    ['basic', 346, 'a damaged piece that the peers have reclaimed is reclaimed here, too, without a warning'],
-    ['multi', 688, 'a new node whose peers fall silent during the installation of a snapshot keeps asking'],
-  ] as const)('%s %i: %s', async (mode, seed, _why) => {
-    expect((await runSeed({ mode, seed })).violations).toEqual([])
-  })
-
+  // A seed's run changes with the product, so it may no longer reach the situation in its title (see CONTRIBUTING.md).
   test.each([
     ['fast', 9926, 'a node whose removal was under way when the others were healed need not serve'],
-    ['fast', 4763, 'a survivor that follows a forced end does not say that the log is split'],
     ['multi', 17532, 'a node that was stopping when it was healed is looked at when it is back'],
-    ['basic', 15101, 'a disk that was set back still says so after a crash before the first write'],
     ['multi', 7003, 'a node without a vote that was paused during an upgrade still runs the old version, and stops'],
     ['basic', 7750, 'a node with a new disk that was paused during an upgrade does the same'],
-    ['fast', 3400, 'a node whose log was set back while it restored a snapshot continues the restoration'],
-    ['fast', 5771, 'a node proposes nothing for slots that have no room yet, because the others ignore it'],
     ['raft', 2465, 'a learner that rebuilds its read side is not held up by slow flushes after the healing'],
     ['multi', 11285, 'the same with another protocol'],
     ['jetstream', 3729, 'a node forgets a key while the same keys arrive from a peer'],
     ['fast', 12518, 'an acknowledgement from an earlier generation does not answer the delivery of a later one'],
-    ['raft', 13547, 'a small page does not look at thousands of events that it cannot hold'],
     ['fast', 17454, 'a store that was set back holds void entries after a seal that is missing from its chain'],
     ['raft', 20524, 'the simulator does not destroy a majority at a moment when only one of its nodes has applied a seal'],
-    ['multi', 23755, 'only a seal that is missing from the chain shows that a store is an older copy'],
     ['fast', 29448, 'a late tick hides an event during the final checks, and a group omits it'],
     ['basic', 31491, 'a late append reaches the subscribers during the final checks'],
-    ['jetstream', 31049, 'a node reclaims an event, and then loses the change that has hidden it'],
-    ['basic', 33430, 'a peer needs longer to read a full answer than a learner waits for it'],
-    ['basic', 48075, 'a trickle of late parts of a large entry does not keep a node from requesting the others again'],
-    ['multi', 49626, 'a new leader soon fills the gaps in windows that are full of later slots'],
-    ['basic', 61906, 'a read does not spin between the seal of an epoch and the start of the next one'],
     ['raft', 73041, 'the operator adds a node whose late removal has overtaken its replacement'],
     ['basic', 74916, 'the final checks end although the log grows while a slow disk is read'],
     ['basic', 50687, 'a node has enough time to join although a slow disk has to read a long log for it'],

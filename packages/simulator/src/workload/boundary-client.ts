@@ -101,7 +101,9 @@ export class BoundaryClient {
       reply = await this.#call(dice.pick(this.#options.nodes()), (events, signal) =>
         events.append({ writes: drawnWrites.map(toWrite), ...asked }, { signal }),
       )
-      outcome = this.#outcomeOf(reply, identity)
+      const isRepeated = reply.kind === 'answer' && isRetried && tries < plan.triesMax && dice.chance(plan.repeatRate)
+      if (isRepeated) tally.add('boundary appends repeated')
+      else outcome = this.#outcomeOf(reply, identity)
     }
     tally.add(`boundary appends ${outcome.kind}`)
     trace.add(world.now, name, outcome.kind, identity)

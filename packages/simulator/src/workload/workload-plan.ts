@@ -38,6 +38,11 @@ export interface WorkloadPlan {
    * seeds that have such clients.
    */
   readonly boundaryClients: number
+  /**
+   * The chance that a boundary client ignores an acknowledgement, and sends the append again. Network faults alone
+   * rarely cause a retry of a successful append whose own events match its condition.
+   */
+  readonly repeatRate: number
   readonly filteredSubscribers: number
   readonly consumers: number
   /**
@@ -98,6 +103,7 @@ export function drawWorkload(dice: Dice, forgets: Forgotten): Omit<WorkloadPlan,
     readers: apart.chance(0.15) ? apart.whole(2, 4) : 0,
     readerThinkMsMean: apart.scaled(20, 100),
     boundaryClients: hasBoundaries ? boundaries.whole(1, 4) : 0,
+    repeatRate: dice.named('repeats').chance(0.4) ? 0.5 : 0,
     filteredSubscribers: hasBoundaries ? boundaries.whole(0, 3) : 0,
     consumers: hasGroup ? boundaries.whole(1, 4) : 0,
     retentionClients: hasRetention ? retention.whole(1, 2) : 0,
