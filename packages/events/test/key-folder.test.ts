@@ -1,8 +1,11 @@
+import { randomBytes } from 'node:crypto'
 import { link, mkdtemp, open, readdir, readFile, rm, writeFile, type FileHandle } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { keyFolder, type KeyStore } from '@synod/events'
+import { systemScheduler } from '@synod/scheduler'
 import { expect, onTestFinished, test, vi } from 'vitest'
+import { NodeKeys } from '../src/subjects/node-keys.ts'
 
 async function temporaryFolder(): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), 'synod-keys-'))
@@ -86,4 +89,45 @@ test.each([
   await expect(store.save('a', Buffer.from('new'))).rejects.toMatchObject({ name: 'StoreError', code })
   await expect(store.remove('a')).rejects.toMatchObject({ name: 'StoreError', code })
   await expect(store.load()).rejects.toMatchObject({ name: 'StoreError', code })
+})
+
+test('content that is damaged after it was saved or loaded is not returned', async () => {
+  const folder = await temporaryFolder()
+  const content = randomBytes(10_000)
+  const contents = [await keyFolder(folder).save('a', content), (await keyFolder(folder).load()).get('a')!]
+  const damaged = expect.objectContaining({ name: 'StoreError', code: 'damaged' }) as Error
+  await using file = await open(join(folder, 'a.keys'), 'r+')
+  await file.write(Buffer.of(content[9999]! ^ 1), 0, 1, 32 + 9999)
+  for (const saved of contents) {
+    expect(saved.subarray(4090, 4100)).toEqual(content.subarray(4090, 4100))
+    expect(() => saved.subarray(9990)).toThrow(damaged)
+    expect(() => saved.subarray()).toThrow(damaged)
+  }
+  await file.truncate(40)
+  expect(() => contents[0]!.subarray(0, 41)).toThrow(damaged)
+  await rm(join(folder, 'a.keys'))
+  expect(() => contents[0]!.subarray(0, 41)).toThrow(damaged)
+})
+
+test.for(['saved', 'loaded'])('a node stops if keys that it has %s get damaged, instead of taking them for forgotten', async (when) => {
+  const folder = await temporaryFolder()
+  const onFailure = vi.fn<(error: Error) => void>()
+  const create = () => new NodeKeys({ store: keyFolder(folder), forgotten: new Map(), scheduler: systemScheduler, onFailure })
+  let keys = create()
+  await keys.open(undefined)
+  const tree = await keys.offer(['n1'])
+  keys.use(tree)
+  keys.forget('ada', 0)
+  await keys.close()
+  if (when === 'loaded') await (keys = create()).open(tree)
+  const part = join(
+    folder,
+    (await readdir(folder)).find((file) => !file.endsWith('-0.keys'))!,
+  )
+  await writeFile(part, (await readFile(part)).fill(0xff, 32))
+  const unavailable = expect.objectContaining({ name: 'EventStoreError', code: 'unavailable' }) as Error
+  expect(() => keys.key('ada', 0)).toThrow(unavailable)
+  expect(onFailure.mock.calls).toMatchObject([[{ code: 'damaged' }]])
+  expect(() => [...keys.pages()]).toThrow(unavailable)
+  expect(() => keys.forget('ada', 0)).toThrow(unavailable)
 })

@@ -3,6 +3,7 @@ import { hash } from 'node:crypto'
 import { closeSync, openSync, readSync } from 'node:fs'
 import { open, readdir, readFile, rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
+import { crc32 } from 'node:zlib'
 import type { Bytes } from '@synod/codec'
 import { makeFolder, syncFolder } from '@synod/durable-files'
 import { StoreError } from '@synod/log'
@@ -13,6 +14,7 @@ import { StoreError } from '@synod/log'
  */
 export interface SavedKeys {
   readonly length: number
+  /** @throws StoreError `damaged` if the bytes on disk are no longer those that were saved */
   subarray(from?: number, to?: number): Bytes
 }
 
@@ -29,6 +31,7 @@ export interface KeyStore {
 }
 
 const hashBytes = 32
+const blockBytes = 4096
 const ending = '.keys'
 
 /**
@@ -54,7 +57,7 @@ export function keyFolder(folder: string): KeyStore {
           const bytes = await readFile(join(folder, file))
           const content = bytes.subarray(hashBytes)
           if (hash('sha256', content, 'buffer').equals(bytes.subarray(0, hashBytes)))
-            contents.set(file.slice(0, -ending.length), contentOf(join(folder, file), content.length))
+            contents.set(file.slice(0, -ending.length), contentOf(join(folder, file), content))
         }
       }
       return contents
@@ -66,7 +69,7 @@ export function keyFolder(folder: string): KeyStore {
       await file.writeFile(Buffer.concat([hash('sha256', content, 'buffer'), content]))
       await file.datasync()
       await replace(path, () => rename(next, path), folder)
-      return contentOf(path, content.length)
+      return contentOf(path, content)
     },
     remove: (name) => destroy(pathOf(name)),
   }
@@ -85,22 +88,48 @@ export function keyFolder(folder: string): KeyStore {
 
 /**
  * Gives access to a file's content, skipping the hash at its start. Reading is synchronous, because keys are needed
- * while commands are applied.
+ * while commands are applied. Each block that is read is compared with a checksum in memory. Otherwise, a damaged key
+ * could look forgotten, and the next append for its subject would destroy the intact key on all other nodes.
  */
-function contentOf(path: string, length: number): SavedKeys {
+function contentOf(path: string, content: Bytes): SavedKeys {
+  const { length } = content
+  const checksums = checksumsOf(content)
   return {
     length,
     subarray(from = 0, to = length) {
-      const bytes = Buffer.alloc(to - from)
-      const file = openSync(path, 'r')
-      try {
-        if (readSync(file, bytes, 0, bytes.length, hashBytes + from) < bytes.length) throw new Error(`${path} is too short`)
-      } finally {
-        closeSync(file)
-      }
-      return bytes
+      const firstBlock = Math.floor(from / blockBytes)
+      const start = firstBlock * blockBytes
+      const blocks = readRange(path, hashBytes + start, Math.min(length, Math.ceil(to / blockBytes) * blockBytes) - start)
+      if (checksumsOf(blocks).some((checksum, at) => checksum !== checksums[firstBlock + at])) throw damaged(path, 'a checksum is wrong')
+      return blocks.subarray(from - start, to - start)
     },
   }
+}
+
+function checksumsOf(bytes: Bytes): readonly number[] {
+  return Array.from({ length: Math.ceil(bytes.length / blockBytes) }, (_, at) =>
+    crc32(bytes.subarray(at * blockBytes, (at + 1) * blockBytes)),
+  )
+}
+
+/** If the file is too short, the result ends with zeros. */
+function readRange(path: string, offset: number, length: number): Bytes {
+  const bytes = Buffer.alloc(length)
+  let file: number | undefined
+  try {
+    file = openSync(path, 'r')
+    readSync(file, bytes, 0, length, offset)
+    return bytes
+  } catch (error) {
+    throw (error as NodeJS.ErrnoException).code === 'ENOENT' ? damaged(path, 'the file is missing') : error
+  } finally {
+    if (file !== undefined) closeSync(file)
+  }
+}
+
+function damaged(path: string, why: string): StoreError {
+  const advice = 'check the disk, and restart the node, which then fetches the keys from its peers'
+  return new StoreError('damaged', `the keys for personal data in ${path} are damaged (${why}): ${advice}`)
 }
 
 /**

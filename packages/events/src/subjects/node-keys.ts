@@ -6,7 +6,7 @@
  */
 import { hash, randomBytes } from 'node:crypto'
 import { bytesEqual, bytesToHex, type Bytes, type NodeId } from '@synod/codec'
-import type { MachinePeers } from '@synod/log'
+import { StoreError, type MachinePeers } from '@synod/log'
 import { pause, type Scheduler } from '@synod/scheduler'
 import { EventStoreError } from '../event-store-error.ts'
 import { KeyExchange } from './key-exchange.ts'
@@ -34,7 +34,10 @@ export interface NodeKeysOptions {
   readonly store: KeyStore | undefined
   readonly forgotten: Forgotten
   readonly scheduler: Scheduler
-  /** Called if keys cannot be saved. The node must stop, because forgotten keys may still be on its disk. */
+  /**
+   * Stops the node. Called if keys cannot be saved, because forgotten keys may then still be on the disk. Also called if
+   * saved keys are damaged, so that the node fetches them again when it restarts.
+   */
   readonly onFailure: (error: Error) => void
   /** Returns random bytes. By default, they come from `node:crypto`. */
   readonly drawBytes?: ((length: number) => Bytes) | undefined
@@ -84,7 +87,7 @@ export class NodeKeys {
     const parts = new Map<string, [number, SavedKeys][]>()
     for (const [name, nodes] of (await this.#options.store?.load()) ?? []) {
       const [tree = '', part] = name.split('-')
-      parts.set(tree, [...(parts.get(tree) ?? []), [Number(part), nodes]])
+      parts.set(tree, [...(parts.get(tree) ?? []), [Number(part), this.#stopIfDamaged(nodes)]])
     }
     for (const [id, own] of parts) {
       const trunk = own.find(([part]) => part === 0)?.[1]
@@ -272,7 +275,21 @@ export class NodeKeys {
     // Read the part even if there is no store, because that removes the forgotten keys from it.
     const content = nodes.subarray()
     const saved = await this.#options.store?.save(`${id}-${part}`, content)
-    if (saved !== undefined) tree.onSaved(part, nodes, saved)
+    if (saved !== undefined) tree.onSaved(part, nodes, this.#stopIfDamaged(saved))
+  }
+
+  #stopIfDamaged(saved: SavedKeys): SavedKeys {
+    return {
+      length: saved.length,
+      subarray: (from, to) => {
+        try {
+          return saved.subarray(from, to)
+        } catch (cause) {
+          if (cause instanceof StoreError && cause.code === 'damaged') this.#options.onFailure(cause)
+          throw new EventStoreError('unavailable', 'this node cannot read its keys for personal data: ask another node', { cause })
+        }
+      },
+    }
   }
 
   #drop(id: string): void {
