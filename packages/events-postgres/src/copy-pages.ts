@@ -5,9 +5,12 @@
  *   page = index of the table in `copiedTables` u8 · copySignature · rows · trailer
  */
 import type { Bytes } from '@synod/codec'
-import type { SlotRow } from '@synod/events'
+import type { ReadSideMark, SlotRow } from '@synod/events'
 import { copiedRows, copySignature, copyTrailer, endOfRow } from '@synod/postgres-schema'
+import { damaged } from './row.ts'
 
+const streamsTable = 'streams (number, name)'
+const runsTable = 'runs (stream, count, revision, places)'
 const slotsTable = 'slots (slot, first_position, count, index)'
 
 /**
@@ -15,8 +18,8 @@ const slotsTable = 'slots (slot, first_position, count, index)'
  * (`form`) must change too.
  */
 export const copiedTables = [
-  'streams (number, name)',
-  'runs (stream, count, revision, places)',
+  streamsTable,
+  runsTable,
   slotsTable,
   'keys (sequence, principal, key, digest, answer)',
   'postings (last, first, count, term, positions)',
@@ -51,6 +54,22 @@ export async function* copyPages(table: number, chunks: AsyncIterable<Buffer>): 
     }
   }
   if (end > 0) yield page()
+}
+
+/**
+ * Passes on the pages of a table, and then throws a ReadSideError `damaged` if streams or events were missing. Rows can
+ * vanish without an error, because Postgres treats a disk page that is all zeros as empty.
+ */
+export async function* checkedPages(table: string, mark: ReadSideMark, pages: AsyncIterable<Buffer>): AsyncIterable<Buffer> {
+  const countColumn = { [runsTable]: 1, [slotsTable]: 2 }[table]
+  if (countColumn === undefined && table !== streamsTable) return yield* pages
+  let found = 0
+  for await (const page of pages) {
+    for (const row of copiedRows(page, 1 + copySignature.length)) found += countColumn === undefined ? 1 : row[countColumn]!.readInt32BE()
+    yield page
+  }
+  const [expected, what] = table === streamsTable ? [mark.streams, 'streams'] : [mark.position, 'events']
+  if (found !== expected) throw damaged(`the table ${table.split(' ')[0]} has ${found} of ${expected} ${what}`)
 }
 
 /** Returns the rows of a page from the table `slots`. Returns an empty list for a page from any other table. */

@@ -12,7 +12,7 @@ import { ReadSideError, snapshotHeader } from '@synod/events'
 import type { MachineSnapshot } from '@synod/log'
 import type pg from 'pg'
 import { to as copyTo } from 'pg-copy-streams'
-import { copiedTables, copyPages, form } from './copy-pages.ts'
+import { checkedPages, copiedTables, copyPages, form } from './copy-pages.ts'
 import { checkMark, markColumns, markOf, type OwnedMark } from './mark.ts'
 import type { CheckedOptions } from './postgres-read-side-options.ts'
 import type { ReadPool } from './read-pool.ts'
@@ -60,7 +60,8 @@ export async function takeSnapshot(
     checkMark(schema, { boot, mark }, expected)
     let places = 0
     for (const [table, columns] of copiedTables.entries()) {
-      for await (const page of copyPages(table, client.query(copyTo(`copy "${schema}".${columns} to stdout (format binary)`)))) {
+      const pages = copyPages(table, client.query(copyTo(`copy "${schema}".${columns} to stdout (format binary)`)))
+      for await (const page of checkedPages(columns, mark, pages)) {
         clearTimeout(timer)
         await reads.pool.query(`insert into "${schema}".snapshot_pages (place, bytes) values ($1, $2)`, [places++, page])
         isInCallback = true

@@ -288,6 +288,17 @@ describe('a Postgres read side', () => {
     await expect(side.streamsNumbered([1, 2])).rejects.toMatchObject({ code: 'damaged', message: expect.stringContaining('stream 2') })
   })
 
+  test.for(['streams where number = 2', 'runs where stream = 1 and revision = 4', 'slots'])(
+    'takes no snapshot if rows are missing from %s',
+    async (rows) => {
+      const { side, sql } = await opening()
+      for (let n = 1; n <= 3; n++) await side.flush(flush(n))
+      await sql(`delete from synod_events.${rows}`)
+      const message = expect.stringContaining(`the table ${rows.split(' ')[0]} `)
+      await expect(side.takeSnapshot(async () => {})).rejects.toMatchObject({ code: 'damaged', message })
+    },
+  )
+
   test('refuses the schema of a newer build', async () => {
     const { side, another, sql } = await opening()
     await side.close()

@@ -174,6 +174,15 @@ describe('a condition', () => {
     expect(await refusal(store, { writes: [write('a')], condition: found })).toMatchObject({ code: 'condition_failed', position: 400 })
   })
 
+  test('is not too broad merely because it has as many terms as the cluster allows', async () => {
+    const { store, machine } = await openNode({ limits: { conditionItemsMax: 1024, conditionTermsMax: 4096 } })
+    const events = [event('Other', 0, { tags: ['u0'] }), event('Claimed', 0, { tags: ['z'] }), event('Other')]
+    await appendEvents(store, { stream: 's', events })
+    await machine.flush()
+    const items = Array.from({ length: 1024 }, (_, at) => ({ types: ['Claimed'], tags: [`u${at}`] }))
+    expect(await appendEvents(store, { ...write('a'), condition: { failIfEventsMatch: { items } } })).toMatchObject({ position: 4 })
+  })
+
   test('finds a match whose record was reclaimed', async () => {
     const { store, machine, log } = await openNode({ machine: { tailBytesMax: 1 } })
     await appendEvents(store, { stream: 's', events: [event('Taken', 0, { tags: ['t'] })] })
@@ -414,7 +423,10 @@ test.each([
 test('an append that would create more than 2^31 - 1 streams is refused, and existing streams still accept events', async () => {
   const storage = memoryReadSideStorage()
   storage.mark = { ...storage.mark, streams: 2 ** 31 - 2 }
-  const { store } = await openNode({ storage })
+  // These streams have no rows, so the node must not get to read their names.
+  const readSide = memoryReadSide({ storage })
+  vi.spyOn(readSide, 'streamsNumbered').mockReturnValue(new Promise(() => {}))
+  const { store } = await openNode({ readSide })
   const appendTo = (...streams: string[]) => store.append(toRequest({ writes: streams.map((stream) => write(stream)) }))
   await expect(appendTo('a', 'b')).rejects.toMatchObject({ code: 'too_large' })
   expect(await appendTo('a')).toMatchObject({ position: 1 })

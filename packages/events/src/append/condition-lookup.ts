@@ -3,8 +3,10 @@
  * and covers all events that this node has applied. When the append is applied, the condition only has to be compared
  * with later events (condition-window.ts).
  */
+import { termCount } from '../check-arguments.ts'
 import type { Condition } from './condition.ts'
 import { EventStoreError } from '../event-store-error.ts'
+import { eventLimits } from '../limits/event-limits.ts'
 import { readFailure } from '../read/store-reads.ts'
 import type { StoreParts } from '../store-parts.ts'
 
@@ -52,7 +54,9 @@ export class ConditionLookup {
     const { after, items, found } = condition
     // An item without types and tags matches every event, which makes the other items irrelevant.
     const filter = items.every(({ types, tags }) => types.length + tags.length > 0) ? { items } : {}
-    const page = { backward: true, limit: 1, bytesMax: 1, scanMax: this.#parts.limits.scanEventsMax, signal }
+    // Every term costs steps, even in an empty store. So a condition gets more steps if it is longer than the default limit.
+    const scanMax = this.#parts.limits.scanEventsMax * Math.max(1, termCount(items) / eventLimits.conditionTermsMax)
+    const page = { backward: true, limit: 1, bytesMax: 1, scanMax, signal }
     for (let from = found === undefined ? Math.max(after, condition.through) : after; ;) {
       const through = this.#parts.machine.position()
       // @fault condition-after-one-late-range

@@ -23,7 +23,7 @@ import { GroupPart, type GroupsView } from '../groups/group-part.ts'
 import { IdempotencyKeys } from './idempotency-keys.ts'
 import { LimitsPart } from '../limits/cluster-limits.ts'
 import { PostingsIndex } from '../read-side/postings-index.ts'
-import type { ReadSide, ReadSideMark } from '../read-side/read-side.ts'
+import { ReadSideError, rebuildHint, type ReadSide, type ReadSideMark } from '../read-side/read-side.ts'
 import { RetentionClock, type RetentionProgress } from '../retention/retention-clock.ts'
 import { RetentionJudge, type RetentionNeeds } from '../retention/retention-judge.ts'
 import { SlotBuilder } from './slot-builder.ts'
@@ -192,7 +192,10 @@ class Machine implements EventMachine {
     await this.#loadEvents(mark.position)
     await this.#loadKeys()
     for (const part of Object.values(this.#parts)) await part.open?.(mark)
-    void this.index.streams.learnNames().catch(() => {}) // streams that are not known are looked up
+    void this.index.streams.learnNames().catch((error: unknown) => {
+      // A lost stream would be created again. Other errors do no harm, because unknown streams are looked up.
+      if (error instanceof ReadSideError && error.code === 'damaged') this.#flusher.fail(error)
+    })
     return mark.slot
   }
 
@@ -361,8 +364,10 @@ class Machine implements EventMachine {
     for (let above = 0; ;) {
       const rows = await this.index.readSide.keys(above, loadRows)
       for (const row of rows) this.#keys.load(row)
-      if (rows.length < loadRows) return
+      if (rows.length < loadRows) break
       above = rows.at(-1)?.sequence ?? above
     }
+    const { missing } = this.#keys
+    if (missing > 0) throw new ReadSideError('damaged', `the read side has lost ${missing} of its idempotency keys: ${rebuildHint}`)
   }
 }

@@ -24,6 +24,11 @@ export class IdempotencyKeys {
     return this.#rows.size
   }
 
+  /** The number of keys that should be remembered, but have not been loaded. */
+  get missing(): number {
+    return Math.min(this.#sequence, this.#max) - this.#rows.size
+  }
+
   /** Keys up to this sequence number are forgotten. */
   get forgotten(): number {
     return this.#sequence - this.#rows.size

@@ -4,7 +4,7 @@
  */
 import type { KeptSlot, Slot } from '@synod/log'
 import type { EventIndex } from '../machine/event-machine.ts'
-import type { SlotRow } from '../read-side/read-side.ts'
+import { ReadSideError, rebuildHint, type SlotRow } from '../read-side/read-side.ts'
 import { decodeSlotIndex, type SlotIndex } from '../read-side/slot-index.ts'
 import { isShown, type Hidden } from '../machine/visibility.ts'
 
@@ -30,20 +30,36 @@ export interface VisibleSlots {
   readonly events: number
 }
 
-type Index = Pick<EventIndex, 'readSide' | 'streams' | 'visibility'>
+type Index = Pick<EventIndex, 'readSide' | 'postings' | 'streams' | 'visibility'>
 
 /**
  * Yields the visible parts of the slots from `from` to `to` (inclusive), a few slots per step. Each step reports what
  * is visible at the time it runs. Hidden events never become visible again, so a second pass over the same slots never
  * keeps more than the first.
+ * @throws ReadSideError `damaged` if a slot's row is missing, because that slot would seem to have no visible events
  */
 export async function* visibleParts(index: Index, from: Slot, to: Slot): AsyncIterable<VisibleSlots> {
+  const { readSide } = index
+  const { flushedPosition } = index.postings
+  let lastPosition = 0
+  // A jump in the positions is valid only if the skipped events are in slots before `from`.
+  const checkJumpTo = async (position: number): Promise<void> => {
+    const { slot } = (await readSide.slotsAt([position - 1]))[0]!
+    if (slot >= from) throw new ReadSideError('damaged', `the read side does not list slot ${slot}: ${rebuildHint}`)
+  }
   for (let next = from; next <= to;) {
-    const rows = await index.readSide.slots(next, to, stepRows)
+    const rows = await readSide.slots(next, to, stepRows)
+    for (const { firstPosition, count } of rows) {
+      if (firstPosition > lastPosition + 1) await checkJumpTo(firstPosition)
+      lastPosition = firstPosition + count - 1
+    }
     for (const step of stepsOf(rows)) yield await partsOf(index, step)
-    if (rows.length < stepRows) return
+    if (rows.length < stepRows) break
     next = (rows.at(-1)?.slot ?? to) + 1
   }
+  const [following] = await readSide.slots(to + 1, Number.MAX_SAFE_INTEGER, 1)
+  const nextPosition = following?.firstPosition ?? flushedPosition + 1
+  if (nextPosition > lastPosition + 1) await checkJumpTo(nextPosition)
 }
 
 function* stepsOf(rows: readonly SlotRow[]): Iterable<readonly SlotRow[]> {
