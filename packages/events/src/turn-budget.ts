@@ -1,5 +1,6 @@
 import type { Scheduler } from '@synod/scheduler'
 import type { RecordedEvent } from './event-store.ts'
+import { EventStoreError } from './event-store-error.ts'
 
 /** The budget of all subscriptions together, measured in small events. Consumer groups have one of the same size. */
 export const deliveriesPerTurn = 16_384
@@ -19,7 +20,7 @@ export function sizeCost(events: readonly RecordedEvent[]): number {
 export class TurnBudget {
   readonly #scheduler: Scheduler
   readonly #perTurn: number
-  readonly #waiting: { readonly cost: number; readonly signal: AbortSignal | undefined; readonly resolve: () => void }[] = []
+  readonly #waiting: (() => void)[] = []
   #left: number
 
   constructor(scheduler: Scheduler, perTurn: number) {
@@ -30,7 +31,8 @@ export class TurnBudget {
 
   /**
    * Returns undefined if the work may begin now, and otherwise a promise that resolves when it may. If the signal aborts
-   * in the meantime, nothing is spent, and the caller must skip the work.
+   * during the wait, nothing is spent, and the promise rejects with an EventStoreError `aborted`. A signal that aborted
+   * earlier is ignored, because a search that has run out of time still returns what it has found.
    */
   spend(cost: number, signal?: AbortSignal): Promise<void> | undefined {
     if (this.#left > 0 || cost === 0) {
@@ -38,16 +40,20 @@ export class TurnBudget {
       return undefined
     }
     if (this.#waiting.length === 0) this.#scheduler.defer(() => this.#renew())
-    return new Promise((resolve) => this.#waiting.push({ cost, signal, resolve }))
+    const wasAborted = signal?.aborted === true
+    return new Promise((resolve, reject) =>
+      this.#waiting.push(() => {
+        if (signal?.aborted === true && !wasAborted)
+          return reject(new EventStoreError('aborted', 'the request was aborted while it waited behind other requests: try again'))
+        this.#left -= cost
+        resolve()
+      }),
+    )
   }
 
   #renew(): void {
     this.#left = this.#perTurn
-    while (this.#left > 0 && this.#waiting.length > 0) {
-      const { cost, signal, resolve } = this.#waiting.shift()!
-      if (signal?.aborted !== true) this.#left -= cost
-      resolve()
-    }
+    while (this.#left > 0 && this.#waiting.length > 0) this.#waiting.shift()!()
     if (this.#waiting.length > 0) this.#scheduler.defer(() => this.#renew())
   }
 }

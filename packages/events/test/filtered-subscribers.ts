@@ -28,7 +28,7 @@ export interface Measured {
 }
 
 export async function measureFilteredSubscribers({ subscriptions, eventsPerSecond, seconds, history }: Load): Promise<Measured> {
-  const node = await openNode()
+  const node = await openNode({ limits: { checkpointIntervalMs: 5000 } })
   for (let at = 0; at < history; at += 500)
     await appendEvents(node.store, {
       stream: 'old-1',

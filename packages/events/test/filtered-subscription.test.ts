@@ -271,6 +271,18 @@ describe('a filtered subscription', () => {
     expect(eventsOf(await reading).map(({ position }) => position)).toEqual([1001])
   })
 
+  test('is woken early if one slot moves too many filters, but not again and again', async () => {
+    const node = await openNode()
+    const ticket = () => node.machine.index.advance.ticket({ filter: { items: [{ tags: ['one', 'other'] }] } }, () => {})
+    const tickets = Array.from({ length: 3000 }, ticket)
+    const events = Array.from({ length: 40 }, (_, at) => event('x', {}, { tags: [at % 2 === 0 ? 'one' : 'other'] }))
+    await appendEvents(node.store, { stream: 's', events })
+    expect(tickets.filter(({ position = Infinity }) => position > 10)).toHaveLength(0)
+    const later = ticket()
+    await appendEvents(node.store, { stream: 's', events })
+    expect(later.position).toBeUndefined()
+  })
+
   test('falls behind and catches up like any other', async () => {
     const node = await openNode({ machine: { tailBytesMax: 1, flushDelayMs: 0 }, limits: { fellBehindEvents: 10 } })
     const messages = node.store.subscribe({ filter: quiet })[Symbol.asyncIterator]()

@@ -8,7 +8,8 @@ import { appendEvents, event, openNode, take, type TestNode, toRequest } from '.
 import { turns } from './subscribing.ts'
 
 async function openWith(count: number): Promise<TestNode> {
-  const node = await openNode()
+  // Without a quorum, the first message of a subscription at the end of the log is a checkpoint.
+  const node = await openNode({ limits: { checkpointIntervalMs: 5000 } })
   for (let at = 0; at < count; at++) await append(node.store)
   return node
 }

@@ -3,7 +3,7 @@ import { setImmediate } from 'node:timers/promises'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { EventReader } from '../src/read/event-reader.ts'
 import { NodeKeys } from '../src/subjects/node-keys.ts'
-import { appendEvents, event, openNode, take } from './node.ts'
+import { appendEvents, event, eventsOf, openNode, take, toRequest } from './node.ts'
 import { isCaughtUp, turns } from './subscribing.ts'
 
 async function openStore() {
@@ -120,4 +120,56 @@ test.for(['forward', 'backward'] as const)('a small page does not look up flushe
   expect(await store.readAll({ direction, limit: 100, bytesMax: 1000, consistency: 'local' })).toHaveLength(2)
   // Each event has its own stream. The third event shows that the page is full.
   expect(namesOf.mock.calls.flatMap(([streams]) => [...streams])).toHaveLength(3)
+})
+
+test('large pages are built over several turns', async () => {
+  const store = await openStore()
+  await appendEvents(store, { stream: 's', events: Array.from({ length: 200 }, () => event('A', 'x'.repeat(10_000))) })
+  using read = vi.spyOn(EventReader.prototype, 'all')
+  const reads = Array.from({ length: 60 }, () => store.readAll({ limit: 200, consistency: 'local' }).then(({ length }) => length))
+  expect(await largestShare(() => read.mock.settledResults.filter(({ type }) => type === 'fulfilled').length, 60)).toBeLessThan(0.25)
+  expect(new Set(await Promise.all(reads))).toEqual(new Set([200]))
+})
+
+test('subscribers that all get room at once are served over several turns', async () => {
+  const store = await openStore()
+  await appendEvents(store, { stream: 's', events: Array.from({ length: 500 }, () => event('A')) })
+  const room = Promise.withResolvers<number>()
+  let delivered = 0
+  const subscribe = async (): Promise<void> => {
+    for await (const message of store.subscribe({ room: () => room.promise })) delivered += eventsOf([message]).length
+  }
+  for (let reader = 0; reader < 300; reader++) void subscribe()
+  await turns()
+  room.resolve(65_536)
+  expect(await largestShare(() => delivered, 300 * 500)).toBeLessThan(0.25)
+})
+
+test.for(['appends', 'reads'])('aborted %s do not encrypt or decrypt their personal data', async (kind) => {
+  const store = await openStore()
+  const request = () =>
+    toRequest({ writes: [{ stream: 's', events: Array.from({ length: 250 }, () => event('A', 1, { subject: 'ada' })) }] })
+  await store.append(request())
+  using key = vi.spyOn(NodeKeys.prototype, 'key')
+  const leaving = new AbortController()
+  const options = { limit: 250, consistency: 'local', signal: leaving.signal } as const
+  const outcomes = Promise.allSettled(
+    Array.from({ length: 16 }, () => (kind === 'reads' ? store.readAll(options) : store.append(request(), options))),
+  )
+  await setImmediate()
+  leaving.abort()
+  expect((await outcomes).at(-1)).toMatchObject({ reason: { code: 'aborted' } })
+  expect(key.mock.calls.length).toBeLessThanOrEqual(1000)
+})
+
+test('readers with long filters are woken over several turns, because each has to register its filter again', async () => {
+  const { store, machine } = await openNode()
+  onTestFinished(() => store.close())
+  const filter = { items: [{ types: Array.from({ length: 255 }, (_, at) => `T${at}`) }] }
+  let woken = 0
+  const tickets = Array.from({ length: 600 }, () => machine.index.advance.ticket({ filter }, () => woken++))
+  void appendEvents(store, { stream: 's', events: [event('T0'), event('T1')] })
+  expect(await largestShare(() => woken, 600)).toBeLessThan(0.25)
+  await turns()
+  expect([woken, new Set(tickets.map(({ position }) => position))]).toEqual([600, new Set([1])])
 })

@@ -53,7 +53,9 @@ export async function openNode({
 }: NodeOptions = {}): Promise<TestNode> {
   const machine = createEventMachine({ readSide, keys, limits: machineLimits, scheduler })
   const log = await SequentialLog.open(machine, slots)
-  const store = openEventStore({ log: log as unknown as OrderedLog<Verdict>, machine, limits, now })
+  // With the default interval, the first checkpoint is due after 156 ms. A short stall would add it to any test.
+  const storeLimits = { checkpointIntervalMs: 3_600_000, ...limits }
+  const store = openEventStore({ log: log as unknown as OrderedLog<Verdict>, machine, limits: storeLimits, now })
   return { store, machine, log, storage }
 }
 

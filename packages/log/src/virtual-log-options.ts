@@ -28,6 +28,12 @@ export interface VirtualLogLimits {
   readonly saveSlotsMax: number
 }
 
+/**
+ * The maximum number of blobs in one slot, unless a single command has more. A slot is applied without a pause, and the
+ * time for that depends on the number of blobs (events) rather than on their size.
+ */
+export const batchBlobsMax = 1024
+
 export const defaultLimits: VirtualLogLimits = {
   batchCommandsMax: 1024,
   batchBytesMax: 12 * 1024 * 1024,

@@ -11,10 +11,10 @@ const seal = (epoch: number, protocolOptions: string): Uint8Array => {
   return encodeEntry({ kind: 'seal', next })
 }
 
-const command = (number: number, text: string): Uint8Array => {
+const command = (number: number, text: string, blobs: readonly Bytes[] = []): Uint8Array => {
   const body = new TextEncoder().encode(text)
   const id = { node: 'n1', boot: 0, nonce: 0, number }
-  return encodeEntry({ kind: 'commands', id, commands: [{ version: 1, principal: '', body, blobs: [] }] })
+  return encodeEntry({ kind: 'commands', id, commands: [{ version: 1, principal: '', body, blobs }] })
 }
 
 const written = (): WrittenEpochs =>
@@ -110,4 +110,23 @@ it('two members stop reporting a split once they are in the same epoch and branc
   chains.n2 = chains.n1
   await scheduler.run(10_000)
   expect([n1.others.split, n2.others.split]).toEqual([undefined, undefined])
+})
+
+it('slots that arrive together are applied over several turns if they have many blobs and take long', async () => {
+  const blobs = Array.from({ length: 1000 }, () => Uint8Array.of(1))
+  const epochs = new WrittenEpochs([[command(1, 'a', blobs), command(2, 'b', blobs), command(3, 'c', blobs)]])
+  const delivery = Promise.withResolvers<void>()
+  epochs.delivery = delivery.promise
+  const { log, machine } = await openNode(epochs, emptyDisks())
+  const appliedAtNextTurn: number[] = []
+  const apply = machine.apply.bind(machine)
+  machine.apply = (...args) => {
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50)
+    setImmediate(() => appliedAtNextTurn.push(machine.list.length))
+    return apply(...args)
+  }
+  delivery.resolve()
+  await expect.poll(() => appliedAtNextTurn).toHaveLength(3)
+  await log.close()
+  expect(appliedAtNextTurn).toEqual([1, 2, 3])
 })

@@ -54,6 +54,12 @@ describe('the log', () => {
     expect(sequencer.entries).toHaveLength(1)
   })
 
+  it('begins a new slot before 1,024 blobs are exceeded, and gives a larger command its own slot', async () => {
+    const { log } = await start(new Sequencer(), emptyDisks())
+    const propose = (length: number) => log.propose({ ...command('a'), blobs: Array.from({ length }, () => Uint8Array.of(1)) })
+    expect(await Promise.all([512, 512, 1, 4096, 1].map(propose))).toMatchObject([1, 1, 2, 3, 4].map((slot) => ({ slot })))
+  })
+
   it.each(['refused', 'abandoned', 'abandonedButDecided', 'abandonedAndDecidedLate'] as const)(
     'offers again what was %s, and executes it once',
     async (fate) => {

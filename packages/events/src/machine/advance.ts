@@ -1,7 +1,7 @@
 /**
  * Wakes readers when new events are applied. A reader can wait for any event, for events of one stream, or for events
  * that pass a filter. It takes a ticket before it reads. The ticket fires if a matching event is applied at any time
- * after that, so the reader cannot miss an event. Readers are woken together, once per turn of the event loop.
+ * after that, so the reader cannot miss an event. Readers are woken together, in a later turn of the event loop.
  *
  * Readers with filters are kept in an index, and looked up by an event's type, tags and stream. So an append is not
  * slowed down by readers that are not interested in it. A filter is registered under keys, chosen so that every event
@@ -22,6 +22,7 @@ import { termCount } from '../check-arguments.ts'
 import { typeAndTagsOf } from '../read/event-filter.ts'
 import type { EventFilter } from '../event-store.ts'
 import type { SlotRecord } from './slot-builder.ts'
+import { TurnBudget } from '../turn-budget.ts'
 
 /** The events that a reader waits for. If no field is set, the reader waits for any event. */
 export interface Interest {
@@ -50,6 +51,10 @@ const noKeys: readonly string[] = []
  * the ticket, even if that event does not pass the filter.
  */
 const movedTermsMax = 128
+/** The same limit for all filters together, while one slot is applied. */
+const slotMovedTermsMax = 32_768
+/** Limits how many readers with filters are woken in one turn, because each of them registers its keys again. */
+const wokenKeysPerTurn = 16_384
 
 class Waiting implements Ticket {
   readonly interest: Interest
@@ -74,12 +79,13 @@ class Waiting implements Ticket {
   cancel(): void {
     if (this.#isOver) return
     this.#isOver = true
-    if (this.position === undefined) this.#leave(this)
+    this.#leave(this)
   }
 }
 
 export class Advance {
   readonly #scheduler: Scheduler
+  readonly #waking: TurnBudget
   #all: Group = new Set()
   readonly #streams = new Map<string, Group>()
   /** Readers with filters, indexed by the keys that `keysOf` derives from each filter. */
@@ -92,6 +98,7 @@ export class Advance {
 
   constructor(scheduler: Scheduler) {
     this.#scheduler = scheduler
+    this.#waking = new TurnBudget(scheduler, wokenKeysPerTurn)
   }
 
   /**
@@ -141,17 +148,21 @@ export class Advance {
   #fireKeyed({ entry, streams, offsets, lengths, firstPosition }: SlotRecord): void {
     const fired: Waiting[] = []
     let streamKeys = noKeys
+    let movedTerms = 0
     for (const [event, { name }] of streams.entries()) {
       const content = typeAndTagsOf(entry.subarray(offsets[event]!, offsets[event]! + lengths[event]!))
       if (event === 0 || streams[event] !== streams[event - 1]) streamKeys = this.#streamKeys(name)
       for (const key of content === undefined ? streamKeys : [typeKey(content.type), ...content.tags.map(tagKey), ...streamKeys]) {
         for (const waiting of this.#keyed.get(key) ?? []) {
+          // A fired ticket stays under its other keys until it is cancelled, because there may be hundreds of them.
+          leave(this.#keyed, key, waiting)
+          if (waiting.position !== undefined) continue
           const { filter = {} } = waiting.interest
-          this.#leave(waiting)
-          if (waiting.movedTerms >= movedTermsMax || (streamMatches(filter, name) && contentMatches(filter, content))) {
+          const mayMove = waiting.movedTerms < movedTermsMax && movedTerms < slotMovedTermsMax
+          if (!mayMove || (streamMatches(filter, name) && contentMatches(filter, content))) {
             waiting.position = firstPosition + event
             fired.push(waiting)
-          } else this.#move(waiting, filter, { stream: name, tags: content?.tags ?? [] })
+          } else movedTerms += this.#move(waiting, filter, { stream: name, tags: content?.tags ?? [] })
         }
       }
     }
@@ -169,11 +180,15 @@ export class Advance {
     return keys.filter((key) => this.#keyed.has(key))
   }
 
-  #move(waiting: Waiting, filter: EventFilter, missed: Missed): void {
+  /** Returns the cost of the move. */
+  #move(waiting: Waiting, filter: EventFilter, missed: Missed): number {
     const { items = [], categories = [], prefixes = [] } = filter
-    waiting.movedTerms += termCount(items) + categories.length + prefixes.length
+    const terms = termCount(items) + categories.length + prefixes.length
+    this.#leave(waiting)
+    waiting.movedTerms += terms
     waiting.keys = keysOf(filter, missed)
     for (const key of waiting.keys) this.#enter(key, waiting)
+    return terms
   }
 
   #enter(key: string, waiting: Waiting): void {
@@ -203,8 +218,14 @@ export class Advance {
     this.#scheduler.defer(() => {
       const due = this.#due
       this.#due = []
-      for (const one of due) for (const waiting of one) waiting.wake()
+      for (const one of due) for (const waiting of one) this.#wake(waiting)
     })
+  }
+
+  #wake(waiting: Waiting): void {
+    const turn = this.#waking.spend(waiting.keys.length)
+    if (turn === undefined) waiting.wake()
+    else void turn.then(() => waiting.wake())
   }
 }
 

@@ -19,6 +19,7 @@ import { ReadSideError, slotsAtMax, type SlotRow } from '../read-side/read-side.
 import { decodeSlotIndex, type SlotIndex } from '../read-side/slot-index.ts'
 import type { StreamState } from '../machine/stream-state.ts'
 import { isShown } from '../machine/visibility.ts'
+import { TurnBudget } from '../turn-budget.ts'
 
 export interface Page {
   /** The range from `from` to `to` includes both ends, and is never empty. */
@@ -27,6 +28,8 @@ export interface Page {
   readonly backward: boolean
   /** The maximum size of the page. It is exceeded only if the first event alone is larger. */
   readonly bytesMax: number
+  /** Aborts the read. The signal is checked after each chunk of positions, and after waiting for a turn. */
+  readonly signal?: AbortSignal | undefined
 }
 
 /** A request for a page whose range is given in positions rather than revisions. */
@@ -38,8 +41,6 @@ export interface ScanPage extends Page {
    * empty. With a filter, the limit applies to the steps of the scan (filtered-positions.ts) instead of its positions.
    */
   readonly scanMax: number
-  /** Aborts the scan. The signal is checked after each chunk of positions. */
-  readonly signal?: AbortSignal | undefined
 }
 
 export interface Scanned {
@@ -53,9 +54,12 @@ export interface Scanned {
 
 /** The maximum number of positions that `all` reads in one chunk. */
 const chunkEvents = 4096
+/** Limits the total size of the pages that are filled in one turn, because their records may have to be copied. */
+const pageKibibytesPerTurn = 8192
 
 export class EventReader {
   readonly #index: EventIndex
+  readonly #filling: TurnBudget
   readonly #log: Pick<OrderedLog<unknown>, 'slices'>
   /**
    * The fingerprints that are being read from storage, by position. After a restart, thousands of subscriptions may ask
@@ -66,6 +70,7 @@ export class EventReader {
   constructor(index: EventIndex, log: Pick<OrderedLog<unknown>, 'slices'>) {
     this.#index = index
     this.#log = log
+    this.#filling = new TurnBudget(index.scheduler, pageKibibytesPerTurn)
   }
 
   /**
@@ -255,8 +260,13 @@ export class EventReader {
     const last = kept.at(-1)
     const isCut = kept.length < found.length && last !== undefined
     const end = isCut ? placeOf(last) + (backward ? -1 : 1) : next
-    const events = withRecords(this.#log, kept)
-    return Array.isArray(events) ? { events, next: end } : this.#fetched(kept, events, end)
+    const turn = this.#filling.spend(kept.reduce((sum, { length }) => sum + length, 0) >> 10, page.signal)
+    return turn?.then(() => this.#fill(kept, end)) ?? this.#fill(kept, end)
+  }
+
+  #fill(found: readonly Found[], next: number): Scanned | Promise<Scanned> {
+    const events = withRecords(this.#log, found)
+    return Array.isArray(events) ? { events, next } : this.#fetched(found, events, next)
   }
 
   /**

@@ -156,12 +156,12 @@ export class StoreReads {
   }
 
   async #streamPage(state: StreamState, backward: boolean, options: ReadOptions): Promise<readonly RecordedEvent[]> {
-    const { bytesMax } = this.#page(backward, options)
+    const { bytesMax, signal } = this.#page(backward, options)
     for (let before = -1; ;) {
       const first = await this.#parts.reader.firstVisible(state)
       const range = pageRange(first, state.revision, backward, options)
       if (range === undefined || first === before) return []
-      const { events } = await this.#parts.reader.stream(state, { ...range, backward, bytesMax })
+      const { events } = await this.#parts.reader.stream(state, { ...range, backward, bytesMax, signal })
       // Return the page unless it is empty. An empty page means that all its events were hidden in the meantime. There
       // may be more events, so try again.
       if (events.length > 0) return events
@@ -173,12 +173,11 @@ export class StoreReads {
   }
 
   #turnToBuild({ limit, signal }: ReadOptions): Promise<void> | undefined {
-    return waitForTurn(this.#building, Math.min(limit, this.#parts.machine.position()), signal)
+    return this.#building.spend(Math.min(limit, this.#parts.machine.position()), signal)
   }
 
   async #inTurn(events: readonly RecordedEvent[], { signal }: ReadOptions): Promise<readonly RecordedEvent[]> {
-    // A search that has run out of time still returns what it has found.
-    if (signal?.aborted !== true) await waitForTurn(this.#answering, events.length + sizeCost(events), signal)
+    await this.#answering.spend(events.length + sizeCost(events), signal)
     return events
   }
 
@@ -222,12 +221,6 @@ export class StoreReads {
       throw readFailure(error)
     }
   }
-}
-
-function waitForTurn(budget: TurnBudget, cost: number, signal: AbortSignal | undefined): Promise<void> | undefined {
-  return budget.spend(cost, signal)?.then(() => {
-    if (signal?.aborted === true) throw new EventStoreError('aborted', 'the read was aborted while it waited behind other reads: try again')
-  })
 }
 
 /**

@@ -11,11 +11,11 @@ export function openedEvents(store: OpenedEventStore, subjects: Pick<StoreSubjec
   const { groups } = store
   return {
     ...store,
-    readStream: async (stream, options) => subjects.openPage(await store.readStream(stream, options)),
-    readAll: async (options) => subjects.openPage(await store.readAll(options)),
+    readStream: async (stream, options) => subjects.openPage(await store.readStream(stream, options), options.signal),
+    readAll: async (options) => subjects.openPage(await store.readAll(options), options.signal),
     async query(options) {
       const page = await store.query(options)
-      const events = subjects.openPage(page.events)
+      const events = subjects.openPage(page.events, options.signal)
       return { ...page, events: events instanceof Promise ? await events : events }
     },
     async streamInfo(stream, options) {

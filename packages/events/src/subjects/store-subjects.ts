@@ -76,7 +76,7 @@ export class StoreSubjects implements Subjects {
     const sealed: Bytes[] = []
     while (sealed.length < records.length) {
       const batch = records.slice(sealed.length, sealed.length + eventsPerTurn)
-      await this.#encrypting.spend(batch.filter(hasSubject).length)
+      await this.#encrypting.spend(batch.filter(hasSubject).length, options.signal)
       for (const record of batch) sealed.push(hasSubject(record) ? await this.#seal(record, options) : record)
     }
     return sealed
@@ -86,23 +86,24 @@ export class StoreSubjects implements Subjects {
    * Decrypts the data of events, taking turns with all other readers. Events of forgotten subjects have no data, even if
    * the subject is forgotten while this call waits for its turn.
    */
-  openBatch<E extends RecordedEvent>(events: readonly E[]): readonly E[] | Promise<readonly E[]> {
+  openBatch<E extends RecordedEvent>(events: readonly E[], signal?: AbortSignal): readonly E[] | Promise<readonly E[]> {
     const count = events.reduce((sum, { record }) => sum + Number(hasSubject(record)), 0)
     if (count === 0) return events
     const open = (): readonly E[] =>
       events.map((event) => (hasSubject(event.record) ? { ...event, record: this.#open(event.record) } : event))
-    return this.#decrypting.spend(count)?.then(open) ?? open()
+    return this.#decrypting.spend(count, signal)?.then(open) ?? open()
   }
 
   /** Like `openBatch`, but spreads a large page over several turns. */
-  openPage<E extends RecordedEvent>(events: readonly E[]): readonly E[] | Promise<readonly E[]> {
-    if (events.length <= eventsPerTurn || !events.some(({ record }) => hasSubject(record))) return this.openBatch(events)
-    return this.#openInTurns(events)
+  openPage<E extends RecordedEvent>(events: readonly E[], signal?: AbortSignal): readonly E[] | Promise<readonly E[]> {
+    if (events.length <= eventsPerTurn || !events.some(({ record }) => hasSubject(record))) return this.openBatch(events, signal)
+    return this.#openInTurns(events, signal)
   }
 
-  async #openInTurns<E extends RecordedEvent>(events: readonly E[]): Promise<readonly E[]> {
+  async #openInTurns<E extends RecordedEvent>(events: readonly E[], signal?: AbortSignal): Promise<readonly E[]> {
     const opened: E[] = []
-    while (opened.length < events.length) opened.push(...(await this.openBatch(events.slice(opened.length, opened.length + eventsPerTurn))))
+    while (opened.length < events.length)
+      opened.push(...(await this.openBatch(events.slice(opened.length, opened.length + eventsPerTurn), signal)))
     return opened
   }
 

@@ -24,6 +24,8 @@ export class StoreSubscriptions {
   readonly #parts: SubscriptionParts
   readonly #places: StoreParts['places']
   readonly #opening: TurnBudget
+  /** Delivering has its own budget, because pages that were read in different turns may all get room at once. */
+  readonly #delivering: TurnBudget
   /** The open subscriptions, which `close` ends. */
   readonly #subscriptions = new Set<AbortController>()
   #isClosed = false
@@ -34,6 +36,7 @@ export class StoreSubscriptions {
     this.#parts = { index, reader, limits, clock, turns, budget: new PageBudget(limits.subscriptionBytesMax) }
     this.#places = places
     this.#opening = new TurnBudget(index.scheduler, subscriptionsOpenedPerTurn)
+    this.#delivering = new TurnBudget(index.scheduler, deliveriesPerTurn)
   }
 
   subscribe(options: SubscribeOptions): AsyncIterable<SubscriptionMessage> {
@@ -83,9 +86,7 @@ export class StoreSubscriptions {
     this.#subscriptions.add(ending)
     let subscription: Subscription | undefined
     try {
-      const turn = this.#opening.spend(1, ending.signal)
-      if (turn !== undefined) await turn
-      if (ending.signal.aborted) return
+      await this.#opening.spend(1, ending.signal)
       const isCurrent = this.#places.isCurrent(ending.signal)
       const range = { ...(await this.#rangeOf(options, ending.signal)), filter }
       const fingerprints = new Fingerprints(this.#parts.reader)
@@ -93,8 +94,11 @@ export class StoreSubscriptions {
       subscription = new Subscription(this.#parts, range, { room, releaseRoom }, ending.signal, isCurrent)
       for (;;) {
         const message = subscription.ready() ?? (await subscription.next())
-        const cost = message?.kind === 'events' ? sizeCost(message.events) : 0
-        if (cost > 0) await this.#parts.turns.spend(cost)
+        const turn = this.#delivering.spend(
+          message?.kind === 'events' ? message.events.length + sizeCost(message.events) : 0,
+          ending.signal,
+        )
+        if (turn !== undefined) await turn
         if (message === undefined || ending.signal.aborted) return
         if (message.kind === 'events') fingerprints.onDelivered(message.events.at(-1)!)
         yield message.kind === 'events' ? message : { ...message, fingerprint: await fingerprints.at(message.position) }

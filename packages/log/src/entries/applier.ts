@@ -8,13 +8,14 @@ import { nextTurn, type Scheduler } from '@synod/scheduler'
 import { nextHash, type RecentHashes } from '../history/chain-hash.ts'
 import { decodeEntry } from './entry-codec.ts'
 import type { Entry, EntryId, Envelope } from './entry.ts'
-import type { Epochs } from '../epochs/epochs.ts'
+import type { Epochs, SlotEntry } from '../epochs/epochs.ts'
 import { LogState } from './log-state.ts'
 import type { LogStore, Recovered } from '../log-store.ts'
 import { logValue, stateKey } from '../store/log-values.ts'
 import type { AppliedEntry } from '../ordered-log.ts'
 import type { Slot } from '../slot.ts'
 import type { StateMachine } from '../state-machine.ts'
+import { batchBlobsMax } from '../virtual-log-options.ts'
 
 interface ApplierOptions<O> {
   readonly epochs: Epochs
@@ -120,18 +121,18 @@ export class Applier<O> {
     const { epochs, scheduler, onAdvance } = this.#options
     let turnBegan = scheduler.now()
     for await (const batch of epochs.decided(this.#state.slot + 1)) {
-      const slots = batch.map(({ slot, entry: bytes }) => ({ slot, bytes, entry: decodeEntry(bytes) }))
-      const wait = this.#machine.prefetch?.(commandsOf(slots))
-      if (wait !== undefined) await wait
-      // @fault applied-out-of-order
-      for (const decided of slots) this.#applySlot(decided)
-      onAdvance(this.#state.slot)
-      this.#saveWhenDue()
-      if (scheduler.now() - turnBegan < turnMs) continue
-      // A node that is far behind always has another batch to apply. Yield between batches so that frames and timers
-      // are handled.
-      await nextTurn(scheduler)
-      turnBegan = scheduler.now()
+      for (const slots of stepsOf(batch)) {
+        const wait = this.#machine.prefetch?.(commandsOf(slots))
+        if (wait !== undefined) await wait
+        // @fault applied-out-of-order
+        for (const decided of slots) this.#applySlot(decided)
+        onAdvance(this.#state.slot)
+        this.#saveWhenDue()
+        if (scheduler.now() - turnBegan < turnMs) continue
+        // A node that is far behind always has more to apply. Yield between steps so that frames and timers are handled.
+        await nextTurn(scheduler)
+        turnBegan = scheduler.now()
+      }
     }
   }
 
@@ -239,4 +240,22 @@ export class Applier<O> {
     await store.write([/* @fault saved-slots-left-unmarked */ ...marks, { op: 'meta', epoch: 0, key: stateKey, value }])
     this.#savedSlot = Math.max(this.#savedSlot, slot)
   }
+}
+
+/** Decodes a batch of slots, and splits it into steps with at most `batchBlobsMax` blobs. A larger slot is its own step. */
+function* stepsOf(batch: readonly SlotEntry[]): Iterable<readonly AppliedEntry[]> {
+  let step: AppliedEntry[] = []
+  let blobs = 0
+  for (const { slot, entry: bytes } of batch) {
+    const entry = decodeEntry(bytes)
+    const count = entry.kind === 'commands' ? entry.commands.reduce((sum, command) => sum + command.blobs.length, 0) : 0
+    if (step.length > 0 && blobs + count > batchBlobsMax) {
+      yield step
+      step = []
+      blobs = 0
+    }
+    step.push({ slot, bytes, entry })
+    blobs += count
+  }
+  yield step
 }

@@ -9,7 +9,7 @@ import { encodeEntry, envelopeBytes } from './entry-codec.ts'
 import type { EntryId, Envelope, Proposer } from './entry.ts'
 import type { Outcome } from '../ordered-log.ts'
 import type { Slot } from '../slot.ts'
-import type { VirtualLogLimits, VirtualLogOptions } from '../virtual-log-options.ts'
+import { batchBlobsMax, type VirtualLogLimits, type VirtualLogOptions } from '../virtual-log-options.ts'
 
 const retryMs = 25
 /** The maximum total size of the waiting commands in bytes. Further commands are refused as `busy`. */
@@ -172,13 +172,15 @@ export class Proposals<O> {
     const proposals: Proposal<O>[] = []
     const batch: Batch<O> = { number: this.#number + 1, proposals, entry: undefined }
     let bytes = 0
+    let blobs = 0
     let taken = 0
     for (const proposal of this.#queue) {
       if (!proposal.settled) {
-        if (proposals.length >= batchCommandsMax || (proposals.length > 0 && bytes + proposal.bytes > batchBytesMax)) break
+        bytes += proposal.bytes
+        blobs += proposal.command.blobs.length
+        if (proposals.length >= batchCommandsMax || (proposals.length > 0 && (bytes > batchBytesMax || blobs > batchBlobsMax))) break
         proposal.batch = batch
         proposals.push(proposal)
-        bytes += proposal.bytes
       }
       taken++
     }

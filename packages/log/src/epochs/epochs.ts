@@ -63,7 +63,7 @@ interface EpochsOptions {
   readonly onFailure: (error: Error) => void
 }
 
-interface SlotEntry {
+export interface SlotEntry {
   readonly slot: Slot
   readonly entry: Bytes
 }
