@@ -8,6 +8,7 @@
 import { applySessionSettings, connectionOptions, openPool, readRows, retry, type CopiedRow } from '@synod/postgres-schema'
 import { plainBytes, type Bytes } from '@synod/codec'
 import {
+  KeptSizeChecker,
   missingSlice,
   missingSlot,
   reclaimedError,
@@ -60,6 +61,7 @@ export class SlotReader {
   readonly pool: pg.Pool
   readonly #settings: StoreSettings
   readonly #directory: PieceDirectory
+  readonly #keptSizes = new KeptSizeChecker()
   readonly #counters = { rows_read: 0, slices_read: 0, bytes_read: 0, read_retries: 0 }
 
   constructor(settings: StoreSettings, directory: PieceDirectory) {
@@ -109,14 +111,14 @@ export class SlotReader {
 
   /**
    * Reads the kept parts of the slots from `from` to `to`, in ascending order. Returns as many as fit into a batch, but
-   * at least one slot's parts if the range contains any.
+   * at least one slot's parts if the range contains any. Throws a StoreError `damaged` if a piece has lost parts.
    */
   async keptBatch(epoch: Epoch, from: Index, to: Index): Promise<KeptEntry[]> {
     for (let next = Math.max(1, from); next <= to;) {
       const piece = this.#directory.holding(epoch, next)
       if (piece === undefined) return []
-      const { kept } = piece
-      const rows = kept === undefined ? [] : await this.#whilePieceStands(piece, () => this.#keptRows(kept, next, Math.min(to, piece.to)))
+      const rows =
+        piece.kept === undefined ? [] : await this.#whilePieceStands(piece, () => this.#keptRows(piece, next, Math.min(to, piece.to)))
       if (rows === undefined) continue
       if (rows.length > 0) return entriesOf(rows)
       next = piece.to + 1
@@ -168,9 +170,17 @@ export class SlotReader {
   }
 
   /** Returns rows with kept parts. The result contains either all parts of a slot or none of them. */
-  #keptRows(table: number, from: Index, to: Index): Promise<KeptColumns[]> {
+  async #keptRows(piece: KnownPiece, from: Index, to: Index): Promise<KeptColumns[]> {
     const { schema } = this.#settings
-    const kept = `"${schema}".kept_${table}`
+    const kept = `"${schema}".kept_${piece.kept}`
+    await this.#keptSizes.check(piece.epoch, piece, from, async () => {
+      // A concurrent reclaim cannot change this sum: it either writes a new table, or adds rows after `piece.to`.
+      const [row] = await this.#query<{ bytes: string }>({
+        text: `select coalesce(sum(octet_length(bytes)), 0) as bytes from ${kept} where index <= $1::bigint`,
+        values: [piece.to],
+      })
+      return Number(row?.bytes)
+    })
     return this.#query<KeptColumns>({
       text: `select index, start, bytes from (
           select index, start, bytes, sum(octet_length(bytes)) over (order by index) as through, first_value(index) over (order by index) as first

@@ -189,6 +189,12 @@ export class LogFile {
     return found
   }
 
+  /** Returns the total size of the parts that are stored for the slots `from` to `to`. */
+  keptBytes(epoch: Epoch, from: Index, to: Index): number {
+    const sum = this.#sql('SELECT total(length(bytes)) AS bytes FROM part WHERE epoch = ? AND slot BETWEEN ? AND ?')
+    return (sum.get(epoch, from, to) as { bytes: number }).bytes
+  }
+
   /** Replaces everything that is stored for the slots `from` to `to` with the kept parts in `entries`. */
   writeKept(epoch: Epoch, from: Index, to: Index, entries: readonly KeptEntry[]): void {
     for (const table of ['slot', 'part']) this.#sql(`DELETE FROM ${table} WHERE epoch = ? AND slot BETWEEN ? AND ?`).run(epoch, from, to)

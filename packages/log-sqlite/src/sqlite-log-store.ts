@@ -10,6 +10,7 @@ import {
   checkKept,
   fencedError,
   GroupCommit,
+  KeptSizeChecker,
   missingSlice,
   missingSlot,
   reclaimedError,
@@ -57,6 +58,7 @@ interface Opened {
 class SqliteLogStore implements LogStore {
   readonly #options: SqliteLogStoreOptions
   readonly #commits: GroupCommit<StoreOperation>
+  readonly #keptSizes = new KeptSizeChecker()
   #file: LogFile | undefined
   #opened: Opened | undefined
   #closing: Promise<void> | undefined
@@ -138,8 +140,15 @@ class SqliteLogStore implements LogStore {
     return this.#ask((file) => file.meta(epoch))
   }
 
-  readKept(epoch: Epoch, from: Index, to: Index): AsyncIterable<readonly KeptEntry[]> {
-    return readInBatches(from, to, (next) => this.#ask((file) => file.kept(epoch, next, to, readBatchBytesMax)))
+  async *readKept(epoch: Epoch, from: Index, to: Index): AsyncIterable<readonly KeptEntry[]> {
+    const pieces = this.pieces(epoch, Number.MAX_SAFE_INTEGER).filter((piece) => piece.to >= from && piece.from <= to)
+    // The pieces are measured without a pause, so that no reclaim can change them in between.
+    await Promise.all(
+      pieces.map((piece) =>
+        this.#keptSizes.check(epoch, piece, from, () => this.#ask((file) => file.keptBytes(epoch, piece.from, piece.to))),
+      ),
+    )
+    yield* readInBatches(from, to, (next) => this.#ask((file) => file.kept(epoch, next, to, readBatchBytesMax)))
   }
 
   async writeKept(epoch: Epoch, range: Pick<Piece, 'from' | 'to'>, entries: readonly KeptEntry[]): Promise<void> {

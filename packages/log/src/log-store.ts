@@ -141,7 +141,8 @@ export interface LogStore {
   meta(epoch: Epoch): Promise<ReadonlyMap<string, Bytes>>
   /**
    * Reads what was kept from the reclaimed slots `from` to `to`, both inclusive, in ascending order and in batches of
-   * limited size. Leaves out slots from which nothing was kept.
+   * limited size. Leaves out slots from which nothing was kept. Throws a StoreError `damaged` if a part is damaged, or
+   * if a piece has lost parts (see `KeptSizeChecker`).
    */
   readKept(epoch: Epoch, from: Index, to: Index): AsyncIterable<readonly KeptEntry[]>
   /**

@@ -1,6 +1,8 @@
 /** Cases for repairing slots with copies from a peer. They are part of the suite in log-store-conformance.ts. */
 import { describe, expect, it } from 'vitest'
 import { StoreError, type KeptSlot, type LogStore, type StoredSlot } from '../log-store.ts'
+import { readThrough } from '../repair/repairer.ts'
+import { RepairingLogStore } from '../repair/repairing-log-store.ts'
 import type { Index } from '../slot.ts'
 import type { LogStoreDisk, StoreFixture } from './log-store-disk.ts'
 import { plain, plainSlots, readAll } from './plain.ts'
@@ -147,6 +149,32 @@ export function repairCases({ newDisk, opened }: StoreFixture): void {
       await next.reclaim(1, next.pieces(1, total)[0]!, keep(5, 'given'))
       expect(plain(await next.slices(asked))).toEqual([plain(bytes('given')), plain(bytes('given'))])
       expect(plain(await (await opened(disk)).store.slices(asked))).toEqual([plain(bytes('given')), plain(bytes('given'))])
+    })
+
+    it('a reclaimed piece that has lost kept parts counts as damaged, and is restored from a peer', async () => {
+      const { disk, store: first } = await opened()
+      const kept = [1, 3, 5].map((index) => ({ index, parts: [{ offset: 0, bytes: bytes('entry') }] }))
+      await first.writeKept(1, { from: 1, to: 6 }, kept)
+      await first.write([slot(1, 7), decidedThrough(1, 7)])
+      await first.close()
+      await disk.damage(1, 3, 'gone')
+      const { store, recovered } = await opened(disk)
+      const source = { kept: () => batch(kept.map(({ index }) => ({ index, parts: [{ offset: 0, length: 5, bytes: bytes('entry') }] }))) }
+      const repairing = new RepairingLogStore({ store, recovered, source } as never)
+      // A peer takes only the first batch, and may begin in the middle of the piece.
+      for (const from of [2, 1, 2])
+        await expect(repairing.undamaged.readKept(1, from, 4)[Symbol.asyncIterator]().next()).rejects.toMatchObject({ code: 'damaged' })
+      expect(plain((await Array.fromAsync(repairing.readKept(1, 1, 6))).flat())).toEqual(plain(kept))
+    })
+
+    it('a piece does not count as damaged while it is reclaimed again', async () => {
+      const { store } = await opened(await filled())
+      const [piece] = store.pieces(1, total)
+      for (const length of [5, 4, 3, 2, 1]) {
+        const reclaiming = store.reclaim(1, piece!, batch([{ index: 5, parts: [{ offset: 0, length }] }]))
+        for (let read = 0; read < 20; read++) await expect(readThrough(store.readKept(1, 1, total))).resolves.toBeUndefined()
+        await reclaiming
+      }
     })
 
     it('refuses slots that are not decided, because these are votes of this node', async () => {

@@ -107,9 +107,10 @@ export class MemoryDisk {
     return this.#damaged.size > 0
   }
 
-  /** Removes this slot, as if it had never been written. */
+  /** Removes this slot, as if it had never been written. If parts were kept from it, they count as damaged. */
   lose(epoch: Epoch, index: Index): void {
     const records = this.#epoch(epoch)
+    if (records.pieces.reclaimed(index)?.has(index)) this.damage(epoch, index)
     const at = records.indexes.indexOf(index)
     if (at < 0) return
     records.indexes.splice(at, 1)
