@@ -28,7 +28,7 @@ import { isDamage, isRetryable, isTimeout, storeErrorOf } from './postgres-failu
 import type { StoreSettings } from './postgres-log-store-options.ts'
 import { PieceFiller, type PieceFill } from './piece-filler.ts'
 import { PieceDirectory, type KnownPiece } from './piece-directory.ts'
-import { addPiece, beginOwned, readPieces } from './piece-tables.ts'
+import { addPiece, beginOwned, readCheckedPieces, readPieces } from './piece-tables.ts'
 import { connectForWriting } from './write-connection.ts'
 import { writeStatements, type WriteStatement } from './write-statement.ts'
 
@@ -108,7 +108,7 @@ export class FencedWriter {
     try {
       await this.#retried(async (client) => {
         await beginOwned(client, settings.schema, boot, 'update')
-        directory.load(await readPieces(client, settings.schema))
+        directory.load(await readCheckedPieces(client, settings.schema, boot))
         await client.query('rollback')
       })
     } catch (error) {

@@ -6,15 +6,9 @@
  */
 import { type Epoch, type Index, type StoredSlot, StoreError } from '@synod/log'
 import type { ClientBase } from 'pg'
-import { metaChecksum } from './checksum.ts'
+import { writeOwnValue } from './own-values.ts'
 import type { PieceDirectory } from './piece-directory.ts'
 import { replaceTable, salvagePiece } from './salvage-piece.ts'
-
-/**
- * When votes are lost, the current write sequence number is saved under this metadata key, in epoch 0. Users of the
- * store do not see this key.
- */
-export const lostKey = 'lost_votes'
 
 /**
  * Reads the slots that are not decided. If some are damaged, deletes those and records the loss. No write can run
@@ -47,12 +41,7 @@ export async function readUndecided(
  */
 async function rememberLoss(client: ClientBase, schema: string): Promise<void> {
   const { rows } = await client.query<{ sequence: string }>(`select write_sequence as sequence from "${schema}".fence`)
-  const value = Buffer.from(rows[0]?.sequence ?? '')
-  await client.query(
-    `insert into "${schema}".meta (epoch, key, value, checksum) values (0, $1, $2, $3)
-      on conflict (epoch, key) do update set value = excluded.value, checksum = excluded.checksum`,
-    [lostKey, value, metaChecksum(0, lostKey, value)],
-  )
+  await writeOwnValue(client, schema, 'lost_votes', rows[0]?.sequence ?? '')
 }
 
 /** Deletes rows that Postgres can read, but whose contents have a wrong checksum. */

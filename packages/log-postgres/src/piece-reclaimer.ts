@@ -14,6 +14,7 @@ import { checkKept, fencedError, reclaimedError, StoreError, type Epoch, type Ke
 import type { Bytes } from '@synod/codec'
 import { dropUnlessLocked } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
+import { lostPiecesError } from './piece-count.ts'
 import type { KnownPiece, PieceDirectory, PieceRow } from './piece-directory.ts'
 import { beginOwned, createKeptTable, insertParts, nextNumber, replacePieces } from './piece-tables.ts'
 import type { StoreSettings } from './postgres-log-store-options.ts'
@@ -139,7 +140,7 @@ export class PieceReclaimer {
     const { schema } = this.#settings
     const former = joined === undefined ? [piece] : [joined, piece]
     await beginOwned(client, schema, this.#boot, 'key share')
-    await replacePieces(client, schema, former, [now])
+    await replacePieces(client, schema, this.#boot, former, [now])
     // From here on, a new table must not be dropped, because the commit may take effect without being answered.
     this.#unused = this.#unused.filter((table) => table !== `kept_${kept}`)
     return { former, now }
@@ -268,6 +269,8 @@ export async function dropUnnamedTables(
         and (select boot from "${schema}".fence) = $2::bigint`,
     [schema, boot],
   )
+  // A store with a table of slots always has a piece. So the loss of all pieces is found even without a saved count.
+  if (pieces.length === 0 && rows.some(({ name }) => name.startsWith('slots_'))) throw lostPiecesError(schema)
   const locked: string[] = []
   for (const { name } of rows) if (!named.has(name) && !(await dropUnlessLocked(client, `"${schema}".${name}`))) locked.push(name)
   return locked

@@ -2,6 +2,7 @@
 import type { Bytes } from '@synod/codec'
 import { fencedError, StoreError, type Epoch, type Index } from '@synod/log'
 import type { ClientBase } from 'pg'
+import { lostPiecesError, readPieceCount, savePieceCount } from './piece-count.ts'
 import type { PieceRow } from './piece-directory.ts'
 
 /**
@@ -53,6 +54,13 @@ export async function readPieces(client: ClientBase, schema: string): Promise<re
   return rows.map(pieceRow)
 }
 
+/** Like `readPieces`, but throws a StoreError `damaged` if there are fewer pieces than `boot` has counted. */
+export async function readCheckedPieces(client: ClientBase, schema: string, boot: number): Promise<readonly PieceRow[]> {
+  const pieces = await readPieces(client, schema)
+  if (pieces.length < (await readPieceCount(client, schema, boot))) throw lostPiecesError(schema)
+  return pieces
+}
+
 /**
  * Begins a transaction whose commit is durable, and locks the fence row. Returns the sequence number of the last write.
  * Throws a StoreError `fenced` unless this boot owns the store.
@@ -74,6 +82,7 @@ export async function beginOwned(client: ClientBase, schema: string, boot: numbe
 export async function replacePieces(
   client: ClientBase,
   schema: string,
+  boot: number,
   former: readonly PieceRow[],
   now: readonly PieceRow[],
 ): Promise<void> {
@@ -93,6 +102,9 @@ export async function replacePieces(
       [epoch, from, slots ?? null, kept ?? null, keptBytes],
     )
   }
+  // Counting the rows again would hide an earlier loss.
+  const before = await readPieceCount(client, schema, boot)
+  await savePieceCount(client, schema, boot, before - former.length + now.length)
 }
 
 /** Inserts parts of entries, received from a peer, into a table of kept parts (see `createKeptTable`). */
@@ -134,13 +146,10 @@ export async function addPiece(client: ClientBase, schema: string, boot: number,
   }
   const number = await nextNumber(client, schema)
   await client.query(createSlotsTable(schema, number))
-  await client.query(`insert into "${schema}".pieces (epoch, from_index, slots) values ($1::bigint, $2::bigint, $3::bigint)`, [
-    epoch,
-    from,
-    number,
-  ])
+  const piece = { epoch, from, slots: number, keptBytes: 0 }
+  await replacePieces(client, schema, boot, [], [piece])
   await client.query('commit')
-  return { epoch, from, slots: number, keptBytes: 0 }
+  return piece
 }
 
 /** Returns a number for a new table. The same number is never returned twice, even if the transaction fails. */

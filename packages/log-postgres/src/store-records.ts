@@ -13,9 +13,10 @@ import {
 import { inTransaction } from '@synod/postgres-schema'
 import type { ClientBase, Pool } from 'pg'
 import { genesisChecksum, metaChecksum } from './checksum.ts'
-import { lostKey } from './lost-votes.ts'
+import { isOwnValue, readOwnValue } from './own-values.ts'
+import { savePieceCount } from './piece-count.ts'
 import type { PieceDirectory } from './piece-directory.ts'
-import { readPieces } from './piece-tables.ts'
+import { readCheckedPieces } from './piece-tables.ts'
 
 /**
  * Ensures that the commit is durable. Also limits how long the transaction waits for the fence row, which a hanging
@@ -65,7 +66,9 @@ export async function takeOver(
     requireOwner(genesis, self, cluster)
     const boot = fence.boot + 1
     await client.query(`update "${schema}".fence set boot = $1`, [boot])
-    directory.load(await readPieces(client, schema))
+    const pieces = await readCheckedPieces(client, schema, fence.boot)
+    await savePieceCount(client, schema, boot, pieces.length)
+    directory.load(pieces)
     const epochs: RecoveredEpoch[] = []
     const decided = await readDecided(client, schema)
     for (const epoch of await readEpochs(client, schema, directory, decided)) {
@@ -76,9 +79,9 @@ export async function takeOver(
       if (meta.size === 0 && decidedThrough === 0 && window.length === 0) continue
       epochs.push({ epoch, meta, decidedThrough, window, ...(reclaimedThrough > 0 && { reclaimedThrough }) })
     }
-    const lost = await client.query<{ value: Buffer }>(`select value from "${schema}".meta where epoch = 0 and key = $1`, [lostKey])
+    const lostAt = await readOwnValue(client, schema, 'lost_votes')
     const setBack =
-      /* @fault damaged-vote-forgotten */ lost.rows[0]?.value.toString() === String(fence.sequence)
+      /* @fault damaged-vote-forgotten */ lostAt === String(fence.sequence)
         ? 'slots that were not decided yet are damaged in its database'
         : undefined
     return {
@@ -124,7 +127,7 @@ export async function readMeta(client: Queryable, schema: string, epoch: Epoch):
       throw new StoreError('damaged', `the value ${key} of epoch ${epoch} has a wrong checksum: replace this node`)
     }
   }
-  return new Map(rows.filter(({ key }) => epoch !== 0 || key !== lostKey).map(({ key, value }) => [key, plainBytes(value)]))
+  return new Map(rows.filter(({ key }) => !isOwnValue(epoch, key)).map(({ key, value }) => [key, plainBytes(value)]))
 }
 
 /** Returns the last decided index of each epoch that has one. */

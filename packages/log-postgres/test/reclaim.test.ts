@@ -120,8 +120,8 @@ it('tables that a dump has kept from being dropped are dropped after the next re
   await dump.connect()
   await using _ = { [Symbol.asyncDispose]: () => dump.end() }
   // This table was left over before the store was opened.
-  await dump.query('create schema synod_log; create table synod_log.slots_99 ()')
-  await dump.query('begin; lock table synod_log.slots_99 in access share mode')
+  await dump.query('create schema synod_log; create table synod_log.kept_99 ()')
+  await dump.query('begin; lock table synod_log.kept_99 in access share mode')
   const store = postgresLogStore({ connectionString, pieceBytes: MiB / 2 })
   await store.open('n1')
   await fill(store, 192)
@@ -141,7 +141,7 @@ it('tables that a dump has kept from being dropped are dropped after the next re
   await expect.poll(() => run(connectionString, cancel).then(() => isOver)).toBe(true)
   await reclaimed
   await dump.query('commit')
-  const left = `select from pg_tables where tablename in ('slots_1', 'slots_99')`
+  const left = `select from pg_tables where tablename in ('slots_1', 'kept_99')`
   expect(await run(connectionString, left)).toHaveLength(2)
   await reclaimNext()
   expect(await run(connectionString, left)).toHaveLength(0)
@@ -271,16 +271,16 @@ describe('an interrupted reclaim', () => {
       await store.close()
     }
     await openAndClose()
-    await run(connectionString, 'create table synod_log.slots_7 ()')
+    await run(connectionString, 'create table synod_log.kept_7 ()')
     // pg_dump holds this lock on every table until it ends.
     const dump = new pg.Client({ connectionString })
     await dump.connect()
     await using _ = { [Symbol.asyncDispose]: () => dump.end() }
-    await dump.query('begin; lock table synod_log.slots_7 in access share mode')
+    await dump.query('begin; lock table synod_log.kept_7 in access share mode')
     await openAndClose()
     await dump.query('commit')
     await openAndClose()
-    expect(await run(connectionString, `select from pg_tables where tablename = 'slots_7'`)).toEqual([])
+    expect(await run(connectionString, `select from pg_tables where tablename = 'kept_7'`)).toEqual([])
   })
 
   it.each([

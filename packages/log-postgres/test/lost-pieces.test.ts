@@ -1,0 +1,67 @@
+/** Postgres treats a page of zeros as an empty page, so rows of the table `pieces` can vanish without an error. */
+import { Readable } from 'node:stream'
+import { postgresLogStore } from '@synod/log-postgres'
+import { testDatabase } from '@synod/local-servers'
+import { expect, it } from 'vitest'
+import { run, slot } from './store-fixture.ts'
+
+/** Writes five pieces with one slot each, and reclaims the first two. */
+async function fill(connectionString: string): Promise<void> {
+  const store = postgresLogStore({ connectionString, pieceBytes: 1 })
+  await store.open('n1')
+  await store.write([...[1, 2, 3, 4, 5].map((index) => slot(index)), { op: 'decidedThrough', epoch: 1, index: 4 }])
+  for (const index of [1, 2])
+    await store.reclaim(1, { from: index, to: index }, Readable.from([[{ index, parts: [{ offset: 0, length: 1 }] }]]))
+  await store.close()
+}
+
+async function reopen(connectionString: string): Promise<void> {
+  const store = postgresLogStore({ connectionString })
+  try {
+    await store.open('n1')
+  } finally {
+    await store.close()
+  }
+}
+
+const lose = (from: number): string => `delete from synod_log.pieces where from_index = ${from}`
+
+it.each([
+  ['all pieces', 'delete from synod_log.pieces'],
+  ['all pieces and their count', 'delete from synod_log.pieces; delete from synod_log.meta'],
+  ['a reclaimed piece', lose(2)],
+  ['the piece after a reclaimed one', lose(3)],
+  ['the last piece', lose(5)],
+])('a store that has lost %s does not open, and drops no table', async (_, damage) => {
+  await using database = await testDatabase()
+  const { connectionString } = database
+  await fill(connectionString)
+  const tables = () => run(connectionString, `select tablename from pg_tables where schemaname = 'synod_log' order by 1`)
+  const before = await tables()
+  await run(connectionString, damage)
+  for (let attempt = 0; attempt < 2; attempt++) await expect(reopen(connectionString)).rejects.toMatchObject({ code: 'damaged' })
+  expect(await tables()).toEqual(before)
+})
+
+it('a new piece does not hide the loss of another one', async () => {
+  await using database = await testDatabase()
+  const { connectionString } = database
+  const store = postgresLogStore({ connectionString, pieceBytes: 1 })
+  await store.open('n1')
+  await store.write([slot(1), slot(2), slot(3)])
+  await run(connectionString, lose(2))
+  await store.write([slot(4)])
+  await store.close()
+  await expect(reopen(connectionString)).rejects.toMatchObject({ code: 'damaged' })
+})
+
+it('the pieces are counted again after an older build has used the store', async () => {
+  await using database = await testDatabase()
+  const { connectionString } = database
+  await fill(connectionString)
+  // The older build opens the store, and merges two pieces without updating the count.
+  await run(connectionString, `update synod_log.fence set boot = boot + 1; ${lose(3)}`)
+  await reopen(connectionString)
+  await run(connectionString, lose(4))
+  await expect(reopen(connectionString)).rejects.toMatchObject({ code: 'damaged' })
+})
