@@ -300,6 +300,9 @@ importers:
       ajv-formats:
         specifier: 3.0.1
         version: 3.0.1(ajv@8.20.0)
+      fast-check:
+        specifier: 4.10.2
+        version: 4.10.2
       kysely:
         specifier: 0.29.9
         version: 0.29.9

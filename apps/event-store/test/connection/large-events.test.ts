@@ -1,7 +1,12 @@
 import { anyone } from '../../src/node/access/caller.ts'
+import { trace } from '@opentelemetry/api'
 import { expect, test } from 'vitest'
 import { connect } from '@synod/client'
 import { clusterLimitsMax } from '@synod/events'
+import { checkJson } from '../../src/node/connection/check-json.ts'
+import { tracedStore } from '../../src/node/tracing/traced-store.ts'
+import { cpuSeconds, distinctObjects } from '../http/costly-json.ts'
+import { record } from './records.ts'
 import { openSoloNode } from './solo-node.ts'
 
 test('an event of the largest size that a cluster can set is appended, read and delivered', async () => {
@@ -23,4 +28,17 @@ test('an event of the largest size that a cluster can set is appended, read and 
     expect(isWhole(delivery.event.data)).toBe(true)
     break
   }
+})
+
+test('JSON with a million different keys is checked quickly', async () => {
+  const records = [record(1, { data: Buffer.from(distinctObjects(10_000)) })]
+  expect(await cpuSeconds(async () => checkJson([{ stream: 's', records }], 256))).toBeLessThan(1)
+})
+
+test('tracing does not parse metadata with a million different keys', async () => {
+  await using node = await openSoloNode()
+  const store = tracedStore(node.life.store(anyone), trace.getTracer('test'), node.life)
+  const records = [record(1, { metadata: Buffer.from(distinctObjects(10_000, 10_000)) })]
+  const append = () => expect(store.append({ writes: [{ stream: 's', records }] })).rejects.toMatchObject({ code: 'too_large' })
+  expect(await cpuSeconds(append)).toBeLessThan(1)
 })

@@ -7,8 +7,7 @@ import { unlessMalformed, type Bytes } from '@synod/codec'
 import { decodeRecordBody } from '@synod/event-record'
 import { clusterLimitsMax, type StreamWrite } from '@synod/events'
 import { invalidArgument } from '../http/http-error.ts'
-import { parseJson } from '../http/json/json-body.ts'
-import { JsonParts } from '../http/json/json-members.ts'
+import { JsonParts, jsonProblem } from '../http/json/json-members.ts'
 
 /**
  * Checks the JSON in the events of an append. Stops early if a record is malformed, or if the append has too many
@@ -33,5 +32,6 @@ export function checkJson(writes: readonly StreamWrite[], depthMax: number): voi
 }
 
 function check(json: Bytes, event: number, field: 'data' | 'metadata', depthMax: number, parts: JsonParts): void {
-  parseJson(json, depthMax, (what) => invalidArgument(`event ${event}: ${field} ${what}`, { event, field }), parts)
+  const problem = jsonProblem(json, depthMax, parts)
+  if (problem !== undefined) throw invalidArgument(`event ${event}: ${field} ${problem}`, { event, field })
 }

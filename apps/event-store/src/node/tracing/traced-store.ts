@@ -3,6 +3,9 @@ import { decodeRecord, readTraceparent, type TraceContext } from '@synod/event-r
 import { EventStoreError, type AppendRequest, type EventStore } from '@synod/events'
 import type { NodeLife } from '../node-life.ts'
 
+/** Larger metadata is not searched for a trace context, because parsing it could block the node. */
+const tracedMetadataBytesMax = 262_144
+
 /**
  * Wraps a store to add a span to the trace of each append. The span lasts from the append's arrival until a quorum has
  * the append on disk and this node has applied it. An append without a trace gets no span, so a node never starts a
@@ -43,7 +46,7 @@ export function tracedStore(store: EventStore, tracer: Tracer, node: Pick<NodeLi
 function creationOf({ writes }: AppendRequest): TraceContext | undefined {
   try {
     const { metadata, metadataContentType } = decodeRecord(writes[0]!.records[0]!)
-    return metadata === undefined || metadataContentType !== undefined
+    return metadata === undefined || metadataContentType !== undefined || metadata.length > tracedMetadataBytesMax
       ? undefined
       : readTraceparent(JSON.parse(Buffer.from(metadata).toString()))
   } catch {

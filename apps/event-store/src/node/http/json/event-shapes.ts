@@ -1,6 +1,6 @@
 /** The JSON shapes of events, both in the HTTP API and in the lines that the command-line tool reads or prints. */
 import { z } from 'zod'
-import { positionShape, revisionShape, textShape, wellFormedShape } from './json-shapes.ts'
+import { listOf, positionShape, revisionShape, textShape, wellFormedShape } from './json-shapes.ts'
 
 const base64 = z.string('must be base64').meta({ contentEncoding: 'base64' }).exactOptional()
 const contentType = wellFormedShape.exactOptional()
@@ -27,7 +27,7 @@ export const proposedEventShape = z
         ),
       type: textShape,
       ...payload,
-      tags: z.array(wellFormedShape, 'must be an array of strings').exactOptional(),
+      tags: listOf(wellFormedShape, 'must be an array of strings').exactOptional(),
       subject: textShape
         .exactOptional()
         .describe('The person whom the data is about. The data is stored encrypted until `forgetSubject`. It becomes the first tag.'),

@@ -3,7 +3,7 @@ import type { GroupDefinition, GroupStatus, ParkedEvent } from '@synod/events'
 import { z } from 'zod'
 import { encodeEvent } from './event-json.ts'
 import { recordedEventShape } from './event-shapes.ts'
-import { filterShape, integerFrom, optionalFields, positionShape, textShape } from './json-shapes.ts'
+import { filterShape, integerFrom, listOf, optionalFields, positionShape, textShape } from './json-shapes.ts'
 
 const definition = {
   filter: filterShape,
@@ -63,7 +63,7 @@ export const groupStatusShape = summaryShape
 export const groupsShape = z.object({ groups: z.array(summaryShape) }).meta({ id: 'Groups' })
 
 export const replayShape = z
-  .strictObject({ positions: z.array(integerFrom(1), 'must be an array of positions').exactOptional() }, 'must be {positions?}')
+  .strictObject({ positions: listOf(integerFrom(1), 'must be an array of positions').exactOptional() }, 'must be {positions?}')
   .meta({ id: 'Replay', description: 'Without `positions`, all parked events are delivered again.' })
 
 export const replayedShape = z.object({ replayed: count }).meta({ id: 'Replayed' })

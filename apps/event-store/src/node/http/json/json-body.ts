@@ -2,66 +2,45 @@
 import { decodeText, type Bytes } from '@synod/codec'
 import type { z } from 'zod'
 import { invalidArgument, tooLarge, type HttpError } from '../http-error.ts'
-import { jsonExcess, membersOfObject, membersOfObjects, type JsonMember, type JsonParts } from './json-members.ts'
+import { jsonProblem, membersOfObject, membersOfObjects, nameOf, outlineOf, type JsonMember } from './json-members.ts'
+import { parseShape } from './json-shapes.ts'
 
 /**
  * The maximum total number of entries in all lists of a request. The largest append that a node accepts has fewer.
- * Without this limit, a huge list of invalid entries would produce an error for each entry, which would take a lot of
- * time and memory.
+ * Without this limit, parsing and validating a huge list would take a lot of time and memory.
  */
 const entriesMax = 131_072
-/**
- * The keys that hold an event's payload. Lists inside a payload may be of any length, so they do not count towards
- * `entriesMax`.
- */
-const payloadKeys: readonly string[] = ['data', 'metadata']
-
-/** Like `parseJson`, but also enforces `entriesMax`. Use it for JSON that will be validated against a zod shape. */
-export function parseRequest(bytes: Bytes, depthMax: number, refuse: (what: string) => HttpError): unknown {
-  const value = parseJson(bytes, depthMax, refuse)
-  if (entriesLeft(value, entriesMax) < 0) throw tooLarge(`the lists of the request have more than ${entriesMax} entries in all: split it`)
-  return value
-}
+/** Like `entriesMax`, but for the keys in all objects of a request. */
+const jsonKeysMax = 98_304
+/** A text this short cannot exceed either limit, and parsing all of it is faster than leaving out its payloads. */
+const shortBytesMax = 4096
+/** The keys that hold an event's payload. */
+export const payloadKeys: readonly string[] = ['data', 'metadata']
 
 /**
- * Counts the entries of all lists in `value`, and returns `most` minus that count. Stops counting once the result is
- * negative.
+ * Parses the JSON of a request. `refuse` creates the error from a description of the problem, such as "is not UTF-8".
+ * Objects and arrays under the `skipped` keys are validated, but the result may have 0 in their place. They do not
+ * count towards `entriesMax` and `jsonKeysMax`.
  */
-function entriesLeft(value: unknown, most: number): number {
-  if (typeof value !== 'object' || value === null) return most
-  let left = most
-  if (Array.isArray(value)) {
-    left -= value.length
-    for (let at = 0; at < value.length && left >= 0; at++) left = entriesLeft(value[at], left)
-  } else for (const [key, part] of Object.entries(value)) if (left >= 0 && !payloadKeys.includes(key)) left = entriesLeft(part, left)
-  return left
-}
-
-/**
- * Parses a JSON text. `refuse` creates the error from a description of the problem, such as "is not UTF-8". If a
- * request has several JSON texts, pass the same `parts` for all of them, so that they share the limit on objects and
- * arrays.
- */
-export function parseJson(bytes: Bytes, depthMax: number, refuse: (what: string) => HttpError, parts?: JsonParts): unknown {
-  const excess = jsonExcess(bytes, depthMax, parts)
-  if (excess !== undefined) throw refuse(excess)
-  let text: string
-  try {
-    text = decodeText(bytes)
-  } catch {
-    throw refuse('is not UTF-8')
-  }
-  try {
-    return JSON.parse(text)
-  } catch (error) {
-    throw refuse(`is not JSON: ${(error as Error).message.slice(0, 200)}`)
-  }
+export function parseRequest(
+  bytes: Bytes,
+  depthMax: number,
+  refuse: (what: string) => HttpError,
+  skipped: readonly string[] = [],
+): unknown {
+  const problem = jsonProblem(bytes, depthMax)
+  if (problem !== undefined) throw refuse(problem)
+  if (bytes.length <= shortBytesMax) return JSON.parse(decodeText(bytes))
+  const { text, entries, keys } = outlineOf(bytes, skipped, jsonKeysMax)
+  if (entries > entriesMax) throw tooLarge(`the lists of the request have more than ${entriesMax} entries in all: split it`)
+  if (keys > jsonKeysMax) throw tooLarge(`the objects of the request have more than ${jsonKeysMax} keys in all: split it`)
+  return JSON.parse(text)
 }
 
 /** Parses a body as JSON. `shape` describes the expected body, for the error message. @throws HttpError 400, 413 */
-export function parseBody(body: Bytes, jsonDepthMax: number, shape: string): unknown {
+export function parseBody(body: Bytes, jsonDepthMax: number, shape: string, skipped?: readonly string[]): unknown {
   if (body.length === 0) throw invalidArgument(`the body is empty: it must be ${shape}`)
-  return parseRequest(body, jsonDepthMax, (what) => invalidArgument(`the body ${what}`))
+  return parseRequest(body, jsonDepthMax, (what) => invalidArgument(`the body ${what}`), skipped)
 }
 
 /**
@@ -108,7 +87,7 @@ export function textsOf(
 ): ReadonlyMap<string, Bytes> {
   const texts = new Map<string, Bytes>()
   for (const { key, value } of members) {
-    const name = String(JSON.parse(decodeText(key)))
+    const name = nameOf(key)
     if (texts.has(name)) throw refuse(name, 'appears twice')
     texts.set(name, value)
   }
@@ -120,7 +99,7 @@ export function textsOf(
  * @throws HttpError 400
  */
 export function shapedAs<T>(schema: z.ZodType<T>, value: unknown, what: string): T {
-  const parsed = schema.safeParse(value)
+  const parsed = parseShape(schema, value)
   if (parsed.success) return parsed.data
   throw refuseShape(parsed.error.issues[0], what)
 }

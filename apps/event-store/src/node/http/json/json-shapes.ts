@@ -12,6 +12,25 @@ export function optionalFields<F extends Readonly<Record<string, z.ZodType>>>(fi
   }
 }
 
+/** Zod does not document `abortEarly`, so many-entries.test.ts checks that it still works. */
+const stopEarly: z.core.ParseContextInternal<z.core.$ZodIssue> = { async: false, abortEarly: true }
+
+/**
+ * Like `safeParse`, but each `listOf` stops at its first invalid entry. Only the first error is reported, and creating
+ * one for each entry of a long list would take seconds.
+ */
+export function parseShape<T>(shape: z.ZodType<T>, value: unknown): z.ZodSafeParseResult<T> {
+  return shape.safeParse(value, stopEarly)
+}
+
+/** The shape of a list in a request. `z.array` only stops at a wrong type, not at a failed check or an unknown key. */
+export function listOf<S extends z.ZodType>(entry: S, error: string | z.core.$ZodArrayParams): z.ZodArray<S> {
+  const stopping = entry.check((result) => {
+    if (result.issues.length > 0) result.aborted = true
+  })
+  return z.array(stopping, error)
+}
+
 export const integerFrom = (min: number) => z.int('must be an integer').min(min, `must be at least ${min}`)
 
 export const revisionShape = integerFrom(0).describe('The place of the event in its stream, counted from 0.')
@@ -22,7 +41,7 @@ export const wellFormedShape = z.string('must be a string').refine((value) => va
 
 export const textShape = wellFormedShape.min(1, 'must not be empty')
 
-const textsShape = z.array(textShape, 'must be an array of strings')
+const textsShape = listOf(textShape, 'must be an array of strings')
 
 const itemShape = z.strictObject({ types: textsShape.exactOptional(), tags: textsShape.exactOptional() }, 'must be {types?, tags?}').meta({
   id: 'QueryItem',
@@ -30,7 +49,7 @@ const itemShape = z.strictObject({ types: textsShape.exactOptional(), tags: text
 })
 
 /** The items of a filter or a condition. */
-export const itemsShape = z.array(itemShape, 'must be an array of {types?, tags?}')
+export const itemsShape = listOf(itemShape, 'must be an array of {types?, tags?}')
 
 export const filterShape = z
   .strictObject(

@@ -10,9 +10,9 @@ import { hintOf } from '../../../config/nearest-name.ts'
 import { eventFields, proposedEventShape, type ProposedEvent } from './event-shapes.ts'
 import { bytesOf } from './payload-fields.ts'
 import { invalidArgument, tooLarge, type HttpError } from '../http-error.ts'
-import { parseBody, refuseRepeatedKeys, refuseShape, textsOf } from './json-body.ts'
+import { parseBody, payloadKeys, refuseRepeatedKeys, refuseShape, textsOf } from './json-body.ts'
 import { membersOfObject, membersOfObjects, type JsonMember } from './json-members.ts'
-import { expectedShape, itemsShape, positionShape, revisionShape, textShape } from './json-shapes.ts'
+import { expectedShape, itemsShape, listOf, parseShape, positionShape, revisionShape, textShape } from './json-shapes.ts'
 
 const eventsMax = 4096
 /** A placeholder id. If an event has this id, the store generates a real one. */
@@ -24,10 +24,7 @@ const appendForm =
 
 const tooMany = (count: number): string => `the append has ${count} events, but at most ${eventsMax} are allowed: split it`
 
-/**
- * Checks the length of a list before validating its items. Otherwise, an overly long list could produce an error for
- * each item, which would take a lot of memory.
- */
+/** Refuses an overly long list as too large, before any time is spent on validating its items. */
 function countFirst<S extends z.ZodArray>(items: S) {
   return z.preprocess((given, context) => {
     if (!Array.isArray(given) || given.length <= eventsMax) return given
@@ -37,8 +34,7 @@ function countFirst<S extends z.ZodArray>(items: S) {
 }
 
 export const eventsShape = countFirst(
-  z
-    .array(proposedEventShape, { error: ({ input }) => (input === undefined ? 'is missing' : `must be ${eventsForm}`) })
+  listOf(proposedEventShape, { error: ({ input }) => (input === undefined ? 'is missing' : `must be ${eventsForm}`) })
     .min(1, 'is empty: an append needs at least one event')
     .meta({ maxItems: eventsMax }),
 )
@@ -47,19 +43,18 @@ export const appendShape = z
   .strictObject(
     {
       writes: countFirst(
-        z
-          .array(
-            z.strictObject(
-              { stream: textShape, expected: expectedShape.exactOptional(), events: eventsShape },
-              'must be {stream, expected?, events}',
-            ),
-            'must be an array of {stream, expected?, events}',
-          )
-          .min(1, 'must have at least one write'),
+        listOf(
+          z.strictObject(
+            { stream: textShape, expected: expectedShape.exactOptional(), events: eventsShape },
+            'must be {stream, expected?, events}',
+          ),
+          'must be an array of {stream, expected?, events}',
+        ).min(1, 'must have at least one write'),
       ).describe('The events are stored in this order. Several writes may have the same stream.'),
-      checks: z
-        .array(z.strictObject({ stream: textShape, expected: expectedShape }), 'must be an array of {stream, expected}')
-        .exactOptional(),
+      checks: listOf(
+        z.strictObject({ stream: textShape, expected: expectedShape }),
+        'must be an array of {stream, expected}',
+      ).exactOptional(),
       condition: z
         .strictObject({
           failIfEventsMatch: z.strictObject(
@@ -69,11 +64,10 @@ export const appendShape = z
           after: positionShape.exactOptional().describe('Only events after this position count. By default all events count.'),
         })
         .exactOptional(),
-      visible: z
-        .array(
-          z.strictObject({ stream: textShape, revision: revisionShape, position: positionShape }),
-          'must be an array of {stream, revision, position}',
-        )
+      visible: listOf(
+        z.strictObject({ stream: textShape, revision: revisionShape, position: positionShape }),
+        'must be an array of {stream, revision, position}',
+      )
         .exactOptional()
         .describe('Events that the caller has read. Nothing is written if one of them has been hidden since.'),
     },
@@ -83,7 +77,7 @@ export const appendShape = z
 
 /** Parses the body of `POST /append`. @throws HttpError 400 `invalid_argument`, 413 `too_large` */
 export function parseAppend(body: Bytes, jsonDepthMax: number): AppendRequest {
-  const { writes, ...rest } = shaped(appendShape, parseBody(body, jsonDepthMax, appendForm))
+  const { writes, ...rest } = shaped(appendShape, parseBody(body, jsonDepthMax, appendForm, payloadKeys))
   const count = writes.reduce((sum, { events }) => sum + events.length, 0)
   if (count > eventsMax) throw tooLarge(tooMany(count))
   const members = membersOfObject(body)
@@ -101,12 +95,12 @@ export function parseAppend(body: Bytes, jsonDepthMax: number): AppendRequest {
 
 /** Parses the body of `POST /streams/{stream}`, which only has events. @throws HttpError 400 `invalid_argument`, 413 */
 export function parseEvents(body: Bytes, jsonDepthMax: number): Bytes[] {
-  return toRecords(shaped(eventsShape, parseBody(body, jsonDepthMax, eventsForm)), body, undefined)
+  return toRecords(shaped(eventsShape, parseBody(body, jsonDepthMax, eventsForm, payloadKeys)), body, undefined)
 }
 
 /** Like `shapedAs`, but an error gives the location of an invalid event in the form `write 1: event 0: type`. */
 function shaped<T>(shape: z.ZodType<T>, value: unknown): T {
-  const parsed = shape.safeParse(value)
+  const parsed = parseShape(shape, value)
   if (parsed.success) return parsed.data
   const [issue] = parsed.error.issues
   const { path = [] } = issue ?? {}
