@@ -53,8 +53,8 @@ export function replaceFunctions(database: DatabaseSync, command: () => Command)
   }
   // Return 53 bits instead of the usual 64, so that the result fits in a JavaScript number.
   database.function('random', () => draw(8).readBigInt64BE() >> 11n)
-  // SQLite refuses values longer than `valueBytesMax`. If more bytes are requested, do not waste time on random ones.
-  // Return zeros, one byte over the limit, so that SQLite reports the error.
+  // SQLite refuses values longer than `valueBytesMax`. For a larger request, skip generating random bytes. Return a
+  // zero-filled blob that is one byte too long, so that SQLite reports the error.
   database.function('randomblob', (bytes) =>
     Number(bytes) > valueBytesMax ? new Uint8Array(valueBytesMax + 1) : draw(Math.max(1, Number(bytes))),
   )

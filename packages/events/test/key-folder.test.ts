@@ -1,5 +1,7 @@
 import { randomBytes } from 'node:crypto'
+import fs from 'node:fs'
 import { link, mkdtemp, open, readdir, readFile, rm, writeFile, type FileHandle } from 'node:fs/promises'
+import { syncBuiltinESMExports } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { keyFolder, type KeyStore } from '@synod/events'
@@ -127,7 +129,24 @@ test.for(['saved', 'loaded'])('a node stops if keys that it has %s get damaged, 
   await writeFile(part, (await readFile(part)).fill(0xff, 32))
   const unavailable = expect.objectContaining({ name: 'EventStoreError', code: 'unavailable' }) as Error
   expect(() => keys.key('ada', 0)).toThrow(unavailable)
+  // A node without peers keeps running, because it could not fetch the keys after a restart.
+  expect(onFailure).not.toHaveBeenCalled()
+  expect(keys.key('grace', 0)).toHaveLength(32)
+  keys.connect({ nodes: () => ['n2'], isRemoved: () => false, ask: () => new Promise(() => {}), answer() {} })
+  expect(() => keys.key('ada', 0)).toThrow(unavailable)
   expect(onFailure.mock.calls).toMatchObject([[{ code: 'damaged' }]])
   expect(() => [...keys.pages()]).toThrow(unavailable)
   expect(() => keys.forget('ada', 0)).toThrow(unavailable)
+})
+
+test('a file that the disk cannot read counts as damaged', async () => {
+  const store = keyFolder(await temporaryFolder())
+  const saved = await store.save('a', Buffer.from('secret'))
+  const error = Object.assign(new Error('i/o error'), { code: 'EIO' })
+  onTestFinished(syncBuiltinESMExports)
+  using _whole = vi.spyOn(fs.promises, 'readFile').mockRejectedValueOnce(error)
+  using _range = vi.spyOn(fs, 'readSync').mockThrowOnce(error)
+  syncBuiltinESMExports()
+  expect(() => saved.subarray()).toThrow(expect.objectContaining({ code: 'damaged' }) as Error)
+  expect(await contentsOf(store)).toEqual({})
 })

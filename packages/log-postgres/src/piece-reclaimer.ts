@@ -269,7 +269,7 @@ export async function dropUnnamedTables(
         and (select boot from "${schema}".fence) = $2::bigint`,
     [schema, boot],
   )
-  // A store with a table of slots always has a piece. So the loss of all pieces is found even without a saved count.
+  // If there are tables of slots but no pieces, the pieces have been lost. This check works even without a saved count.
   if (pieces.length === 0 && rows.some(({ name }) => name.startsWith('slots_'))) throw lostPiecesError(schema)
   const locked: string[] = []
   for (const { name } of rows) if (!named.has(name) && !(await dropUnlessLocked(client, `"${schema}".${name}`))) locked.push(name)

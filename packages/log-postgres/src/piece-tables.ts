@@ -102,7 +102,7 @@ export async function replacePieces(
       [epoch, from, slots ?? null, kept ?? null, keptBytes],
     )
   }
-  // Counting the rows again would hide an earlier loss.
+  // Adjust the saved count instead of recounting the rows. If rows have been lost, a recount would hide that.
   const before = await readPieceCount(client, schema, boot)
   await savePieceCount(client, schema, boot, before - former.length + now.length)
 }

@@ -157,8 +157,8 @@ export class AppendJudge implements CommandPart<AppendCommand> {
   }
 
   #refusal({ writes, checks, condition, visible }: AppendCommand, states: readonly StreamState[]): JudgedAppend | undefined {
-    // A position beyond the end of this log must have come from a different log. Check for this first, because the
-    // expected revisions could then only match by coincidence.
+    // A position beyond the end of this log must have come from a different log. Check this before the expected
+    // revisions: if they also come from that log, any match is a coincidence.
     let newest = condition === undefined ? 0 : Math.max(condition.after, condition.through)
     if (visible !== undefined) for (const { position } of visible) newest = Math.max(newest, position)
     // @fault condition-after-what-is-not-there

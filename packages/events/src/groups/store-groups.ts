@@ -222,8 +222,8 @@ export class StoreGroups implements ConsumerGroups {
   }
 
   /**
-   * Ends all consumers. Gives them time to get their acknowledged events settled and to leave their groups. The store
-   * calls this only once.
+   * Ends all consumers. Then waits up to `leaveMs` for their acknowledgements to be recorded, and for them to leave
+   * their groups. The store calls this only once.
    */
   async close(): Promise<void> {
     this.#closed = true

@@ -51,7 +51,7 @@ const noKeys: readonly string[] = []
  * the ticket, even if that event does not pass the filter.
  */
 const movedTermsMax = 128
-/** The same limit for all filters together, while one slot is applied. */
+/** Limits the total cost of all moves while one slot is applied. */
 const slotMovedTermsMax = 32_768
 /** Limits how many readers with filters are woken in one turn, because each of them registers its keys again. */
 const wokenKeysPerTurn = 16_384
@@ -154,7 +154,8 @@ export class Advance {
       if (event === 0 || streams[event] !== streams[event - 1]) streamKeys = this.#streamKeys(name)
       for (const key of content === undefined ? streamKeys : [typeKey(content.type), ...content.tags.map(tagKey), ...streamKeys]) {
         for (const waiting of this.#keyed.get(key) ?? []) {
-          // A fired ticket stays under its other keys until it is cancelled, because there may be hundreds of them.
+          // Removing a ticket from hundreds of keys is slow, so a fired ticket keeps its other keys until it is
+          // cancelled.
           leave(this.#keyed, key, waiting)
           if (waiting.position !== undefined) continue
           const { filter = {} } = waiting.interest

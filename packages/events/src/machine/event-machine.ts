@@ -193,7 +193,8 @@ class Machine implements EventMachine {
     await this.#loadKeys()
     for (const part of Object.values(this.#parts)) await part.open?.(mark)
     void this.index.streams.learnNames().catch((error: unknown) => {
-      // A lost stream would be created again. Other errors do no harm, because unknown streams are looked up.
+      // Stop if a stream's row is missing, because the next append would create that stream again. Other errors do no
+      // harm, because unknown streams are looked up.
       if (error instanceof ReadSideError && error.code === 'damaged') this.#flusher.fail(error)
     })
     return mark.slot

@@ -242,9 +242,9 @@ export class Flusher {
 }
 
 /**
- * Estimates how many rows a slot adds to a transaction. Each event, idempotency key and cell counts as one row. So does
- * each new term, except that two new terms per event are free. For example, 10 events with 25 new terms count as 15
- * rows.
+ * Estimates how many rows a slot adds to a transaction. Each event, idempotency key and cell counts as one row. New
+ * terms add rows only beyond an allowance of two per event. For example, 10 events with 25 new terms count as 15 rows:
+ * 10 for the events, and 5 for the terms.
  */
 function rowsOf({ record, terms, keys, cells }: AppliedSlot): number {
   const events = record.offsets.length

@@ -51,6 +51,10 @@ export class KeyExchange {
     return this.#ignored !== undefined && this.#areRemoved(this.#ignored)
   }
 
+  get hasOtherMembers(): boolean {
+    return !this.#areRemoved(this.#peers?.nodes() ?? [])
+  }
+
   /** Asks the other voters to store a new tree. Resolves with the number of voters that have not stored it. */
   async offer(root: Bytes, voters: readonly NodeId[]): Promise<number> {
     const question = questions.encode({ kind: 'hold', root })

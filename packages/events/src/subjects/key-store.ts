@@ -54,7 +54,10 @@ export function keyFolder(folder: string): KeyStore {
         // A crash may have left an incomplete file.
         if (!file.endsWith(ending)) await destroy(join(folder, file))
         else {
-          const bytes = await readFile(join(folder, file))
+          const bytes = await readFile(join(folder, file)).catch((error: unknown) => {
+            if (isUnreadable(error)) return Buffer.alloc(0)
+            throw error
+          })
           const content = bytes.subarray(hashBytes)
           if (hash('sha256', content, 'buffer').equals(bytes.subarray(0, hashBytes)))
             contents.set(file.slice(0, -ending.length), contentOf(join(folder, file), content))
@@ -121,14 +124,20 @@ function readRange(path: string, offset: number, length: number): Bytes {
     readSync(file, bytes, 0, length, offset)
     return bytes
   } catch (error) {
-    throw (error as NodeJS.ErrnoException).code === 'ENOENT' ? damaged(path, 'the file is missing') : error
+    throw isUnreadable(error) ? damaged(path, error.message) : error
   } finally {
     if (file !== undefined) closeSync(file)
   }
 }
 
+/** True if the file is gone, or if the disk or the file system has found damage in it. */
+function isUnreadable(error: unknown): error is Error {
+  const { code } = error as NodeJS.ErrnoException
+  return code === 'ENOENT' || code === 'EIO'
+}
+
 function damaged(path: string, why: string): StoreError {
-  const advice = 'check the disk, and restart the node, which then fetches the keys from its peers'
+  const advice = 'check the disk. If another node has intact keys, restart this node to fetch them (docs/personal-data.md)'
   return new StoreError('damaged', `the keys for personal data in ${path} are damaged (${why}): ${advice}`)
 }
 

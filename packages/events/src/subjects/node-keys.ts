@@ -285,8 +285,13 @@ export class NodeKeys {
         try {
           return saved.subarray(from, to)
         } catch (cause) {
-          if (cause instanceof StoreError && cause.code === 'damaged') this.#options.onFailure(cause)
-          throw new EventStoreError('unavailable', 'this node cannot read its keys for personal data: ask another node', { cause })
+          // A sole member keeps running. After a restart, it could not even use the keys that are still intact.
+          if (cause instanceof StoreError && cause.code === 'damaged' && this.#exchange.hasOtherMembers) this.#options.onFailure(cause)
+          throw new EventStoreError(
+            'unavailable',
+            'this node cannot read its keys for personal data: ask another node, or see docs/personal-data.md',
+            { cause },
+          )
         }
       },
     }

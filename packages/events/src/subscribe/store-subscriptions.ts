@@ -17,7 +17,7 @@ import { deliveriesPerTurn, sizeCost, TurnBudget } from '../turn-budget.ts'
 const oneEvent = (): number => 1
 /** When a node fails, thousands of its subscribers may arrive here at once. */
 const subscriptionsOpenedPerTurn = 256
-/** The reason for every abort. Without a reason, each call of `abort` would capture a stack trace, which is slow. */
+/** Passed to `abort`. Otherwise, each call would create its own error with a stack trace, which is slow. */
 const ended = new Error('the subscription has ended')
 
 export class StoreSubscriptions {
