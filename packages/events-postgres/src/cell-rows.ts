@@ -13,17 +13,29 @@ import type { ClientBase } from 'pg'
 const statementCellsMax = 1024
 const statementBytesMax = 1024 * 1024
 
-/** Writes the cells, and deletes those whose value is null. Must be called inside the transaction of a flush. */
-export async function writeCells(client: ClientBase, schema: string, cells: readonly Cell[]): Promise<void> {
+/**
+ * Writes the cells, and deletes those whose value is null. Returns the change in the number of rows. Must be called
+ * inside the transaction of a flush.
+ */
+export async function writeCells(client: ClientBase, schema: string, cells: readonly Cell[]): Promise<number> {
+  let added = 0
   const removed = cells.flatMap(({ key, value }) => (value === null ? [Buffer.from(key)] : []))
-  for (let from = 0; from < removed.length; from += statementCellsMax)
-    await client.query(`delete from "${schema}".cells where key = any($1::bytea[])`, [removed.slice(from, from + statementCellsMax)])
-  for (const { keys, values } of statements(cells))
-    await client.query(
-      `insert into "${schema}".cells (key, value) select * from unnest($1::bytea[], $2::bytea[])
-        on conflict (key) do update set value = excluded.value`,
+  for (let from = 0; from < removed.length; from += statementCellsMax) {
+    const keys = removed.slice(from, from + statementCellsMax)
+    const { rowCount } = await client.query(`delete from "${schema}".cells where key = any($1::bytea[])`, [keys])
+    added -= rowCount ?? 0
+  }
+  for (const { keys, values } of statements(cells)) {
+    // `xmax` is 0 only in the inserted rows, because `on conflict` locks a row before it updates it.
+    const { rows } = await client.query<{ inserted: string }>(
+      `with written as (insert into "${schema}".cells (key, value) select * from unnest($1::bytea[], $2::bytea[])
+          on conflict (key) do update set value = excluded.value returning xmax = 0 as is_new)
+        select count(*) as inserted from written where is_new`,
       [keys, values],
     )
+    added += Number(rows[0]?.inserted)
+  }
+  return added
 }
 
 /** Splits the cells into batches, one per SQL statement. Cells without a value are skipped. */

@@ -6,7 +6,7 @@
  */
 import type { PostingsQuestion } from '@synod/events'
 import { doesNotDecode, positionsOf, type PostingRow } from './posting-rows.ts'
-import { bytes, type Query } from './row.ts'
+import { bytes, wrongRow, type Query } from './row.ts'
 
 /**
  * The maximum number of rows that one step (one SQL query) reads for all questions together. These rows take a few
@@ -40,8 +40,10 @@ export async function findPostings(
       open.map(({ asked }) => asked),
       open.map(({ backward }) => backward),
     ])
-    for (const [question, first, last, count, positions] of rows)
+    for (const [question, first, last, count, positions, isOfTerm] of rows) {
+      if (Number(isOfTerm) !== 1) throw wrongRow('postings')
       open[Number(question) - 1]?.take({ first: Number(first), last: Number(last), count: Number(count), positions: bytes(positions) })
+    }
     for (const search of open) search.stepEnded()
   }
 }
@@ -53,9 +55,9 @@ export async function findPostings(
  * index at the row limit.
  */
 function statement(schema: string): string {
-  const meeting = `select first, last, count, positions from "${schema}".postings where term = q.term and last between q.low and
+  const meeting = `select first, last, count, positions, term from "${schema}".postings where term = q.term and last between q.low and
     coalesce((select case when first <= q.high then last end from "${schema}".postings where term = q.term and last >= q.high order by last limit 1), q.high)`
-  return `select q.question, p.first, p.last, p.count, p.positions
+  return `select q.question, p.first, p.last, p.count, p.positions, (p.term = q.term)::integer
     from unnest($1::bytea[], $2::bigint[], $3::bigint[], $4::integer[], $5::boolean[]) with ordinality as q (term, low, high, asked, backward, question)
     cross join lateral (
       (${meeting} and not q.backward order by last limit q.asked)

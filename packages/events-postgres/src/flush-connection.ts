@@ -16,6 +16,7 @@ import { flushRows } from './flush-rows.ts'
 import { checkMark, isSameMark, markColumns, markOf, type OwnedMark } from './mark.ts'
 import { isRetryable, readSideErrorOf } from './postgres-failure.ts'
 import type { CheckedOptions } from './postgres-read-side-options.ts'
+import { copyStatement } from './tables.ts'
 
 export class FlushConnection {
   readonly #settings: CheckedOptions
@@ -59,7 +60,7 @@ export class FlushConnection {
   }
 
   async #attempt(client: pg.Client, flush: Flush, last: OwnedMark): Promise<void> {
-    const { from, to, keysForgotten, cells } = flush
+    const { from, to, keys, keysForgotten, cells } = flush
     const { schema } = this.#settings
     const begun: unknown = await client.query(`begin; select ${markColumns} from "${schema}".mark for update`)
     const found = markOf((begun as readonly pg.QueryResult[])[1]?.rows[0])
@@ -73,17 +74,22 @@ export class FlushConnection {
         'fenced',
         `the read side in schema ${schema} is not at the mark where this flush begins: start this node again`,
       )
+    let postingsAdded = 0
     for (const { table, rows: buffer } of flushRows(flush)) {
       if (buffer.rows === 0) continue
-      const copy = client.query(copyFrom(`copy "${schema}".${table} from stdin (format binary)`))
+      if (table === 'postings') postingsAdded += buffer.rows
+      const copy = client.query(copyFrom(copyStatement(schema, table, 'from stdin')))
       copy.end(buffer.finish())
       await finished(copy)
     }
-    await writeCells(client, schema, cells)
+    const cellsAdded = await writeCells(client, schema, cells)
     // Postgres only accepts several statements in one message if they have no parameters. So the values are written
     // into the SQL text, which is safe because they are numbers.
-    await client.query(`delete from "${schema}".keys where sequence > ${this.#keysDeleted} and sequence <= ${keysForgotten};
-      update "${schema}".mark set slot = ${to.slot}, position = ${to.position}, streams = ${to.streams};
+    await client.query(`with forgotten as (
+        delete from "${schema}".keys where sequence > ${this.#keysDeleted} and sequence <= ${keysForgotten} returning sequence)
+      update "${schema}".mark set slot = ${to.slot}, position = ${to.position}, streams = ${to.streams},
+        keys_added = keys_added + ${keys.length} - (select count(*) from forgotten),
+        postings_added = postings_added + ${postingsAdded}, cells_added = cells_added + ${cellsAdded};
       commit`)
   }
 

@@ -2,10 +2,10 @@ import type { Flush } from '@synod/events'
 import { CopyBuffer } from './copy-buffer.ts'
 import { postingRows } from './posting-rows.ts'
 import { runBytes, runRows } from './runs.ts'
+import type { TableName } from './tables.ts'
 
 export interface TableRows {
-  /** The table with its columns, in the syntax of COPY. */
-  readonly table: string
+  readonly table: TableName
   readonly rows: CopyBuffer
 }
 
@@ -15,11 +15,11 @@ export interface TableRows {
  * memory at a time, and never blocks the event loop for long.
  */
 export function* flushRows(flush: Flush): Iterable<TableRows> {
-  yield { table: 'streams (number, name)', rows: streams(flush) }
-  yield { table: 'runs (stream, count, revision, places)', rows: runs(flush) }
-  yield { table: 'slots (slot, first_position, count, index)', rows: slots(flush) }
-  yield { table: 'keys (sequence, principal, key, digest, answer)', rows: keys(flush) }
-  for (const rows of postingRows(flush.postings)) yield { table: 'postings (last, first, count, term, positions)', rows }
+  yield { table: 'streams', rows: streams(flush) }
+  yield { table: 'runs', rows: runs(flush) }
+  yield { table: 'slots', rows: slots(flush) }
+  yield { table: 'keys', rows: keys(flush) }
+  for (const rows of postingRows(flush.postings)) yield { table: 'postings', rows }
 }
 
 function streams({ streams: names }: Flush): CopyBuffer {

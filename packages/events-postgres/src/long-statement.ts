@@ -6,6 +6,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { connectionOptions, PostgresClient } from '@synod/postgres-schema'
+import type { QueryResult } from 'pg'
 import type { CheckedOptions } from './postgres-read-side-options.ts'
 
 /**
@@ -15,7 +16,7 @@ import type { CheckedOptions } from './postgres-read-side-options.ts'
 const timerMsMax = 2 ** 31 - 1
 
 /** Runs a statement for as long as Postgres works on it. Errors from pg are passed on. */
-export async function runLongStatement(client: PostgresClient, options: CheckedOptions, text: string): Promise<void> {
+export async function runLongStatement(client: PostgresClient, options: CheckedOptions, text: string): Promise<QueryResult> {
   const { rows } = await client.query<{ pid: number }>('select pg_backend_pid() as pid')
   const answered = new AbortController()
   untilLost(rows[0]!.pid, options, answered.signal).then(
@@ -24,7 +25,7 @@ export async function runLongStatement(client: PostgresClient, options: CheckedO
   )
   try {
     const statement = { text, query_timeout: timerMsMax }
-    await client.query(statement)
+    return await client.query(statement)
   } finally {
     answered.abort()
   }

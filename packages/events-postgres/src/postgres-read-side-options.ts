@@ -24,11 +24,22 @@ export interface PostgresReadSideOptions {
   readonly reconnectTimeoutMs?: number
   /** How long one statement may take before its connection is considered lost, in milliseconds. Default 30,000. */
   readonly statementTimeoutMs?: number
+  /**
+   * How often the tables are checked for rows that a disk has lost, in milliseconds. 0 turns the check off, including
+   * the one at the start. Default 86,400,000 (a day).
+   */
+  readonly rowCheckIntervalMs?: number
 }
 
 export type CheckedOptions = Required<PostgresReadSideOptions>
 
-const defaults = { schema: 'synod_events', readConnectionsMax: 4, reconnectTimeoutMs: 20_000, statementTimeoutMs: 30_000 }
+const defaults = {
+  schema: 'synod_events',
+  readConnectionsMax: 4,
+  reconnectTimeoutMs: 20_000,
+  statementTimeoutMs: 30_000,
+  rowCheckIntervalMs: 86_400_000,
+}
 
 /** Validates the options. If one is invalid, throws a ReadSideError `invalid_options` that names it. */
 export function checkOptions(given: unknown): CheckedOptions {

@@ -30,7 +30,9 @@ import { markColumns, markOf } from './mark.ts'
 import { migrations } from './migrations.ts'
 import { readSideErrorOf } from './postgres-failure.ts'
 import { ReadPool } from './read-pool.ts'
-import { bytes, damaged, text, type Row } from './row.ts'
+import { bytes, damaged, text, wrongRow, type Row } from './row.ts'
+import { RowChecker } from './row-checker.ts'
+import { counterColumns, countersOfNextBoot } from './row-counts.ts'
 import { Restoration } from './restoration.ts'
 import { eventsOfRun } from './runs.ts'
 import { dropPages, takeSnapshot } from './take-snapshot.ts'
@@ -52,6 +54,7 @@ export const readSide: ReadSideFactory = {
 class PostgresReadSide implements ReadSide {
   readonly #settings: CheckedOptions
   readonly #reads: ReadPool
+  readonly #rowChecker: RowChecker
   #flusher: FlushConnection | undefined
   #closing: Promise<void> | undefined
   #running: Promise<void> = Promise.resolve()
@@ -60,6 +63,7 @@ class PostgresReadSide implements ReadSide {
   constructor(settings: CheckedOptions) {
     this.#settings = settings
     this.#reads = new ReadPool(settings)
+    this.#rowChecker = new RowChecker(settings, this.#reads)
   }
 
   async open(settings: string, onFailure?: (error: ReadSideError) => void): Promise<ReadSideMark> {
@@ -74,15 +78,18 @@ class PostgresReadSide implements ReadSide {
       // would increase `boot` again, and that process would fail as `fenced`.
       const { rows } = await inTransaction(this.#reads.pool, (client) =>
         client.query(
-          `update "${schema}".mark set boot = boot + 1, settings = coalesce(settings, $1) where settings is null or settings = $1 returning ${markColumns}`,
+          `update "${schema}".mark set boot = boot + 1, settings = coalesce(settings, $1), ${countersOfNextBoot}
+            where settings is null or settings = $1 returning ${markColumns}`,
           [settings],
         ),
       )
       if (rows.length === 0) throw await this.#otherSettings(settings)
-      this.#reads.lastMark = markOf(rows[0])
+      const opened = markOf(rows[0])
+      await this.#rowChecker.start(opened.boot)
+      this.#reads.lastMark = opened
       this.#reads.onFailure = onFailure
       this.#flusher = new FlushConnection(this.#settings)
-      return this.#reads.lastMark.mark
+      return opened.mark
     } catch (error) {
       throw readSideErrorOf(error)
     }
@@ -147,13 +154,16 @@ class PostgresReadSide implements ReadSide {
     const { schema } = this.#settings
     const rows = await this.#query(
       'synod_streams_named',
-      `select s.number, s.name,
-          (select r.revision + r.count - 1 from "${schema}".runs r where r.stream = s.number order by r.revision desc limit 1)
-        from "${schema}".streams s where s.name = any($1::bytea[])`,
+      `select s.number, s.name, r.revision + r.count - 1, r.stream from "${schema}".streams s
+        left join lateral (select revision, count, stream from "${schema}".runs where stream = s.number order by revision desc limit 1) r on true
+        where s.name = any($1::bytea[])`,
       [names.map((name) => Buffer.from(name))],
     )
-    return rows.map(([number, name, revision]) => {
+    const asked = new Set(names)
+    return rows.map(([number, name, revision, stream]) => {
+      if (!asked.delete(text(name))) throw wrongRow('streams')
       if (revision === null) throw damaged(`stream ${Number(number)} has a row but no events`)
+      if (stream !== number) throw wrongRow('runs')
       return { number: Number(number), name: text(name), revision: Number(revision) }
     })
   }
@@ -164,10 +174,9 @@ class PostgresReadSide implements ReadSide {
       `select number, name from "${this.#settings.schema}".streams where number = any($1::integer[])`,
       [numbers],
     )
-    if (rows.length < new Set(numbers).size) {
-      const there = new Set(rows.map(([number]) => Number(number)))
-      throw damaged(`stream ${numbers.find((number) => !there.has(number))} has no row`)
-    }
+    const there = new Set(rows.map(([number]) => Number(number)))
+    const missing = numbers.find((number) => !there.has(number))
+    if (missing !== undefined) throw damaged(`stream ${missing} has no row`)
     return rows.map(([number, name]) => ({ number: Number(number), name: text(name) }))
   }
 
@@ -185,16 +194,17 @@ class PostgresReadSide implements ReadSide {
     const { schema } = this.#settings
     const rows = await this.#query(
       'synod_last_events',
-      `select r.revision, r.count, r.places
+      `select r.revision, r.count, r.places, r.stream
         from unnest($1::integer[], $2::bigint[]) with ordinality as q (stream, revision_max, question)
-        left join lateral (select revision, count, places from "${schema}".runs
+        left join lateral (select revision, count, places, stream from "${schema}".runs
           where stream = q.stream and revision <= q.revision_max order by revision desc limit 1) r on true
         order by q.question`,
       [questions.map(({ streamNumber }) => streamNumber), questions.map(({ revisionMax }) => revisionMax)],
     )
-    return rows.map(([revision, count, places], at) => {
+    return rows.map(([revision, count, places, stream], at) => {
       const { streamNumber, revisionMax } = questions[at]!
       if (revision === null) throw damaged(`stream ${streamNumber} has no events`)
+      if (stream !== streamNumber || Number(revision) > revisionMax) throw wrongRow('runs')
       const events = eventsOfRun(streamNumber, Number(revision), Number(count), bytes(places))
       return events[Math.min(revisionMax - Number(revision), events.length - 1)]!
     })
@@ -204,11 +214,12 @@ class PostgresReadSide implements ReadSide {
     const { schema } = this.#settings
     const rows = await this.#query(
       'synod_stream_events',
-      `select revision, count, places from "${schema}".runs where stream = $1::integer and revision <= $3::bigint
+      `select revision, count, places, stream from "${schema}".runs where stream = $1::integer and revision <= $3::bigint
         and revision >= coalesce((select max(revision) from "${schema}".runs where stream = $1::integer and revision <= $2::bigint), 0)
         order by revision`,
       [streamNumber, from, to],
     )
+    if (rows.some(([, , , stream]) => stream !== streamNumber)) throw wrongRow('runs')
     const events = rows
       .flatMap(([revision, count, places]) => eventsOfRun(streamNumber, Number(revision), Number(count), bytes(places)))
       .filter(({ revision }) => revision >= from && revision <= to)
@@ -309,12 +320,14 @@ class PostgresReadSide implements ReadSide {
     return {
       ...this.#counters,
       ...this.#reads.counters(),
+      ...this.#rowChecker.counters,
       read_side_flush_retries: this.#flusher?.retries ?? 0,
     }
   }
 
   close(): Promise<void> {
     this.#reads.beginClosing()
+    this.#rowChecker.close()
     this.#closing ??= this.#close()
     return this.#closing
   }
@@ -331,6 +344,7 @@ class PostgresReadSide implements ReadSide {
       this.#settings.schema,
       migrations,
       (code, message) => new ReadSideError(code, `the Postgres read side cannot start: ${message}`),
+      counterColumns,
     )
   }
 
@@ -350,6 +364,7 @@ class PostgresReadSide implements ReadSide {
 
   async #otherSettings(settings: string): Promise<ReadSideError> {
     const { rows } = await this.#reads.pool.query<{ settings: string }>(`select settings from "${this.#settings.schema}".mark`)
+    if (rows.length === 0) return damaged('its mark is missing')
     return new ReadSideError(
       'other_settings',
       `the read side was created with ${rows[0]?.settings} and cannot be opened with ${settings}: these settings are the same on every node and never change`,

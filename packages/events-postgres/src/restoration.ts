@@ -9,12 +9,10 @@ import type { Bytes } from '@synod/codec'
 import { ReadSideError, type ReadSideMark } from '@synod/events'
 import type { MachineRestoration } from '@synod/log'
 import { from as copyFrom } from 'pg-copy-streams'
-import { copiedTables } from './copy-pages.ts'
 import { runLongStatement } from './long-statement.ts'
 import { readSideErrorOf } from './postgres-failure.ts'
 import type { CheckedOptions } from './postgres-read-side-options.ts'
-
-const tableNames = copiedTables.map((columns) => columns.split(' ')[0])
+import { copyStatement, tableNames } from './tables.ts'
 
 interface RestorationColumns {
   readonly name: string
@@ -59,10 +57,10 @@ export class Restoration implements MachineRestoration {
   }
 
   async add(page: Bytes): Promise<void> {
-    const table = copiedTables[page[0] ?? copiedTables.length]
+    const table = tableNames[page[0] ?? tableNames.length]
     if (table === undefined) throw new ReadSideError('damaged', `a page of the snapshot is for table ${page[0]}, which does not exist`)
     await this.#transaction(async () => {
-      const copy = this.#client.query(copyFrom(`copy "${this.#schema}".${table} from stdin (format binary)`))
+      const copy = this.#client.query(copyFrom(copyStatement(this.#schema, table, 'from stdin')))
       copy.end(page.subarray(1))
       await finished(copy)
       await this.#client.query(`update "${this.#schema}".restoration set pages = pages + 1`)

@@ -1,5 +1,6 @@
 import { plainBytes } from '@synod/codec'
 import { ReadSideError, rebuildHint } from '@synod/events'
+import type { TableName } from './tables.ts'
 
 /** A row as pg returns it in `rowMode: 'array'`. */
 export type Row = readonly (string | number | Buffer | null)[]
@@ -19,4 +20,12 @@ export function text(value: Row[number] | undefined): string {
 
 export function damaged(what: string): ReadSideError {
   return new ReadSideError('damaged', `the read side is damaged (${what}): ${rebuildHint}`)
+}
+
+/**
+ * Returns the error for a row that is not the one that was looked up. If a disk has filled a page with zeros, Postgres
+ * reuses the page for new rows. The index entries of the lost rows then point to these new rows.
+ */
+export function wrongRow(table: TableName): ReadSideError {
+  return damaged(`an index of the table ${table} points to the wrong row`)
 }

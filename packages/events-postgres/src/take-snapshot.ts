@@ -12,10 +12,12 @@ import { ReadSideError, snapshotHeader } from '@synod/events'
 import type { MachineSnapshot } from '@synod/log'
 import type pg from 'pg'
 import { to as copyTo } from 'pg-copy-streams'
-import { checkedPages, copiedTables, copyPages, form } from './copy-pages.ts'
+import { copyPages, countIn, form } from './copy-pages.ts'
 import { checkMark, markColumns, markOf, type OwnedMark } from './mark.ts'
 import type { CheckedOptions } from './postgres-read-side-options.ts'
 import type { ReadPool } from './read-pool.ts'
+import { checkCount, rowCounts } from './row-counts.ts'
+import { copyStatement, tableNames } from './tables.ts'
 
 /**
  * How long to wait for the lock on the table of pages when a snapshot is released. Autovacuum gives up its own lock
@@ -59,9 +61,13 @@ export async function takeSnapshot(
     const { boot, mark } = markOf(rows[0])
     checkMark(schema, { boot, mark }, expected)
     let places = 0
-    for (const [table, columns] of copiedTables.entries()) {
-      const pages = copyPages(table, client.query(copyTo(`copy "${schema}".${columns} to stdout (format binary)`)))
-      for await (const page of checkedPages(columns, mark, pages)) {
+    for (const table of tableNames) {
+      const counted = await client.query<{ expected: string | null }>(
+        `select ${rowCounts[table].expected} as expected from "${schema}".mark`,
+      )
+      let found = 0
+      for await (const page of copyPages(table, client.query(copyTo(copyStatement(schema, table, 'to stdout'))))) {
+        found += countIn(table, page)
         clearTimeout(timer)
         await reads.pool.query(`insert into "${schema}".snapshot_pages (place, bytes) values ($1, $2)`, [places++, page])
         isInCallback = true
@@ -69,6 +75,7 @@ export async function takeSnapshot(
         isInCallback = false
         timer = startTimer()
       }
+      checkCount(table, found, counted.rows[0]!.expected)
     }
     const { settings } = rows[0] as { readonly settings: string }
     return {

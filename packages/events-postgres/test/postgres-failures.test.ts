@@ -1,60 +1,17 @@
 import { once } from 'node:events'
 import { createServer, connect, type AddressInfo } from 'node:net'
-import { termOf, type Flush, type ReadSide } from '@synod/events'
+import { termOf, type ReadSide } from '@synod/events'
 import { positionsOf } from '@synod/events/conformance'
 import { postgresReadSide, readSide } from '@synod/events-postgres'
 import { temporaryPostgres, testDatabase } from '@synod/local-servers'
 import pg from 'pg'
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { cellsOf, everything, flush, other, term } from './flushes.ts'
 
 const opened: ReadSide[] = []
 afterEach(async () => {
   for (const side of opened.splice(0)) await side.close()
 })
-
-const everything = { from: 1, to: Number.MAX_SAFE_INTEGER, backward: false, limit: 10_000 }
-const [term, other] = [termOf('type', 'of all'), termOf('type', 'of the second')]
-const counter = 'flushes'
-
-/**
- * Returns the n-th flush, which has one slot with three events of two streams, and postings of two terms. One cell
- * counts the flushes, and another one is set and removed in turn.
- */
-function flush(n: number): Flush {
-  const at = (slots: number) => ({ slot: slots, position: slots * 3, streams: slots === 0 ? 0 : 2 })
-  const slot = {
-    slot: n,
-    firstPosition: n * 3 - 2,
-    count: 3,
-    index: Uint8Array.of(n % 256),
-    streamNumbers: Uint32Array.of(1, 2, 1),
-    revisions: Float64Array.of(n * 2 - 2, n - 1, n * 2 - 1),
-    offsets: Uint32Array.of(10, 20, 30),
-    lengths: Uint32Array.of(5, 5, 5),
-  }
-  const streams =
-    n === 1
-      ? [
-          { number: 1, name: 'one' },
-          { number: 2, name: 'two' },
-        ]
-      : []
-  return { from: at(n - 1), to: at(n), streams, slots: [slot], keys: [], keysForgotten: 0, postings: postingsOf(n), cells: cellsOf(n) }
-}
-
-function postingsOf(n: number): Flush['postings'] {
-  return [
-    { term, positions: [n * 3 - 2, n * 3 - 1, n * 3] },
-    { term: other, positions: [n * 3 - 2, n * 3] },
-  ]
-}
-
-function cellsOf(n: number): Flush['cells'] {
-  return [
-    { key: counter, value: Uint8Array.of(n) },
-    { key: 'odd', value: n % 2 === 1 ? Uint8Array.of(n) : null },
-  ]
-}
 
 /** Checks that the read side has the postings and cells of exactly this many flushes. */
 async function expectFlushes(side: ReadSide, flushes: number): Promise<void> {
@@ -287,17 +244,6 @@ describe('a Postgres read side', () => {
     await expect(side.slotsHolding(5, 5)).rejects.toMatchObject({ code: 'damaged' })
     await expect(side.streamsNumbered([1, 2])).rejects.toMatchObject({ code: 'damaged', message: expect.stringContaining('stream 2') })
   })
-
-  test.for(['streams where number = 2', 'runs where stream = 1 and revision = 4', 'slots'])(
-    'takes no snapshot if rows are missing from %s',
-    async (rows) => {
-      const { side, sql } = await opening()
-      for (let n = 1; n <= 3; n++) await side.flush(flush(n))
-      await sql(`delete from synod_events.${rows}`)
-      const message = expect.stringContaining(`the table ${rows.split(' ')[0]} `)
-      await expect(side.takeSnapshot(async () => {})).rejects.toMatchObject({ code: 'damaged', message })
-    },
-  )
 
   test('refuses the schema of a newer build', async () => {
     const { side, another, sql } = await opening()

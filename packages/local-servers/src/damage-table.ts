@@ -1,14 +1,27 @@
 import { Client } from 'pg'
 
 const pageBytes = 8192
-const damagedBytes = 16
 
 /**
  * Overwrites some bytes of a table or index on disk, so that Postgres refuses to read the page. For tests. `which`
  * selects the page: it is either a page number, or a condition that matches a row on that page. There must be no
  * connections to the database.
  */
-export async function damageTable(connectionString: string, table: string, which: string | number): Promise<void> {
+export function damageTable(connectionString: string, table: string, which: string | number): Promise<void> {
+  return overwrite(connectionString, table, which, { source: '/dev/urandom', offset: pageBytes / 2, bytes: 16 })
+}
+
+/** Like `damageTable`, but fills the whole page with zeros. Postgres treats such a page of a table as empty. */
+export function zeroPage(connectionString: string, table: string, which: string | number): Promise<void> {
+  return overwrite(connectionString, table, which, { source: '/dev/zero', offset: 0, bytes: pageBytes })
+}
+
+async function overwrite(
+  connectionString: string,
+  table: string,
+  which: string | number,
+  { source, offset, bytes }: { readonly source: string; readonly offset: number; readonly bytes: number },
+): Promise<void> {
   const [file, page] = await placeOf(connectionString, table, which)
   const database = new URL(connectionString).pathname.slice(1)
   await connected(Object.assign(new URL(connectionString), { pathname: '/postgres' }).href, async (client) => {
@@ -19,12 +32,12 @@ export async function damageTable(connectionString: string, table: string, which
     await client.query(`alter database ${database}_copy rename to ${database}`)
     // Let the server overwrite the file, because this process may not be able to reach the data folder by the path that
     // the server uses.
-    const seek = (page * pageBytes + pageBytes / 2) / damagedBytes
+    const seek = (page * pageBytes + offset) / bytes
     const { rows } = await client.query<{ folder: string }>(
       `select 'base/' || oid as folder from pg_database where datname = '${database}'`,
     )
-    const overwrite = `dd if=/dev/urandom of=${rows[0]?.folder}/${file} bs=${damagedBytes} count=1 seek=${seek} conv=notrunc`
-    await client.query(`copy (select where false) to program '${overwrite}'`)
+    const command = `dd if=${source} of=${rows[0]?.folder}/${file} bs=${bytes} count=1 seek=${seek} conv=notrunc`
+    await client.query(`copy (select where false) to program '${command}'`)
   })
 }
 

@@ -1,4 +1,4 @@
-export { damageTable, runStatement } from './damage-table.ts'
+export { damageTable, runStatement, zeroPage } from './damage-table.ts'
 export { dataFolder } from './data-folder.ts'
 export type { DataFolder } from './data-folder.ts'
 export { findChromium, findEtcd, findNats } from './find-program.ts'

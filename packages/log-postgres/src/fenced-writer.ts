@@ -29,6 +29,7 @@ import type { StoreSettings } from './postgres-log-store-options.ts'
 import { PieceFiller, type PieceFill } from './piece-filler.ts'
 import { PieceDirectory, type KnownPiece } from './piece-directory.ts'
 import { addPiece, beginOwned, readCheckedPieces, readPieces } from './piece-tables.ts'
+import type { RowCounter } from './row-counts.ts'
 import { connectForWriting } from './write-connection.ts'
 import { writeStatements, type WriteStatement } from './write-statement.ts'
 
@@ -47,6 +48,7 @@ interface WriterOptions {
   readonly sequence: number
   readonly connection: PostgresClient
   readonly directory: PieceDirectory
+  readonly rowCounter: RowCounter
   /** Makes a piece writable again after a write has found a damaged page in it. */
   readonly salvage: (client: ClientBase, piece: KnownPiece) => Promise<void>
   /** How full the last piece of each epoch was when the store was opened. */
@@ -56,7 +58,7 @@ interface WriterOptions {
 
 export class FencedWriter {
   readonly #options: WriterOptions
-  readonly #statement: (sequence: number, merged: Merged) => WriteStatement
+  readonly #statement: (sequence: number, rowCounts: string, merged: Merged) => WriteStatement
   readonly #filler: PieceFiller
   #connection: PostgresClient | undefined
   #sequence: number
@@ -154,6 +156,7 @@ export class FencedWriter {
 
   async #commit(operations: readonly StoreOperation[]): Promise<void> {
     const merged = mergeOperations(operations)
+    this.#options.rowCounter.onWrite(merged)
     try {
       for (const { epoch, from } of this.#filler.missing(merged.slots)) await this.#addPiece(epoch, from)
       await this.#executeSalvaging(merged)
@@ -185,7 +188,8 @@ export class FencedWriter {
   }
 
   #execute(merged: Merged): Promise<void> {
-    const statement = this.#statement(this.#sequence + 1, merged)
+    const sequence = this.#sequence + 1
+    const statement = this.#statement(sequence, this.#options.rowCounter.encode(sequence), merged)
     return this.#retried((client, isNew) => (isNew ? this.#settle(client, statement) : this.#tryAtOnce(client, statement)))
   }
 

@@ -12,6 +12,7 @@ import type { KnownPiece, PieceDirectory, PieceRow } from './piece-directory.ts'
 import { beginOwned, createKeptTable, createSlotsTable, insertParts, nextNumber, replacePieces } from './piece-tables.ts'
 import { storeErrorOf } from './postgres-failure.ts'
 import type { StoreSettings } from './postgres-log-store-options.ts'
+import type { RowCounter } from './row-counts.ts'
 import { connectForWriting } from './write-connection.ts'
 
 type Range = Pick<Piece, 'from' | 'to'>
@@ -20,12 +21,14 @@ export class KeptWriter {
   readonly #settings: StoreSettings
   readonly #boot: number
   readonly #directory: PieceDirectory
+  readonly #rowCounter: RowCounter
   #connection: PostgresClient | undefined
 
-  constructor(settings: StoreSettings, boot: number, directory: PieceDirectory) {
+  constructor(settings: StoreSettings, boot: number, directory: PieceDirectory, rowCounter: RowCounter) {
     this.#settings = settings
     this.#boot = boot
     this.#directory = directory
+    this.#rowCounter = rowCounter
   }
 
   /**
@@ -48,12 +51,8 @@ export class KeptWriter {
 
   async #write(client: ClientBase, epoch: Epoch, range: Range, entries: readonly KeptEntry[]): Promise<void> {
     const { schema } = this.#settings
-    await beginOwned(client, schema, this.#boot, 'update')
-    const { rows } = await client.query<{ decided: string }>(
-      `select decided_through as decided from "${schema}".epochs where epoch = $1::bigint`,
-      [epoch],
-    )
-    const decided = Number(rows[0]?.decided ?? 0)
+    const sequence = await beginOwned(client, schema, this.#boot, 'update')
+    const decided = this.#rowCounter.decidedThrough(epoch)
     const pieces = this.#directory.of(epoch)
     const below = pieces.findLast((piece) => piece.from <= decided)
     // Accepted slots may have filled whole pieces in which nothing is decided yet. These pieces are replaced.
@@ -77,6 +76,8 @@ export class KeptWriter {
         on conflict (epoch) do update set decided_through = excluded.decided_through`,
       [epoch, range.to],
     )
+    this.#rowCounter.onDecided(epoch, range.to)
+    await client.query(`update "${schema}".fence set row_counts = $1`, [this.#rowCounter.encode(sequence)])
     await client.query('commit')
     this.#directory.replace(former, now)
   }

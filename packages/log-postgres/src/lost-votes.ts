@@ -10,20 +10,27 @@ import { writeOwnValue } from './own-values.ts'
 import type { PieceDirectory } from './piece-directory.ts'
 import { replaceTable, salvagePiece } from './salvage-piece.ts'
 
+/** The undecided slots of an epoch: the first undecided index, and the number of slots that the last write counted. */
+export interface Undecided {
+  readonly epoch: Epoch
+  readonly from: Index
+  readonly count: number
+}
+
 /**
- * Reads the slots that are not decided. If some are damaged, deletes those and records the loss. No write can run
- * concurrently, because the caller has locked the fence row in another transaction.
+ * Reads the slots that are not decided. If there are fewer than `count`, or if some are damaged, records the loss and
+ * deletes the damaged ones. No write can run concurrently, because the caller has locked the fence row in another
+ * transaction.
  */
 export async function readUndecided(
   client: ClientBase,
   schema: string,
   directory: PieceDirectory,
-  epoch: Epoch,
-  from: Index,
+  { epoch, from, count }: Undecided,
   read: (from: Index, to: Index) => Promise<StoredSlot[]>,
 ): Promise<StoredSlot[]> {
   const found = await unlessUnreadable(() => read(from, Number.MAX_SAFE_INTEGER))
-  if (found !== undefined) return found
+  if (found !== undefined && found.length >= count) return found
   for (const piece of directory.of(epoch).filter(({ slots, to }) => slots !== undefined && to >= from)) {
     await client.query('begin')
     const slots = await salvagePiece(client, schema, piece)

@@ -6,7 +6,6 @@
  * The count is saved with the number of the boot that wrote it, and is valid only for that boot. This allows an operator
  * to go back to an older build, which changes the pieces without counting them. Callers must lock the fence row first.
  */
-import { StoreError } from '@synod/log'
 import type { ClientBase } from 'pg'
 import { readOwnValue, writeOwnValue } from './own-values.ts'
 
@@ -19,8 +18,4 @@ export async function readPieceCount(client: ClientBase, schema: string, boot: n
 export async function savePieceCount(client: ClientBase, schema: string, boot: number, count: number): Promise<void> {
   // An empty store gets no value, so that an older build still sees it as empty.
   if (count > 0) await writeOwnValue(client, schema, 'piece_count', `${boot} ${count}`)
-}
-
-export function lostPiecesError(schema: string): StoreError {
-  return new StoreError('damaged', `rows are missing from the table ${schema}.pieces: check the disk, and replace this node`)
 }

@@ -14,10 +14,10 @@ import { checkKept, fencedError, reclaimedError, StoreError, type Epoch, type Ke
 import type { Bytes } from '@synod/codec'
 import { dropUnlessLocked } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
-import { lostPiecesError } from './piece-count.ts'
 import type { KnownPiece, PieceDirectory, PieceRow } from './piece-directory.ts'
-import { beginOwned, createKeptTable, insertParts, nextNumber, replacePieces } from './piece-tables.ts'
+import { beginOwned, createKeptTable, insertParts, keptRowHasPart, nextNumber, replacePieces } from './piece-tables.ts'
 import type { StoreSettings } from './postgres-log-store-options.ts'
+import { lostRowsError } from './row-counts.ts'
 import type { SlotReader } from './slot-reader.ts'
 import { withConnection } from './write-connection.ts'
 
@@ -221,9 +221,9 @@ export class PieceReclaimer {
     } else if (kept !== undefined) {
       const text = `insert into "${schema}".kept_${table} (index, start, bytes)
         select t.index, t.start, substring(k.bytes from t.start - k.start + 1 for t.length)
-        from ${asked} cross join lateral (select start, bytes from "${schema}".kept_${kept} where index = t.index and start <= t.start
+        from ${asked} cross join lateral (select index, start, bytes from "${schema}".kept_${kept} where index = t.index and start <= t.start
           order by start desc limit 1) k
-        where t.start + t.length <= k.start + octet_length(k.bytes)`
+        where ${keptRowHasPart}`
       ;({ rowCount } = await client.query(text, values))
     }
     const [first] = parts
@@ -270,7 +270,7 @@ export async function dropUnnamedTables(
     [schema, boot],
   )
   // If there are tables of slots but no pieces, the pieces have been lost. This check works even without a saved count.
-  if (pieces.length === 0 && rows.some(({ name }) => name.startsWith('slots_'))) throw lostPiecesError(schema)
+  if (pieces.length === 0 && rows.some(({ name }) => name.startsWith('slots_'))) throw lostRowsError(schema, 'pieces')
   const locked: string[] = []
   for (const { name } of rows) if (!named.has(name) && !(await dropUnlessLocked(client, `"${schema}".${name}`))) locked.push(name)
   return locked

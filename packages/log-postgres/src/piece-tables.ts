@@ -2,8 +2,9 @@
 import type { Bytes } from '@synod/codec'
 import { fencedError, StoreError, type Epoch, type Index } from '@synod/log'
 import type { ClientBase } from 'pg'
-import { lostPiecesError, readPieceCount, savePieceCount } from './piece-count.ts'
+import { readPieceCount, savePieceCount } from './piece-count.ts'
 import type { PieceRow } from './piece-directory.ts'
+import { lostRowsError } from './row-counts.ts'
 
 /**
  * Returns the SQL that creates a table of slots. Entries are stored uncompressed (storage `external`), which lets
@@ -27,6 +28,12 @@ export function createKeptTable(schema: string, number: number): string {
     primary key (index, start)) with (fillfactor = 100, toast_tuple_target = 8160);
     alter table "${schema}".kept_${number} alter column bytes set storage external`
 }
+
+/**
+ * An SQL condition: the kept row `k` contains the requested part `t`. The condition repeats the key that the row was
+ * looked up by, because the table's index may point to the wrong row (slot-reader.ts).
+ */
+export const keptRowHasPart = 'k.index = t.index and k.start <= t.start and t.start + t.length <= k.start + octet_length(k.bytes)'
 
 const pieceColumns = 'epoch, from_index, slots, kept, kept_bytes'
 
@@ -57,7 +64,7 @@ export async function readPieces(client: ClientBase, schema: string): Promise<re
 /** Like `readPieces`, but throws a StoreError `damaged` if there are fewer pieces than `boot` has counted. */
 export async function readCheckedPieces(client: ClientBase, schema: string, boot: number): Promise<readonly PieceRow[]> {
   const pieces = await readPieces(client, schema)
-  if (pieces.length < (await readPieceCount(client, schema, boot))) throw lostPiecesError(schema)
+  if (pieces.length < (await readPieceCount(client, schema, boot))) throw lostRowsError(schema, 'pieces')
   return pieces
 }
 

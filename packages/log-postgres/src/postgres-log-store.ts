@@ -35,7 +35,8 @@ import { dropUnnamedTables, PieceReclaimer } from './piece-reclaimer.ts'
 import type { PieceFill } from './piece-filler.ts'
 import { storeErrorOf } from './postgres-failure.ts'
 import { checkOptions, type CheckedOptions, type PostgresLogStoreOptions, type StoreSettings } from './postgres-log-store-options.ts'
-import { migrations } from './schema.ts'
+import { RowCounter } from './row-counts.ts'
+import { migrations, optionalColumns } from './schema.ts'
 import { SlotRepairer } from './slot-repairer.ts'
 import { SlotReader } from './slot-reader.ts'
 import { foundStore, readFounding, readMeta, takeOver } from './store-records.ts'
@@ -170,12 +171,14 @@ class PostgresLogStore implements LogStore {
   async writeKept(epoch: Epoch, range: Pick<Piece, 'from' | 'to'>, entries: readonly KeptEntry[]): Promise<void> {
     const { writer, keptWriter, checker } = this.#usable()
     checker.beginKept(epoch, range, entries)
-    try {
-      await keptWriter.write(epoch, range, entries)
-    } catch (error) {
-      throw writer.commits.fail(storeErrorOf(error))
-    }
-    writer.onPieceAdded(epoch, range.to)
+    await writer.commits.alone(async () => {
+      try {
+        await keptWriter.write(epoch, range, entries)
+      } catch (error) {
+        throw writer.commits.fail(storeErrorOf(error))
+      }
+      writer.onPieceAdded(epoch, range.to)
+    })
   }
 
   async repair(epoch: Epoch, slots: readonly StoredSlot[]): Promise<void> {
@@ -225,19 +228,21 @@ class PostgresLogStore implements LogStore {
         self,
         cluster,
         this.#directory,
-        (epoch, from) =>
-          readUndecided(connection, this.#settings.schema, this.#directory, epoch, from, (first, last) =>
-            this.#readAll(epoch, first, last),
+        (undecided) =>
+          readUndecided(connection, this.#settings.schema, this.#directory, undecided, (first, last) =>
+            this.#readAll(undecided.epoch, first, last),
           ),
       )
       const unused = await dropUnnamedTables(connection, this.#settings.schema, recovered.boot, this.#directory)
       const repairer = new SlotRepairer(this.#settings, recovered.boot, this.#directory)
+      const rowCounter = new RowCounter(recovered.epochs)
       const writer = new FencedWriter({
         settings: this.#settings,
         boot: recovered.boot,
         sequence,
         connection,
         directory: this.#directory,
+        rowCounter,
         fill: await this.#lastFill(recovered.epochs),
         salvage: (client, piece) => repairer.salvage(client, piece),
         onCommit: this.#onCommit,
@@ -250,7 +255,7 @@ class PostgresLogStore implements LogStore {
         reclaimer: new PieceReclaimer(this.#settings, recovered.boot, this.#directory, this.#reader, unused, () =>
           writer.commits.alone(() => writer.reloadPieces()),
         ),
-        keptWriter: new KeptWriter(this.#settings, recovered.boot, this.#directory),
+        keptWriter: new KeptWriter(this.#settings, recovered.boot, this.#directory, rowCounter),
         checker: new StoreOperationChecker(recovered.epochs),
       }
       return recovered
@@ -261,7 +266,7 @@ class PostgresLogStore implements LogStore {
   }
 
   #migrate(): Promise<void> {
-    return migrate(this.#reader.pool, this.#settings.schema, migrations, refusal)
+    return migrate(this.#reader.pool, this.#settings.schema, migrations, refusal, optionalColumns)
   }
 
   async #readAll(epoch: Epoch, from: Index, to: Index): Promise<StoredSlot[]> {
@@ -321,8 +326,8 @@ class PostgresLogStore implements LogStore {
 
   async #close(): Promise<void> {
     await this.#opened?.reclaimer.close()
-    await this.#opened?.keptWriter.close()
     await this.#opened?.writer.close()
+    await this.#opened?.keptWriter.close()
     await this.#reader.close()
   }
 

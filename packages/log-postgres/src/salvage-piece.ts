@@ -6,6 +6,7 @@
  * may be damaged. If a range of blocks cannot be read, it is split in half and each half is retried, down to individual
  * rows.
  */
+import { StoreError } from '@synod/log'
 import { dropUnlessLocked } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
 import type { KnownPiece, PieceDirectory } from './piece-directory.ts'
@@ -80,7 +81,7 @@ export async function unlessDamaged(client: ClientBase, run: () => Promise<void>
     await client.query('release savepoint sound')
     return true
   } catch (error) {
-    if (!isDamage(error)) throw error
+    if (!isDamage(error) && !(error instanceof StoreError && error.code === 'damaged')) throw error
     await client.query('rollback to savepoint sound; release savepoint sound')
     return false
   }

@@ -1,4 +1,4 @@
-import type { Migrations } from '@synod/postgres-schema'
+import type { Migrations, OptionalColumns } from '@synod/postgres-schema'
 
 /**
  * The migrations create all tables except `slots_<number>` and `kept_<number>` (piece-tables.ts). Tables whose rows are
@@ -26,3 +26,6 @@ export const migrations: Migrations = {
       primary key (epoch, from_index));
     create sequence piece_numbers`,
 }
+
+/** See row-counts.ts. */
+export const optionalColumns: OptionalColumns = { table: 'fence', columns: { row_counts: 'text' } }

@@ -4,6 +4,9 @@
  *
  * Complete rows are compared with their checksums. Slices cannot be checked in this way, because only a part of the row
  * is read. They are protected only by the page checksums of Postgres.
+ *
+ * Every query checks that it has got the rows that it asked for. If a disk has filled a page with zeros, Postgres reuses
+ * the page for new rows. The index entries of the lost rows then point to these new rows, and Postgres does not notice.
  */
 import { applySessionSettings, connectionOptions, openPool, readRows, retry, type CopiedRow } from '@synod/postgres-schema'
 import { plainBytes, type Bytes } from '@synod/codec'
@@ -22,6 +25,7 @@ import {
 import type pg from 'pg'
 import { slotChecksum } from './checksum.ts'
 import type { KnownPiece, PieceDirectory } from './piece-directory.ts'
+import { keptRowHasPart } from './piece-tables.ts'
 import { isDamage, isRetryable, isTableGone, storeErrorOf } from './postgres-failure.ts'
 import type { StoreSettings } from './postgres-log-store-options.ts'
 
@@ -86,10 +90,12 @@ export class SlotReader {
       const piece = this.#directory.holding(epoch, next)
       if (piece === undefined) return []
       if (piece.slots === undefined) throw reclaimedError(epoch, next)
-      const which = `between ${next} and ${Math.min(to, piece.to, Number.MAX_SAFE_INTEGER)}`
+      const last = Math.min(to, piece.to, Number.MAX_SAFE_INTEGER)
+      const which = `between ${next} and ${last}`
       const rows = await this.#whilePieceStands(piece, () => this.#rows(piece, which))
       if (rows === undefined) continue
-      if (rows.length > 0) return rows.map((row) => this.#checked(epoch, row))
+      const slots = rows.map((row) => this.#checked(epoch, row))
+      if (slots.length > 0) return requireAscending(epoch, next, last, slots)
       next = piece.to + 1
     }
     return []
@@ -117,10 +123,10 @@ export class SlotReader {
     for (let next = Math.max(1, from); next <= to;) {
       const piece = this.#directory.holding(epoch, next)
       if (piece === undefined) return []
-      const rows =
-        piece.kept === undefined ? [] : await this.#whilePieceStands(piece, () => this.#keptRows(piece, next, Math.min(to, piece.to)))
+      const last = Math.min(to, piece.to)
+      const rows = piece.kept === undefined ? [] : await this.#whilePieceStands(piece, () => this.#keptRows(piece, next, last))
       if (rows === undefined) continue
-      if (rows.length > 0) return entriesOf(rows)
+      if (rows.length > 0) return requireAscending(epoch, next, last, entriesOf(rows))
       next = piece.to + 1
     }
     return []
@@ -175,8 +181,9 @@ export class SlotReader {
     const kept = `"${schema}".kept_${piece.kept}`
     await this.#keptSizes.check(piece.epoch, piece, from, async () => {
       // A concurrent reclaim cannot change this sum: it either writes a new table, or adds rows after `piece.to`.
+      // With `where` instead of `filter`, Postgres would use the index, and could count a row twice.
       const [row] = await this.#query<{ bytes: string }>({
-        text: `select coalesce(sum(octet_length(bytes)), 0) as bytes from ${kept} where index <= $1::bigint`,
+        text: `select coalesce(sum(octet_length(bytes)) filter (where index <= $1::bigint), 0) as bytes from ${kept}`,
         values: [piece.to],
       })
       return Number(row?.bytes)
@@ -230,11 +237,11 @@ export class SlotReader {
     const { schema } = this.#settings
     const asked = `unnest(${indexes}::bigint[], ${offsets}::integer[], ${lengths}::integer[]) with ordinality as t (index, start, length, place)`
     return slots === undefined
-      ? `select case when t.start + t.length <= k.start + octet_length(k.bytes) then substring(k.bytes from t.start - k.start + 1 for t.length) end as part
-          from ${asked} left join lateral (select start, bytes from "${schema}".kept_${kept} where index = t.index and start <= t.start
+      ? `select case when ${keptRowHasPart} then substring(k.bytes from t.start - k.start + 1 for t.length) end as part
+          from ${asked} left join lateral (select index, start, bytes from "${schema}".kept_${kept} where index = t.index and start <= t.start
             order by start desc limit 1) k on true order by t.place`
-      : `select case when t.start + t.length <= octet_length(s.entry) then substring(s.entry from t.start + 1 for t.length) end as part
-          from ${asked} left join lateral (select entry from "${schema}".slots_${slots} where epoch = ${epoch} and index = t.index
+      : `select case when s.index = t.index and t.start + t.length <= octet_length(s.entry) then substring(s.entry from t.start + 1 for t.length) end as part
+          from ${asked} left join lateral (select index, entry from "${schema}".slots_${slots} where epoch = ${epoch} and index = t.index
             limit 1) s on true order by t.place`
   }
 
@@ -322,6 +329,13 @@ export class SlotReader {
       throw isTableGone(error) || isDamage(error) ? error : storeErrorOf(error)
     })
   }
+}
+
+/** Returns the slots. Throws a StoreError `damaged` unless they are in ascending order, and between `from` and `to`. */
+function requireAscending<S extends { readonly index: Index }>(epoch: Epoch, from: Index, to: Index, slots: S[]): S[] {
+  const wrong = slots.find(({ index }, at) => index > to || index <= (slots[at - 1]?.index ?? from - 1))
+  if (wrong === undefined) return slots
+  throw new StoreError('damaged', `Postgres returned slot ${wrong.index} of epoch ${epoch} in place of a slot that it has lost`)
 }
 
 /** Returns the indexes, offsets and lengths of the slices as arrays for Postgres. */

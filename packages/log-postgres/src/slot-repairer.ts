@@ -1,7 +1,8 @@
 /**
  * Replaces damaged slots with copies from a peer. If a row is missing or has the wrong contents, only this row is
- * written again. If Postgres cannot read the page, the readable rows of the piece are first copied into a new table
- * (salvage-piece.ts). Each piece is repaired in one transaction. There are no other writes at the same time.
+ * written again. If Postgres cannot read the page, or if the table's index is wrong, the readable rows of the piece are
+ * first copied into a new table (salvage-piece.ts). Each piece is repaired in one transaction. There are no other writes
+ * at the same time.
  */
 import { StoreError, type Epoch, type StoredSlot } from '@synod/log'
 import type { ClientBase } from 'pg'
@@ -102,11 +103,23 @@ async function refuseLostVotes(client: ClientBase, schema: string, { epoch, slot
     )
 }
 
+/**
+ * Throws a StoreError `damaged` if the table's index points to another row for one of these slots (slot-reader.ts). The
+ * caller must then roll back, because that row may have been overwritten.
+ */
 async function writeSlots(client: ClientBase, table: string, { epoch }: KnownPiece, slots: readonly StoredSlot[]): Promise<void> {
-  for (const { index, header, entry } of slots)
+  for (const { index, header, entry } of slots) {
     await client.query(
       `insert into ${table} (epoch, index, checksum, header, entry) values ($1::bigint, $2::bigint, $3::integer, $4::bytea, $5::bytea)
         on conflict (epoch, index) do update set checksum = excluded.checksum, header = excluded.header, entry = excluded.entry`,
       [epoch, index, slotChecksum(epoch, index, header, entry), header, entry],
     )
+    // Selecting `checksum` makes Postgres read the rows themselves, and not only the index.
+    const { rows } = await client.query<{ index: string }>(
+      `select index, checksum from ${table} where epoch = $1::bigint and index = $2::bigint`,
+      [epoch, index],
+    )
+    if (rows.length !== 1 || Number(rows[0]?.index) !== index)
+      throw new StoreError('damaged', `the index of ${table} points to the wrong row for slot ${index}`)
+  }
 }

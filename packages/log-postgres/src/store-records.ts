@@ -13,10 +13,12 @@ import {
 import { inTransaction } from '@synod/postgres-schema'
 import type { ClientBase, Pool } from 'pg'
 import { genesisChecksum, metaChecksum } from './checksum.ts'
+import type { Undecided } from './lost-votes.ts'
 import { isOwnValue, readOwnValue } from './own-values.ts'
 import { savePieceCount } from './piece-count.ts'
 import type { PieceDirectory } from './piece-directory.ts'
 import { readCheckedPieces } from './piece-tables.ts'
+import { lostRowsError, parseRowCounts, type RowCounts } from './row-counts.ts'
 
 /**
  * Ensures that the commit is durable. Also limits how long the transaction waits for the fence row, which a hanging
@@ -57,7 +59,7 @@ export async function takeOver(
   self: Genesis['node'],
   cluster: string | undefined,
   directory: PieceDirectory,
-  readSlots: (epoch: Epoch, from: Index) => Promise<StoredSlot[]>,
+  readSlots: (undecided: Undecided) => Promise<StoredSlot[]>,
 ): Promise<{ readonly recovered: Recovered; readonly sequence: number }> {
   return inTransaction(pool, async (client) => {
     await client.query(durableCommit)
@@ -71,10 +73,13 @@ export async function takeOver(
     directory.load(pieces)
     const epochs: RecoveredEpoch[] = []
     const decided = await readDecided(client, schema)
-    for (const epoch of await readEpochs(client, schema, directory, decided)) {
-      const meta = await readMeta(client, schema, epoch)
+    if (decided.size < fence.counts.epochs) throw lostRowsError(schema, 'epochs')
+    const metaByEpoch = new Map<Epoch, ReadonlyMap<string, Bytes>>()
+    for (const epoch of await readEpochs(client, schema, directory, decided)) metaByEpoch.set(epoch, await readMeta(client, schema, epoch))
+    if (metaByEpoch.values().reduce((sum, { size }) => sum + size, 0) < fence.counts.meta) throw lostRowsError(schema, 'meta')
+    for (const [epoch, meta] of metaByEpoch) {
       const decidedThrough = decided.get(epoch) ?? 0
-      const window = await readSlots(epoch, decidedThrough + 1)
+      const window = await readSlots({ epoch, from: decidedThrough + 1, count: fence.counts.undecided[epoch] ?? 0 })
       const reclaimedThrough = directory.reclaimedThrough(epoch)
       if (meta.size === 0 && decidedThrough === 0 && window.length === 0) continue
       epochs.push({ epoch, meta, decidedThrough, window, ...(reclaimedThrough > 0 && { reclaimedThrough }) })
@@ -91,14 +96,17 @@ export async function takeOver(
   })
 }
 
-async function lockFence(client: Queryable, schema: string): Promise<{ readonly boot: number; readonly sequence: number }> {
-  const { rows } = await client.query<{ boot: string; write_sequence: string }>(
-    `select boot, write_sequence from "${schema}".fence for update`,
+async function lockFence(
+  client: Queryable,
+  schema: string,
+): Promise<{ readonly boot: number; readonly sequence: number; readonly counts: RowCounts }> {
+  const { rows } = await client.query<{ boot: string; write_sequence: string; row_counts: string | null }>(
+    `select boot, write_sequence, row_counts from "${schema}".fence for update`,
   )
   const [row] = rows
-  if (row === undefined)
-    throw new StoreError('damaged', 'the fence row is missing, so another program has changed this database: replace this node')
-  return { boot: Number(row.boot), sequence: Number(row.write_sequence) }
+  if (row === undefined) throw lostRowsError(schema, 'fence')
+  const sequence = Number(row.write_sequence)
+  return { boot: Number(row.boot), sequence, counts: parseRowCounts(row.row_counts, sequence) }
 }
 
 /** Reads the genesis record. Returns undefined if there is none, or if the tables do not exist yet. */

@@ -34,15 +34,16 @@ export function writeStatements(
   schema: string,
   boot: number,
   directory: PieceDirectory,
-): (sequence: number, merged: Merged) => WriteStatement {
+): (sequence: number, rowCounts: string, merged: Merged) => WriteStatement {
   let table = 0
   let ofOneSlot = { name: '', text: '' }
   let ofOneSlotDecided = ofOneSlot
-  return (sequence, merged) => {
+  return (sequence, rowCounts, merged) => {
+    const fenceValues = [boot, sequence, rowCounts]
     const { slots, decided, meta, truncations } = merged
     const [slot, another] = slots
     const isOneSlot = slot?.isEntryThere === false && another === undefined && meta.length === 0 && truncations.size === 0
-    if (!isOneSlot || decided.size > 1) return anyStatement(schema, boot, sequence, merged, directory)
+    if (!isOneSlot || decided.size > 1) return anyStatement(schema, fenceValues, merged, directory)
     const { epoch, index, header, entry } = slot
     const own = tableOf(directory, slot)
     if (own !== table) {
@@ -50,7 +51,7 @@ export function writeStatements(
       ofOneSlot = { name: `synod_write_one_${own}`, text: oneSlotText(schema, own, false) }
       ofOneSlotDecided = { name: `synod_write_one_d_${own}`, text: oneSlotText(schema, own, true) }
     }
-    const values: unknown[] = [boot, sequence, epoch, index, slotChecksum(epoch, index, header, entry), header, entry]
+    const values: unknown[] = [...fenceValues, epoch, index, slotChecksum(epoch, index, header, entry), header, entry]
     if (decided.size === 0) return { ...ofOneSlot, values }
     for (const [of, through] of decided) values.push(of, through)
     return { ...ofOneSlotDecided, values }
@@ -71,15 +72,15 @@ function oneSlotText(schema: string, table: number, isDecided: boolean): string 
   const parts = [
     fencePart(schema),
     `slot as (insert into "${schema}".slots_${table} (epoch, index, checksum, header, entry)
-  select $3::bigint, $4::bigint, $5::integer, $6::bytea, $7::bytea from fence
+  select $4::bigint, $5::bigint, $6::integer, $7::bytea, $8::bytea from fence
   on conflict (epoch, index) do update set checksum = excluded.checksum, header = excluded.header, entry = excluded.entry)`,
   ]
-  if (isDecided) parts.push(decidedText(schema, 'select $8::bigint, $9::bigint from fence'))
+  if (isDecided) parts.push(decidedText(schema, 'select $9::bigint, $10::bigint from fence'))
   return statementText(parts)
 }
 
-function anyStatement(schema: string, boot: number, sequence: number, merged: Merged, directory: PieceDirectory): WriteStatement {
-  const values: unknown[] = [boot, sequence]
+function anyStatement(schema: string, fenceValues: readonly unknown[], merged: Merged, directory: PieceDirectory): WriteStatement {
+  const values = [...fenceValues]
   const parameter = (value: unknown, type: string): string => `$${values.push(value)}::${type}`
   const parts = [fencePart(schema)]
   const kinds: string[] = []
@@ -126,7 +127,7 @@ function fencePart(schema: string): string {
   const isOwnBoot = 'boot = $1::bigint'
   // @fault synchronous-commit-off
   const commitSynchronously = "set_config('synchronous_commit', 'on', true) = 'on'"
-  return `fence as materialized (update "${schema}".fence set write_sequence = $2::bigint
+  return `fence as materialized (update "${schema}".fence set write_sequence = $2::bigint, row_counts = $3::text
   where id and ${isOwnBoot} and write_sequence = $2::bigint - 1
     and ${commitSynchronously}
     and current_setting('fsync') = 'on' and current_setting('full_page_writes') = 'on'

@@ -268,19 +268,20 @@ describe('an interrupted reclaim', () => {
     const openAndClose = async (): Promise<void> => {
       const store = postgresLogStore({ connectionString })
       await store.open('n1')
+      await store.write([slot(1)])
       await store.close()
     }
     await openAndClose()
-    await run(connectionString, 'create table synod_log.kept_7 ()')
+    await run(connectionString, 'create table synod_log.slots_7 ()')
     // pg_dump holds this lock on every table until it ends.
     const dump = new pg.Client({ connectionString })
     await dump.connect()
     await using _ = { [Symbol.asyncDispose]: () => dump.end() }
-    await dump.query('begin; lock table synod_log.kept_7 in access share mode')
+    await dump.query('begin; lock table synod_log.slots_7 in access share mode')
     await openAndClose()
     await dump.query('commit')
     await openAndClose()
-    expect(await run(connectionString, `select from pg_tables where tablename = 'kept_7'`)).toEqual([])
+    expect(await run(connectionString, `select from pg_tables where tablename = 'slots_7'`)).toEqual([])
   })
 
   it.each([

@@ -74,6 +74,12 @@ export const storeMetrics: readonly SampledMetric[] = [
     'unflushedEvents',
   ),
   gaugeOf('synod_read_side_lag_bytes', 'Bytes of the events that are applied but not yet in the read side.', 'machine', 'unflushedBytes'),
+  counter(
+    'synod_read_side_counts_failed_total',
+    'Times that a table of the read side could not be checked for missing rows.',
+    'readSide',
+    'read_side_counts_failed',
+  ),
   counter('synod_read_side_flushes_total', 'Transactions that brought the read side up to date.', 'machine', 'flushes'),
   counter('synod_read_side_flushed_events_total', 'Events flushed to the read side.', 'machine', 'flushedEvents'),
   counter(

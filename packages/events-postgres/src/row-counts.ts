@@ -1,0 +1,48 @@
+/**
+ * Says how many rows each table must have. Postgres treats a page of zeros as an empty page, so rows can vanish without
+ * an error.
+ *
+ * The mark already has the number of streams and events. For each of the other tables, the mark's row has two columns,
+ * whose sum is the number of rows. Every flush updates `<table>_added`. `<table>_base` is null until the table has been
+ * counted once (row-checker.ts). An older build and a restoration both change the tables without counting. They also
+ * increase `boot` but not `counted_boot`, which tells the next `open` to discard the bases.
+ */
+import type { OptionalColumns } from '@synod/postgres-schema'
+import { damaged } from './row.ts'
+import type { TableName } from './tables.ts'
+
+const tablesWithCounter = ['keys', 'postings', 'cells'] as const
+
+export const counterColumns: OptionalColumns = {
+  table: 'mark',
+  columns: Object.fromEntries([
+    ['counted_boot', 'bigint'] as const,
+    ...tablesWithCounter.map((table) => [`${table}_base`, 'bigint'] as const),
+    ...tablesWithCounter.map((table) => [`${table}_added`, 'bigint not null default 0'] as const),
+  ]),
+}
+
+/** SQL assignments for the update of the mark that begins a new boot. */
+export const countersOfNextBoot = [
+  'counted_boot = boot + 1',
+  ...tablesWithCounter.map((table) => `${table}_base = case when counted_boot = boot then ${table}_base end`),
+].join(', ')
+
+/**
+ * What is counted in each table. `expected` is an SQL expression over the mark's row. If the unit is events, the count
+ * is the sum of the table's column `count`.
+ */
+export const rowCounts: Readonly<Record<TableName, { readonly unit: 'rows' | 'events'; readonly expected: string }>> = {
+  streams: { unit: 'rows', expected: 'streams' },
+  runs: { unit: 'events', expected: 'position' },
+  slots: { unit: 'events', expected: 'position' },
+  keys: { unit: 'rows', expected: 'keys_base + keys_added' },
+  postings: { unit: 'rows', expected: 'postings_base + postings_added' },
+  cells: { unit: 'rows', expected: 'cells_base + cells_added' },
+}
+
+/** Throws a ReadSideError `damaged` if the count is wrong. `expected` is null if the table has never been counted. */
+export function checkCount(table: TableName, found: number, expected: string | null): void {
+  if (expected !== null && found !== Number(expected))
+    throw damaged(`the table ${table} has ${found} ${rowCounts[table].unit} instead of ${expected}`)
+}

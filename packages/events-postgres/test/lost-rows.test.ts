@@ -1,0 +1,124 @@
+/** Postgres treats a page of zeros as an empty page, so rows can vanish without an error. */
+import { termOf, type Flush, type ReadSide } from '@synod/events'
+import { positionsOf } from '@synod/events/conformance'
+import { postgresReadSide } from '@synod/events-postgres'
+import { runStatement, testDatabase, zeroPage } from '@synod/local-servers'
+import { expect, onTestFinished, test } from 'vitest'
+import { everything, flush, term } from './flushes.ts'
+
+const damageIn = (table: string) => ({ code: 'damaged', message: expect.stringContaining(`the table ${table} `) as string })
+const patiently = { timeout: 30_000 }
+
+/** Returns the n-th flush with an idempotency key. Only the two newest keys are kept. */
+function keyedFlush(n: number): Flush {
+  const key = { sequence: n, principal: 'p', key: `key ${n}`, digest: Uint8Array.of(1), answer: Uint8Array.of(2) }
+  return { ...flush(n), keys: [key], keysForgotten: Math.max(0, n - 2) }
+}
+
+/** Opens a read side, and writes three flushes. */
+async function filled() {
+  const { connectionString } = await testDatabase()
+  const failures: Error[] = []
+  const open = async (rowCheckIntervalMs = 3_600_000): Promise<ReadSide> => {
+    const side = postgresReadSide({ connectionString, rowCheckIntervalMs })
+    onTestFinished(() => side.close())
+    await side.open('s', (error) => failures.push(error))
+    return side
+  }
+  const side = await open()
+  for (let n = 1; n <= 3; n++) await side.flush(keyedFlush(n))
+  const sql = (text: string) => runStatement(connectionString, text)
+  const zero = async (table: string): Promise<void> => {
+    await side.close()
+    // After VACUUM, Postgres can count rows by reading only an index.
+    await sql(`vacuum synod_events.${table}`)
+    await zeroPage(connectionString, `synod_events.${table}`, 0)
+  }
+  return { side, open, failures, sql, zero }
+}
+
+test.for([
+  ['streams', 'number = 2'],
+  ['runs', 'stream = 1 and revision = 4'],
+  ['keys', 'sequence = 3'],
+  ['postings', 'first = 1 and count = 2'],
+  ['cells', `key = 'odd'`],
+] as const)('a read side that has lost a row of %s takes no snapshot and does not open', async ([table, row]) => {
+  const { side, open, sql } = await filled()
+  await sql(`delete from synod_events.${table} where ${row}`)
+  await side.flush(keyedFlush(4))
+  await expect(side.takeSnapshot(async () => {})).rejects.toMatchObject(damageIn(table))
+  for (let attempt = 0; attempt < 2; attempt++) await expect(open()).rejects.toMatchObject(damageIn(table))
+})
+
+test('a read side that has lost a row of slots opens, but takes no snapshot', async () => {
+  const { open, sql } = await filled()
+  await sql('delete from synod_events.slots where slot = 1')
+  await expect((await open()).takeSnapshot(async () => {})).rejects.toMatchObject(damageIn('slots'))
+})
+
+test('a read side that has lost its mark is damaged', async () => {
+  const { open, sql } = await filled()
+  await sql('delete from synod_events.mark')
+  await expect(open()).rejects.toMatchObject({ code: 'damaged' })
+})
+
+test('the background check is not misled by concurrent flushes, and stops the read side when rows vanish', async () => {
+  const { open, failures, sql } = await filled()
+  const side = await open(1)
+  for (let n = 4; side.counters().read_side_tables_counted! < 20; n++) await side.flush(keyedFlush(n))
+  expect(failures).toEqual([])
+  await sql('delete from synod_events.postings where first = 1')
+  await expect.poll(() => failures, patiently).toMatchObject([damageIn('postings')])
+  await expect(side.cells('', '', 1)).rejects.toMatchObject(damageIn('postings'))
+})
+
+test('a large table is counted only after the start', async () => {
+  const { open, failures, sql } = await filled()
+  // The rows that are rolled back still take a page each.
+  await sql(`alter table synod_events.cells set (fillfactor = 10, autovacuum_enabled = off); delete from synod_events.cells`)
+  await sql(`begin; insert into synod_events.cells select int4send(n), repeat('x', 500)::bytea from generate_series(1, 8300) n; rollback`)
+  await open(1)
+  await expect.poll(() => failures, patiently).toMatchObject([damageIn('cells')])
+})
+
+test.for([
+  ['created the read side', 'alter table synod_events.mark drop counted_boot, drop cells_base, drop cells_added'],
+  ['used the read side', 'update synod_events.mark set boot = boot + 1'],
+] as const)('counting begins again after an older build has %s', async ([, olderBuild]) => {
+  const { open, sql } = await filled()
+  await sql(`${olderBuild}; delete from synod_events.cells where key = 'odd'`)
+  await open()
+  await open()
+  await sql('delete from synod_events.cells')
+  await expect(open()).rejects.toMatchObject(damageIn('cells'))
+})
+
+// In the following tests, new rows fill the zeroed page, so the index entries of the lost rows point to them.
+
+test('a stream is not answered with the events of the stream that has taken its place', async () => {
+  const { open, zero } = await filled()
+  await zero('runs')
+  await expect(open()).rejects.toMatchObject(damageIn('runs'))
+  const side = await open(0)
+  const { from, to, slots, ...rest } = flush(4)
+  await side.flush({
+    ...rest,
+    from,
+    to: { ...to, streams: 3 },
+    streams: [{ number: 3, name: 'three' }],
+    slots: [{ ...slots[0]!, streamNumbers: Uint32Array.of(3, 3, 3), revisions: Float64Array.of(0, 1, 2) }],
+  })
+  await expect(side.streamEvents(1, 0, 1)).rejects.toMatchObject(damageIn('runs'))
+  await expect(side.lastEvents([{ streamNumber: 1, revisionMax: 1 }])).rejects.toMatchObject(damageIn('runs'))
+  await expect(side.streamsNamed(['one'])).rejects.toMatchObject(damageIn('runs'))
+})
+
+test('a term is not answered with the positions of the term that has taken its place', async () => {
+  const { open, zero } = await filled()
+  await zero('postings')
+  await expect(open()).rejects.toMatchObject(damageIn('postings'))
+  const side = await open(0)
+  await side.flush({ ...flush(4), postings: ['a', 'b'].map((tag) => ({ term: termOf('tag', tag), positions: [10] })) })
+  await expect(positionsOf(side, term, everything)).rejects.toMatchObject(damageIn('postings'))
+})

@@ -1,0 +1,79 @@
+/**
+ * Counts the rows that hold this node's promises and votes. Postgres treats a page of zeros as an empty page, so rows
+ * can vanish without an error. Every write saves the counts in the fence row, and `open` compares them with the tables.
+ * Decided slots need no count, because a missing one leaves a gap.
+ */
+import { StoreError, type Epoch, type Index, type RecoveredEpoch } from '@synod/log'
+import type { Merged } from './operation-merge.ts'
+
+/** The contents of the column `fence.row_counts`, as JSON. */
+export interface RowCounts {
+  /** The `write_sequence` that the counts belong to. An older build increases that number without counting. */
+  readonly sequence: number
+  /** The number of rows in `meta`, not including the store's own values. */
+  readonly meta: number
+  readonly epochs: number
+  /** The number of undecided slots in each epoch that has any. */
+  readonly undecided: Readonly<Record<Epoch, number>>
+}
+
+/** Returns the saved counts. If the last write was not counted, all counts are 0. */
+export function parseRowCounts(text: string | null, sequence: number): RowCounts {
+  const saved = text === null ? undefined : (JSON.parse(text) as RowCounts)
+  return saved?.sequence === sequence ? saved : { sequence, meta: 0, epochs: 0, undecided: {} }
+}
+
+export function lostRowsError(schema: string, table: string): StoreError {
+  return new StoreError('damaged', `rows are missing from the table ${schema}.${table}: check the disk, and replace this node`)
+}
+
+/** Tracks the rows in memory. Counting them in the database would hide any rows that were lost since `open`. */
+export class RowCounter {
+  /** The rows of `meta`, each as `<epoch>/<key>`. */
+  readonly #meta = new Set<string>()
+  readonly #decided = new Map<Epoch, Index>()
+  readonly #undecided = new Map<Epoch, Set<Index>>()
+
+  constructor(recovered: readonly RecoveredEpoch[]) {
+    for (const { epoch, meta, decidedThrough, window } of recovered) {
+      for (const key of meta.keys()) this.#meta.add(`${epoch}/${key}`)
+      this.onDecided(epoch, decidedThrough)
+      for (const { index } of window) this.#onSlot(epoch, index)
+    }
+  }
+
+  decidedThrough(epoch: Epoch): Index {
+    return this.#decided.get(epoch) ?? 0
+  }
+
+  /** Counts a write before it is sent. The count is never undone, because a failed write makes the whole store fail. */
+  onWrite({ truncations, slots, meta, decided }: Merged): void {
+    for (const [epoch, from] of truncations) this.#removeSlots(epoch, (index) => index >= from)
+    for (const [epoch, through] of decided) this.onDecided(epoch, through)
+    for (const { epoch, index } of slots) this.#onSlot(epoch, index)
+    for (const { epoch, key } of meta) this.#meta.add(`${epoch}/${key}`)
+  }
+
+  onDecided(epoch: Epoch, through: Index): void {
+    if (through <= this.decidedThrough(epoch)) return
+    this.#decided.set(epoch, through)
+    this.#removeSlots(epoch, (index) => index <= through)
+  }
+
+  /** Returns the value for the column `fence.row_counts`. */
+  encode(sequence: number): string {
+    const undecided = Object.fromEntries(Array.from(this.#undecided, ([epoch, indexes]) => [epoch, indexes.size]))
+    return JSON.stringify({ sequence, meta: this.#meta.size, epochs: this.#decided.size, undecided } satisfies RowCounts)
+  }
+
+  #onSlot(epoch: Epoch, index: Index): void {
+    if (index > this.decidedThrough(epoch)) this.#undecided.set(epoch, (this.#undecided.get(epoch) ?? new Set<Index>()).add(index))
+  }
+
+  #removeSlots(epoch: Epoch, isRemoved: (index: Index) => boolean): void {
+    const indexes = this.#undecided.get(epoch)
+    if (indexes === undefined) return
+    for (const index of indexes) if (isRemoved(index)) indexes.delete(index)
+    if (indexes.size === 0) this.#undecided.delete(epoch)
+  }
+}

@@ -1,0 +1,67 @@
+/** Postgres treats a page of zeros as an empty page, so promises and votes can vanish without an error. */
+import type { LogStore, Recovered, StoreOperation } from '@synod/log'
+import { postgresLogStore } from '@synod/log-postgres'
+import { testDatabase } from '@synod/local-servers'
+import { expect, it } from 'vitest'
+import { run, slot } from './store-fixture.ts'
+
+const decided = (index: number): StoreOperation => ({ op: 'decidedThrough', epoch: 1, index })
+const truncate = (index: number): StoreOperation => ({ op: 'truncateFrom', epoch: 1, index })
+const meta = (key: string): StoreOperation => ({ op: 'meta', epoch: 1, key, value: Uint8Array.of(1) })
+
+/** Opens the store, lets `use` change it, and closes it. Returns what `open` has found. */
+async function boot(connectionString: string, use?: (store: LogStore) => Promise<void>): Promise<Recovered> {
+  const store = postgresLogStore({ connectionString })
+  try {
+    const recovered = await store.open('n1')
+    await use?.(store)
+    return recovered
+  } finally {
+    await store.close()
+  }
+}
+
+it.each<[string, (store: LogStore) => Promise<void>]>([
+  ['it is written again', (store) => store.write([slot(3, 'another entry')])],
+  ['earlier slots are decided', (store) => store.write([decided(2), slot(1)])],
+  ['later slots are truncated', (store) => store.write([slot(8), truncate(2), slot(3)])],
+  ['another epoch is written', (store) => store.write([slot(3, 'of epoch 2', 2)])],
+  ['reclaimed slots have come from a peer', (store) => store.writeKept(1, { from: 1, to: 2 }, [])],
+])('the loss of one vote is noticed after %s', async (_, change) => {
+  await using database = await testDatabase()
+  const { connectionString } = database
+  await boot(connectionString, (store) => store.write([slot(1), slot(2), slot(3), slot(7)]))
+  await boot(connectionString, change)
+  expect((await boot(connectionString)).setBack).toBeUndefined()
+  await run(connectionString, 'delete from synod_log.slots_1 where index = 3')
+  expect((await boot(connectionString)).setBack).toMatch(/not decided yet/)
+  expect((await boot(connectionString, (store) => store.write([meta('life')]))).setBack).toMatch(/not decided yet/)
+  expect((await boot(connectionString)).setBack).toBeUndefined()
+})
+
+it('later writes do not hide the loss of a promise', async () => {
+  await using database = await testDatabase()
+  const { connectionString } = database
+  await boot(connectionString, async (store) => {
+    await store.write([meta('promised')])
+    await run(connectionString, 'delete from synod_log.meta')
+    await store.write([meta('other')])
+  })
+  await expect(boot(connectionString)).rejects.toMatchObject({
+    code: 'damaged',
+    message: expect.stringContaining('synod_log.meta') as string,
+  })
+})
+
+it.each([
+  ['created the store', 'alter table synod_log.fence drop column row_counts'],
+  ['written to the store', 'update synod_log.fence set write_sequence = write_sequence + 1'],
+])('counting begins again after an older build has %s', async (_, olderBuild) => {
+  await using database = await testDatabase()
+  const { connectionString } = database
+  await boot(connectionString, (store) => store.write([slot(1), slot(2)]))
+  await run(connectionString, `${olderBuild}; delete from synod_log.slots_1 where index = 2`)
+  expect((await boot(connectionString, (store) => store.write([meta('promised')]))).setBack).toBeUndefined()
+  await run(connectionString, 'delete from synod_log.slots_1')
+  expect((await boot(connectionString)).setBack).toMatch(/not decided yet/)
+})

@@ -1,0 +1,88 @@
+/**
+ * Postgres treats a page of zeros as an empty page, and puts new rows into it. The table's index still has the entries
+ * of the lost rows, and these entries then point to the new rows.
+ */
+import { Readable } from 'node:stream'
+import type { LogStore, StoredSlot, StoreOperation } from '@synod/log'
+import { postgresLogStore } from '@synod/log-postgres'
+import { testDatabase, zeroPage } from '@synod/local-servers'
+import { expect, it, onTestFinished } from 'vitest'
+import { contents, entries, slot } from './store-fixture.ts'
+
+const decided = (index: number): StoreOperation => ({ op: 'decidedThrough', epoch: 1, index })
+const slots = (...indexes: number[]): StoreOperation[] => indexes.map((index) => slot(index))
+const fromPeer = (index: number): StoredSlot => ({ index, header: new Uint8Array(0), entry: Buffer.from(`entry ${index}`) })
+const damage = { code: expect.stringMatching(/^(damaged|missing)$/) as string }
+
+/** Fills a store, zeroes the first page of one of its tables, and opens the store again. */
+async function zeroed(table: string, fill: (store: LogStore) => Promise<void>, pieceBytes = 1024 * 1024) {
+  const database = await testDatabase()
+  onTestFinished(() => database[Symbol.asyncDispose]() as Promise<void>)
+  const open = async () => {
+    const store = postgresLogStore({ connectionString: database.connectionString, pieceBytes })
+    onTestFinished(() => store.close())
+    return { store, ...(await store.open('n1')) }
+  }
+  const { store } = await open()
+  await fill(store)
+  await store.close()
+  await zeroPage(database.connectionString, `synod_log.${table}`, 0)
+  return { ...(await open()), open }
+}
+
+/** Returns a store in which the slots 4 to 6 have taken the places of the lost slots 1 to 3. */
+async function withReusedPage() {
+  const opened = await zeroed('slots_1', (store) => store.write([...slots(1, 2, 3), decided(3)]))
+  await opened.store.write(slots(4, 5, 6))
+  return opened
+}
+
+it('a lost slot is not answered with the bytes of the slot that has taken its place', async () => {
+  const { store } = await withReusedPage()
+  await expect(store.slices([{ epoch: 1, index: 1, offset: 0, length: 7 }])).rejects.toMatchObject(damage)
+})
+
+it('a read does not return slots that were not asked for, or the same slot twice', async () => {
+  const { store } = await withReusedPage()
+  await expect(Array.fromAsync(store.read(1, 1, 1))).rejects.toMatchObject(damage)
+  await expect(contents(store)).rejects.toMatchObject(damage)
+})
+
+it('the repair of a lost slot does not overwrite the slot that has taken its place', async () => {
+  const { store, open } = await withReusedPage()
+  for (const index of [1, 2, 3]) await store.repair(1, [fromPeer(index)])
+  expect(await contents(store)).toEqual(entries(6))
+  expect((await open()).setBack).toBeUndefined()
+})
+
+it('lost slots can be repaired in any order', async () => {
+  const { store } = await zeroed('slots_1', (first) => first.write([...slots(1, 2, 3), decided(3)]))
+  for (const index of [3, 1, 2]) await store.repair(1, [fromPeer(index)])
+  expect(await contents(store)).toEqual(entries(3))
+})
+
+it('a store that has lost votes is set back, and the slots can be written again', async () => {
+  const { store, setBack, open } = await zeroed('slots_1', (first) => first.write(slots(1, 2, 3)))
+  expect(setBack).toMatch(/not decided yet/)
+  for (const index of [3, 1, 2]) await store.write(slots(index))
+  expect(await contents(store)).toEqual(entries(3))
+  expect((await open()).setBack).toBeUndefined()
+})
+
+it('a lost kept part is not answered with the part that has taken its place', async () => {
+  const reclaim = (store: LogStore, index: number) =>
+    store.reclaim(1, { from: index, to: index }, Readable.from([[{ index, parts: [{ offset: 0, length: 7 }] }]]))
+  const fill = async (store: LogStore): Promise<void> => {
+    await store.write([...slots(1, 2, 3), decided(3)])
+    await reclaim(store, 1)
+  }
+  const { store } = await zeroed('kept_4', fill, 50)
+  await reclaim(store, 2)
+  expect(await store.slices([{ epoch: 1, index: 1, offset: 0, length: 7 }])).toEqual([undefined])
+  await expect(Array.fromAsync(store.readKept(1, 1, 2))).rejects.toThrow(/14 bytes were kept .* only 7 are left/)
+})
+
+it.each(['fence', 'meta', 'epochs', 'pieces'])('a store whose table %s is zeroed does not open', async (table) => {
+  const promise: StoreOperation = { op: 'meta', epoch: 1, key: 'promised', value: Uint8Array.of(1) }
+  await expect(zeroed(table, (store) => store.write([promise, slot(1), decided(1)]))).rejects.toMatchObject({ code: 'damaged' })
+})
