@@ -77,7 +77,7 @@ export const storeMetrics: readonly SampledMetric[] = [
   counter(
     'synod_read_side_counts_failed_total',
     'Times that a table of the read side could not be checked for missing rows.',
-    'readSide',
+    'machine',
     'read_side_counts_failed',
   ),
   counter('synod_read_side_flushes_total', 'Transactions that brought the read side up to date.', 'machine', 'flushes'),

@@ -15,7 +15,7 @@ import type { NodeView } from '../../node-view.ts'
 import { encodeEvent } from '../json/event-json.ts'
 import { invalidArgument, type HttpError } from '../http-error.ts'
 import type { App } from '../http-listener.ts'
-import type { OpenSubscriptions } from '../open-subscriptions.ts'
+import { subscriptionEnded, type OpenSubscriptions } from '../open-subscriptions.ts'
 import { filterParameters, fromPosition, fromRevision, streamPath, toFilter } from './parameters.ts'
 import { piecesOf } from '../pieces-of.ts'
 import { requireLog, subscribedStore } from './serving.ts'
@@ -76,7 +76,7 @@ export function subscriptionRoutes(app: App, node: NodeView, limits: HttpLimits,
       if (known === undefined) request.log.warn({ event: 'subscriptionFailed', err: error }, 'a subscription ended with an error')
       else reply.raw.write(encodeRefusal(known))
     } finally {
-      controller.abort()
+      controller.abort(subscriptionEnded)
       await messages.return?.()
       if (reply.sent) reply.raw.end()
     }
