@@ -26,7 +26,7 @@ export class ClientReads {
   /** @throws InvalidArgumentError immediately; every other error is thrown during iteration */
   events(stream: string | undefined, options: ReadAllOptions): AsyncIterable<RecordedEvent> {
     const range = toRange(stream, options)
-    return { [Symbol.asyncIterator]: () => this.#begin(range) }
+    return this.#codec.iterable(() => this.#begin(range))
   }
 
   async query(filter: EventFilter, options: QueryOptions): Promise<QueryResult> {

@@ -49,6 +49,8 @@ export interface EventJson {
   readonly recordedAt: string
 }
 
+type EventIterator<T> = Required<Omit<AsyncIterator<T, undefined, undefined>, 'throw'>>
+
 type Decoded = readonly RecordedEvent[] | Promise<readonly RecordedEvent[]>
 
 export class EventCodec {
@@ -70,6 +72,22 @@ export class EventCodec {
     this.#schemas = schemas
     this.#skipsUndeclared = undeclared === 'skip'
     this.#parseJson = parseJson
+  }
+
+  /**
+   * Makes an iterable from iterators that use this codec. If there are schemas, each call of `next` waits for the
+   * previous one, so that no event overtakes an earlier one that is still being checked asynchronously.
+   */
+  iterable<T>(begin: () => EventIterator<T>): { [Symbol.asyncIterator](): EventIterator<T> } {
+    return {
+      [Symbol.asyncIterator]: () => {
+        if (this.#schemas === undefined) return begin()
+        const iterator = begin()
+        const next = () => iterator.next()
+        let last: Promise<unknown> = Promise.resolve()
+        return { next: () => (last = last.then(next, next)), return: () => iterator.return() }
+      },
+    }
   }
 
   /**
@@ -261,7 +279,7 @@ function toRecorded(
 
 function undecodable({ stream, revision }: Pick<StoredRecord, 'stream' | 'revision'>, cause: Error): ProtocolViolationError {
   return new ProtocolViolationError(
-    `the event at revision ${revision} of stream ${JSON.stringify(stream)} cannot be decoded (${cause.message}): it was written by a newer client or another kind of client`,
+    `the event at revision ${revision} of stream ${JSON.stringify(stream)} cannot be decoded (${cause.message}): it was written by a newer or different client`,
     { cause },
   )
 }

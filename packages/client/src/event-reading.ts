@@ -157,7 +157,6 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
     this.#page = events
     this.#at = 0
     this.#left -= events.length
-    if (events.length === 0 && this.#isAtEnd) this.#end()
   }
 
   /** Checks that an event of the new page comes after the previous event, and records it as the last event received. */
@@ -165,8 +164,8 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
     const { stream, direction } = this.#range
     const place = this.#place(stored)
     const before = this.#reached
-    const isBehind = before === undefined || (place - before) * this.#step > 0
-    if (!isBehind || (stream !== undefined && stored.stream !== stream)) {
+    const isAfter = before === undefined || (place - before) * this.#step > 0
+    if (!isAfter || (stream !== undefined && stored.stream !== stream)) {
       throw new ProtocolViolationError(
         `a node answered a ${direction} read with revision ${stored.revision} of stream ${JSON.stringify(stored.stream)}, position ${stored.position}, which is out of order`,
       )
@@ -203,7 +202,6 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
   }
 
   #end(): void {
-    if (this.#isOver) return
     this.#isOver = true
     this.#page = []
     // Cancel the request. No error object is needed, because `#turnPage` ignores the failure of a request that is no

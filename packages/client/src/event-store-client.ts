@@ -171,7 +171,7 @@ export class EventStoreClient extends StreamCalls implements Client {
     }
     const { subscriptionBytesMax, readTimeout } = this.#limits
     const range = { stream, filter, ...toStart(from, after), bytesMax: subscriptionBytesMax, timeout: readTimeout, signal }
-    return { [Symbol.asyncIterator]: () => new EventSubscription(range, this.codec, this.#context) }
+    return this.codec.iterable(() => new EventSubscription(range, this.codec, this.#context))
   }
 
   status(): ClientStatus {
@@ -230,7 +230,7 @@ export class EventStoreClient extends StreamCalls implements Client {
   #enter(request: ActiveRequest): Error | undefined {
     if (this.#closing !== undefined) return new ClientClosedError()
     if (this.#active.size >= subscriptionsMax)
-      return new BusyError(`${subscriptionsMax} subscriptions are open, which is the maximum: end some of them first`)
+      return new BusyError(`at most ${subscriptionsMax} subscriptions can be open: end some of them first`)
     this.#active.add(request)
     this.#ticker.start()
     return undefined

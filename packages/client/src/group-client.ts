@@ -98,7 +98,7 @@ export class GroupClient implements ConsumerGroups {
 
   consume(group: string, options: ConsumeOptions = {}): GroupConsumption {
     checkNames(group, options)
-    return { [Symbol.asyncIterator]: () => new GroupIteration(this.#join(group, this.#filters.get(group), options), options.onFailure) }
+    return this.#codec.iterable(() => new GroupIteration(this.#join(group, this.#filters.get(group), options), options.onFailure))
   }
 
   async handle(

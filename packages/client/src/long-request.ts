@@ -131,8 +131,8 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
   async return(): Promise<IteratorResult<T, undefined>> {
     this.#hasStarted = true
     this.#dropItems()
-    const said = this.#isOver ? undefined : this.onReturn()
-    if (said !== undefined) await said
+    const leaving = this.#isOver ? undefined : this.onReturn()
+    if (leaving !== undefined) await leaving
     this.#finish(undefined)
     return { done: true, value: undefined }
   }

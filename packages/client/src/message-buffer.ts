@@ -5,12 +5,6 @@ import type { SubscriptionMessage } from './client.ts'
 export type Note = Exclude<SubscriptionMessage, { readonly kind: 'event' }>
 
 /**
- * Items that the reader has taken stay in the array, and are removed in one batch. That happens when all items have
- * been taken, or when at least this many have been taken and they make up at least half of the array.
- */
-const takenItemsMax = 1024
-
-/**
  * The messages that a subscription has received but its reader has not taken yet, in order. The total size of the
  * buffered events is limited by the credit that the client gives the node. Messages other than events are called notes.
  * Among consecutive notes, the buffer keeps only the newest of each kind.
@@ -43,7 +37,8 @@ export class MessageBuffer {
     const item = this.#items[this.#at]
     if (item === undefined) return undefined
     this.#at++
-    if (this.#at === this.#items.length || (this.#at >= takenItemsMax && this.#at * 2 >= this.#items.length)) {
+    // Remove the taken items in one batch, once they make up half of the array.
+    if (this.#at * 2 >= this.#items.length) {
       this.#items = this.#items.slice(this.#at)
       this.#at = 0
     }

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import { runInNewContext } from 'node:vm'
 import { describe, expect, expectTypeOf } from 'vitest'
 import { z } from 'zod'
@@ -236,6 +237,22 @@ describe('events declared as schemas', () => {
     const messages = client.subscribe()[Symbol.asyncIterator]()
     expect((await messages.next()).value).toMatchObject({ event: { data: { n: 1 } } })
     await messages.return?.()
+  })
+
+  it('keep their order if calls of `next` overlap, and a later event is checked sooner', async ({ world }) => {
+    const events = { Slow: z.number().refine(() => sleep(1, true)), Fast: z.number() }
+    await using client = withSchemas(await world.nodes(1), { events })
+    await client.append('s', [
+      { type: 'Slow', data: 1 },
+      { type: 'Fast', data: 2 },
+    ])
+    for (const iterable of [client.readStream('s'), client.subscribe()]) {
+      const iterator = iterable[Symbol.asyncIterator]()
+      const settled: unknown[] = []
+      await Promise.all([iterator.next(), iterator.next()].map(async (result) => settled.push((await result).value)))
+      expect(settled).toMatchObject([{ position: 1n }, { position: 2n }])
+      await iterator.return?.()
+    }
   })
 
   it('may be checked by a schema that returns a promise of another realm', async ({ world }) => {
