@@ -5,6 +5,7 @@
 import type { Bytes } from '@synod/codec'
 import type { Cell } from '@synod/events'
 import type { ClientBase } from 'pg'
+import { requireNamed, wrongRow } from './row.ts'
 
 /**
  * Limits for one statement: the number of cells, and the total size of their values in bytes. A larger flush is split
@@ -19,20 +20,25 @@ const statementBytesMax = 1024 * 1024
  */
 export async function writeCells(client: ClientBase, schema: string, cells: readonly Cell[]): Promise<number> {
   let added = 0
-  const removed = cells.flatMap(({ key, value }) => (value === null ? [Buffer.from(key)] : []))
+  const removed = cells.flatMap(({ key, value }) => (value === null ? [key] : []))
   for (let from = 0; from < removed.length; from += statementCellsMax) {
     const keys = removed.slice(from, from + statementCellsMax)
-    const { rowCount } = await client.query(`delete from "${schema}".cells where key = any($1::bytea[])`, [keys])
-    added -= rowCount ?? 0
+    const { rows } = await client.query<Buffer[]>({
+      text: `delete from "${schema}".cells where key = any($1::bytea[]) returning key`,
+      values: [keys.map((key) => Buffer.from(key))],
+      rowMode: 'array',
+    })
+    added -= requireNamed('cells', rows, keys).length
   }
   for (const { keys, values } of statements(cells)) {
     // `xmax` is 0 only in the inserted rows, because `on conflict` locks a row before it updates it.
-    const { rows } = await client.query<{ inserted: string }>(
+    const { rows } = await client.query<{ written: string; inserted: string }>(
       `with written as (insert into "${schema}".cells (key, value) select * from unnest($1::bytea[], $2::bytea[])
-          on conflict (key) do update set value = excluded.value returning xmax = 0 as is_new)
-        select count(*) as inserted from written where is_new`,
+          on conflict (key) do update set value = excluded.value where cells.key = excluded.key returning xmax = 0 as is_new)
+        select count(*) as written, count(*) filter (where is_new) as inserted from written`,
       [keys, values],
     )
+    if (Number(rows[0]?.written) !== keys.length) throw wrongRow('cells')
     added += Number(rows[0]?.inserted)
   }
   return added

@@ -30,7 +30,7 @@ import { markColumns, markOf } from './mark.ts'
 import { migrations } from './migrations.ts'
 import { readSideErrorOf } from './postgres-failure.ts'
 import { ReadPool } from './read-pool.ts'
-import { bytes, damaged, text, wrongRow, type Row } from './row.ts'
+import { bytes, damaged, requireListed, requireNamed, text, wrongRow, type Row } from './row.ts'
 import { RowChecker } from './row-checker.ts'
 import { counterColumns, countersOfNextBoot } from './row-counts.ts'
 import { Restoration } from './restoration.ts'
@@ -79,13 +79,13 @@ class PostgresReadSide implements ReadSide {
       const { rows } = await inTransaction(this.#reads.pool, (client) =>
         client.query(
           `update "${schema}".mark set boot = boot + 1, settings = coalesce(settings, $1), ${countersOfNextBoot}
-            where settings is null or settings = $1 returning ${markColumns}`,
+            where settings is null or settings = $1 returning ${markColumns}, suspect`,
           [settings],
         ),
       )
       if (rows.length === 0) throw await this.#otherSettings(settings)
       const opened = markOf(rows[0])
-      await this.#rowChecker.start(opened.boot)
+      await this.#rowChecker.start(opened.boot, (rows[0] as { suspect: string | null }).suspect)
       this.#reads.lastMark = opened
       this.#reads.onFailure = onFailure
       this.#flusher = new FlushConnection(this.#settings)
@@ -98,7 +98,10 @@ class PostgresReadSide implements ReadSide {
   async takeSnapshot(onPage: (page: Bytes) => Promise<void>): Promise<MachineSnapshot> {
     this.#reads.refuseClosed()
     if (this.#reads.lastMark === undefined) throw new ReadSideError('closed', 'the read side is not open')
-    return takeSnapshot(this.#settings, this.#reads, this.#reads.lastMark, onPage)
+    return takeSnapshot(this.#settings, this.#reads, this.#reads.lastMark, onPage).catch((error: unknown) => {
+      if (error instanceof ReadSideError && error.code === 'damaged') this.#rowChecker.checkIn(0)
+      throw error
+    })
   }
 
   slotsIn(page: Bytes): readonly SlotRow[] {
@@ -154,14 +157,12 @@ class PostgresReadSide implements ReadSide {
     const { schema } = this.#settings
     const rows = await this.#query(
       'synod_streams_named',
-      `select s.number, s.name, r.revision + r.count - 1, r.stream from "${schema}".streams s
+      `select s.name, s.number, r.revision + r.count - 1, r.stream from "${schema}".streams s
         left join lateral (select revision, count, stream from "${schema}".runs where stream = s.number order by revision desc limit 1) r on true
         where s.name = any($1::bytea[])`,
       [names.map((name) => Buffer.from(name))],
     )
-    const asked = new Set(names)
-    return rows.map(([number, name, revision, stream]) => {
-      if (!asked.delete(text(name))) throw wrongRow('streams')
+    return requireNamed('streams', rows, names).map(([name, number, revision, stream]) => {
       if (revision === null) throw damaged(`stream ${Number(number)} has a row but no events`)
       if (stream !== number) throw wrongRow('runs')
       return { number: Number(number), name: text(name), revision: Number(revision) }
@@ -183,11 +184,11 @@ class PostgresReadSide implements ReadSide {
   async streamsWith(prefix: string, after: string, limit: number): Promise<readonly StreamName[]> {
     const rows = await this.#query(
       'synod_streams_with',
-      `select number, name from "${this.#settings.schema}".streams
+      `select name, number from "${this.#settings.schema}".streams
         where name >= $1::bytea and name < $2::bytea and name > $3::bytea order by name limit $4::bigint`,
       [Buffer.from(prefix), endOfPrefix(prefix), Buffer.from(after), limit],
     )
-    return rows.map(([number, name]) => ({ number: Number(number), name: text(name) }))
+    return requireListed('streams', rows, prefix, after).map(([name, number]) => ({ number: Number(number), name: text(name) }))
   }
 
   async lastEvents(questions: readonly LastEventQuestion[]): Promise<readonly EventRow[]> {
@@ -276,7 +277,9 @@ class PostgresReadSide implements ReadSide {
         where slot between $1::bigint and $2::bigint order by slot limit $3::bigint`,
       [from, to, limit],
     )
-    return rows.map(slotOf)
+    const slots = rows.map(slotOf)
+    if (slots.some(({ slot }, at) => slot > to || slot <= (slots[at - 1]?.slot ?? from - 1))) throw wrongRow('slots')
+    return slots
   }
 
   async keys(above: number, limit: number): Promise<readonly KeyRow[]> {
@@ -304,7 +307,7 @@ class PostgresReadSide implements ReadSide {
       `select key, value from "${this.#settings.schema}".cells where key = any($1::bytea[])`,
       [keys.map((key) => Buffer.from(key))],
     )
-    return rows.map(cellOf)
+    return requireNamed('cells', rows, keys).map(cellOf)
   }
 
   async cells(prefix: string, after: string, limit: number): Promise<readonly Cell[]> {
@@ -313,7 +316,7 @@ class PostgresReadSide implements ReadSide {
       `select key, value from "${this.#settings.schema}".cells where key >= $1::bytea and key < $2::bytea and key > $3::bytea order by key limit $4::bigint`,
       [Buffer.from(prefix), endOfPrefix(prefix), Buffer.from(after), limit],
     )
-    return rows.map(cellOf)
+    return requireListed('cells', rows, prefix, after).map(cellOf)
   }
 
   counters(): Readonly<Record<string, number>> {

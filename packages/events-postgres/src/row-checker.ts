@@ -1,9 +1,8 @@
 /**
  * Counts the rows of the tables, to find out whether any have vanished (row-counts.ts). Without those rows, the node
  * would give wrong answers, and would apply appends differently from its peers. So a wrong count stops the read side.
- * Small tables are counted when the read side is opened. All tables are counted regularly in the background.
+ * Small tables are counted when the read side is opened. After that, counting continues in the background.
  */
-import { setTimeout as sleep } from 'node:timers/promises'
 import { ReadSideError } from '@synod/events'
 import { applySessionSettings, connectionOptions, PostgresClient } from '@synod/postgres-schema'
 import type { QueryResult } from 'pg'
@@ -26,7 +25,10 @@ type CountColumns = Readonly<Record<string, string | null> & { found: string | n
 export class RowChecker {
   readonly #options: CheckedOptions
   readonly #reads: ReadPool
-  readonly #closed = new AbortController()
+  #boot = 0
+  #timer: NodeJS.Timeout | undefined
+  #isChecking = false
+  #isClosed = false
   #client: PostgresClient | undefined
   readonly counters = { read_side_tables_counted: 0, read_side_counts_failed: 0 }
 
@@ -35,55 +37,69 @@ export class RowChecker {
     this.#reads = reads
   }
 
-  /** Counts the small tables, and starts the background check. Throws a ReadSideError `damaged` if a count is wrong. */
-  async start(boot: number): Promise<void> {
-    const { rowCheckIntervalMs: intervalMs } = this.#options
-    if (intervalMs === 0) return
-    for (const table of checkedTables) await this.#check(boot, table, smallTableBytesMax, (text) => this.#reads.pool.query(text))
-    const isComplete = this.counters.read_side_tables_counted === checkedTables.length
-    this.#checkRegularly(boot, isComplete ? intervalMs : Math.min(intervalMs, largeTableDelayMs)).catch((error: unknown) => {
-      if (!this.#closed.signal.aborted) this.#reads.failed(error)
-    })
+  /**
+   * Counts the small tables, and schedules the background check. Throws a ReadSideError `damaged` if a count is wrong.
+   * `suspect` is the table whose count was wrong before the restart. It is counted even if it is large.
+   */
+  async start(boot: number, suspect: string | null): Promise<void> {
+    let delayMs = this.#options.rowCheckIntervalMs
+    if (delayMs === 0) return
+    this.#boot = boot
+    for (const table of checkedTables)
+      if (!(await this.#check(table, table === suspect ? 'any' : 'small'))) delayMs = Math.min(delayMs, largeTableDelayMs)
+    this.checkIn(delayMs)
+  }
+
+  /** Schedules the next background check. The delay varies a little, so that the nodes do not all count at once. */
+  checkIn(delayMs: number): void {
+    if (this.#isClosed || this.#isChecking || this.#options.rowCheckIntervalMs === 0) return
+    clearTimeout(this.#timer)
+    const check = (): void => void this.#checkAll().catch((error: unknown) => this.#reads.failed(error))
+    this.#timer = setTimeout(check, delayMs * (1 - Math.random() / 10)).unref()
   }
 
   close(): void {
-    this.#closed.abort()
+    this.#isClosed = true
+    clearTimeout(this.#timer)
     this.#client?.cut()
   }
 
-  async #checkRegularly(boot: number, firstDelayMs: number): Promise<never> {
-    for (let delayMs = firstDelayMs; ; delayMs = this.#options.rowCheckIntervalMs) {
-      await sleep(delayMs, undefined, { signal: this.#closed.signal, ref: false })
-      for (const table of checkedTables) await this.#check(boot, table, Number.MAX_SAFE_INTEGER, (text) => this.#queryInBackground(text))
+  async #checkAll(): Promise<void> {
+    this.#isChecking = true
+    for (const table of checkedTables) await this.#check(table, 'any')
+    this.#isChecking = false
+    this.checkIn(this.#options.rowCheckIntervalMs)
+  }
+
+  /** Counts the table if it has this size. Returns whether it was counted. */
+  async #check(table: TableName, size: 'small' | 'any'): Promise<boolean> {
+    if (this.#isClosed) return false
+    const text = countStatement(this.#options.schema, this.#boot, table, size === 'any' ? Number.MAX_SAFE_INTEGER : smallTableBytesMax)
+    try {
+      const [row] = (await (size === 'any' ? this.#longQuery(text) : this.#reads.pool.query<CountColumns>(text))).rows
+      if (row === undefined || row.found === null) return false
+      checkCount(table, Number(row.found), row.expected)
+      if (row.expected === null) await this.#updateMark(`${table}_base = ${Number(row.found) - Number(row[`${table}_added`])}`)
+      if (row['suspect'] === table) await this.#updateMark('suspect = null')
+      this.counters.read_side_tables_counted++
+      return true
+    } catch (error) {
+      if (error instanceof ReadSideError) {
+        await this.#updateMark(`suspect = '${table}'`).catch(() => {}) // the damage is the more important error
+        throw error
+      }
+      // Do not stop. If the connection is lost or a page is unreadable, reads fail instead of giving wrong answers.
+      this.counters.read_side_counts_failed++
+      return false
     }
   }
 
-  async #check(
-    boot: number,
-    table: TableName,
-    bytesMax: number,
-    query: (text: string) => Promise<QueryResult<CountColumns>>,
-  ): Promise<void> {
-    const { schema } = this.#options
-    try {
-      const [row] = (await query(countStatement(schema, boot, table, bytesMax))).rows
-      if (row === undefined || row.found === null) return
-      checkCount(table, Number(row.found), row.expected)
-      if (row.expected === null) {
-        const base = Number(row.found) - Number(row[`${table}_added`])
-        await this.#reads.pool.query(`update "${schema}".mark set ${table}_base = ${base} where boot = ${boot}`)
-      }
-      this.counters.read_side_tables_counted++
-    } catch (error) {
-      if (error instanceof ReadSideError) throw error
-      // A lost connection or an unreadable page causes no wrong answers, because the reads that it affects fail too.
-      this.counters.read_side_counts_failed++
-    }
+  async #updateMark(assignment: string): Promise<void> {
+    await this.#reads.pool.query(`update "${this.#options.schema}".mark set ${assignment} where boot = ${this.#boot}`)
   }
 
   /** Runs a statement on a connection of its own, so that it delays no read. */
-  async #queryInBackground(text: string): Promise<QueryResult<CountColumns>> {
-    this.#closed.signal.throwIfAborted()
+  async #longQuery(text: string): Promise<QueryResult<CountColumns>> {
     const client = new PostgresClient(connectionOptions(this.#options, 'synod-events-count'))
     this.#client = client
     try {

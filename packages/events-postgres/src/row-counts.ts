@@ -17,6 +17,8 @@ export const counterColumns: OptionalColumns = {
   table: 'mark',
   columns: Object.fromEntries([
     ['counted_boot', 'bigint'] as const,
+    // The table whose last count was wrong, if any.
+    ['suspect', 'text'] as const,
     ...tablesWithCounter.map((table) => [`${table}_base`, 'bigint'] as const),
     ...tablesWithCounter.map((table) => [`${table}_added`, 'bigint not null default 0'] as const),
   ]),

@@ -29,3 +29,23 @@ export function damaged(what: string): ReadSideError {
 export function wrongRow(table: TableName): ReadSideError {
   return damaged(`an index of the table ${table} points to the wrong row`)
 }
+
+/** Returns the rows. Throws `wrongRow` unless the first column of each row is a different one of these names. */
+export function requireNamed(table: TableName, rows: readonly Row[], names: readonly string[]): readonly Row[] {
+  if (rows.length === 0) return rows
+  const asked = new Set(names.map((name) => name.toWellFormed()))
+  if (!rows.every(([name]) => asked.delete(text(name)))) throw wrongRow(table)
+  return rows
+}
+
+/** Returns the rows. Throws `wrongRow` unless their first columns have this prefix, and ascend from `after`. */
+export function requireListed(table: TableName, rows: readonly Row[], prefix: string, after: string): readonly Row[] {
+  const start = Buffer.from(prefix)
+  let previous: Uint8Array = Buffer.from(after)
+  for (const row of rows) {
+    const name = bytes(row[0])
+    if (!start.equals(name.subarray(0, start.length)) || Buffer.compare(name, previous) <= 0) throw wrongRow(table)
+    previous = name
+  }
+  return rows
+}

@@ -43,11 +43,12 @@ test.for([
   ['keys', 'sequence = 3'],
   ['postings', 'first = 1 and count = 2'],
   ['cells', `key = 'odd'`],
-] as const)('a read side that has lost a row of %s takes no snapshot and does not open', async ([table, row]) => {
-  const { side, open, sql } = await filled()
+] as const)('a read side that has lost a row of %s takes no snapshot, stops, and does not open again', async ([table, row]) => {
+  const { side, open, failures, sql } = await filled()
   await sql(`delete from synod_events.${table} where ${row}`)
   await side.flush(keyedFlush(4))
   await expect(side.takeSnapshot(async () => {})).rejects.toMatchObject(damageIn(table))
+  await expect.poll(() => failures, patiently).toMatchObject([damageIn(table)])
   for (let attempt = 0; attempt < 2; attempt++) await expect(open()).rejects.toMatchObject(damageIn(table))
 })
 
@@ -73,13 +74,14 @@ test('the background check is not misled by concurrent flushes, and stops the re
   await expect(side.cells('', '', 1)).rejects.toMatchObject(damageIn('postings'))
 })
 
-test('a large table is counted only after the start', async () => {
+test('a large table is counted only after the start, unless it is known to be damaged', async () => {
   const { open, failures, sql } = await filled()
   // The rows that are rolled back still take a page each.
   await sql(`alter table synod_events.cells set (fillfactor = 10, autovacuum_enabled = off); delete from synod_events.cells`)
   await sql(`begin; insert into synod_events.cells select int4send(n), repeat('x', 500)::bytea from generate_series(1, 8300) n; rollback`)
   await open(1)
   await expect.poll(() => failures, patiently).toMatchObject([damageIn('cells')])
+  await expect(open()).rejects.toMatchObject(damageIn('cells'))
 })
 
 test.for([
@@ -121,4 +123,27 @@ test('a term is not answered with the positions of the term that has taken its p
   const side = await open(0)
   await side.flush({ ...flush(4), postings: ['a', 'b'].map((tag) => ({ term: termOf('tag', tag), positions: [10] })) })
   await expect(positionsOf(side, term, everything)).rejects.toMatchObject(damageIn('postings'))
+})
+
+test.for([
+  ['replaced', Uint8Array.of(9)],
+  ['removed', null],
+] as const)('the cell that has taken the place of a lost one is not read or %s by mistake', async ([, value]) => {
+  const { open, zero } = await filled()
+  await zero('cells')
+  const side = await open(0)
+  await side.flush({ ...flush(4), cells: ['x', 'y', 'z'].map((key) => ({ key, value: Uint8Array.of(1) })) })
+  await expect(side.cellsNamed(['flushes'])).rejects.toMatchObject(damageIn('cells'))
+  await expect(side.cells('f', '', 10)).rejects.toMatchObject(damageIn('cells'))
+  await expect(side.flush({ ...flush(5), cells: [{ key: 'flushes', value }] })).rejects.toMatchObject(damageIn('cells'))
+})
+
+test('a list of streams does not contain the stream that has taken the place of a lost one', async () => {
+  const { open, zero } = await filled()
+  await zero('streams')
+  const side = await open(0)
+  await side.flush({ ...flush(4), streams: [{ number: 3, name: 'secret' }] })
+  await expect(side.streamsWith('on', '', 10)).rejects.toMatchObject(damageIn('streams'))
+  await expect(side.streamsNamed(['one'])).rejects.toMatchObject(damageIn('streams'))
+  await expect(side.streamsNumbered([1])).rejects.toMatchObject({ code: 'damaged' })
 })

@@ -94,3 +94,11 @@ test('a part is not read as a whole until it is saved, so that forgetting many k
   const saved = new KeyTree(contentsOf(tree))
   for (const gone of leaves) expect(saved.key(gone)).toBeUndefined()
 })
+
+test('a tree is not whole if the disk has swapped the contents of two parts', () => {
+  const tree = KeyTree.grow(randomBytes(32))
+  tree.forgetAll([0n, 2n ** 56n])
+  const contents = contentsOf(tree)
+  expect(new KeyTree(contents).isWhole).toBe(true)
+  expect(new KeyTree([...contents, [1, contents.get(2)!], [2, contents.get(1)!]]).isWhole).toBe(false)
+})

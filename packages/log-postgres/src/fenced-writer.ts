@@ -188,8 +188,7 @@ export class FencedWriter {
   }
 
   #execute(merged: Merged): Promise<void> {
-    const sequence = this.#sequence + 1
-    const statement = this.#statement(sequence, this.#options.rowCounter.encode(sequence), merged)
+    const statement = this.#statement(this.#sequence + 1, this.#options.rowCounter.encode(), merged)
     return this.#retried((client, isNew) => (isNew ? this.#settle(client, statement) : this.#tryAtOnce(client, statement)))
   }
 

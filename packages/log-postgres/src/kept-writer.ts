@@ -51,7 +51,7 @@ export class KeptWriter {
 
   async #write(client: ClientBase, epoch: Epoch, range: Range, entries: readonly KeptEntry[]): Promise<void> {
     const { schema } = this.#settings
-    const sequence = await beginOwned(client, schema, this.#boot, 'update')
+    await beginOwned(client, schema, this.#boot, 'update')
     const decided = this.#rowCounter.decidedThrough(epoch)
     const pieces = this.#directory.of(epoch)
     const below = pieces.findLast((piece) => piece.from <= decided)
@@ -77,7 +77,7 @@ export class KeptWriter {
       [epoch, range.to],
     )
     this.#rowCounter.onDecided(epoch, range.to)
-    await client.query(`update "${schema}".fence set row_counts = $1`, [this.#rowCounter.encode(sequence)])
+    await client.query(`update "${schema}".fence set row_counts = $1`, [this.#rowCounter.encode()])
     await client.query('commit')
     this.#directory.replace(former, now)
   }

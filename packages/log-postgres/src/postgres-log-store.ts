@@ -235,7 +235,7 @@ class PostgresLogStore implements LogStore {
       )
       const unused = await dropUnnamedTables(connection, this.#settings.schema, recovered.boot, this.#directory)
       const repairer = new SlotRepairer(this.#settings, recovered.boot, this.#directory)
-      const rowCounter = new RowCounter(recovered.epochs)
+      const rowCounter = new RowCounter(recovered)
       const writer = new FencedWriter({
         settings: this.#settings,
         boot: recovered.boot,

@@ -3,13 +3,13 @@
  * can vanish without an error. Every write saves the counts in the fence row, and `open` compares them with the tables.
  * Decided slots need no count, because a missing one leaves a gap.
  */
-import { StoreError, type Epoch, type Index, type RecoveredEpoch } from '@synod/log'
+import { StoreError, type Epoch, type Index, type Recovered } from '@synod/log'
 import type { Merged } from './operation-merge.ts'
 
 /** The contents of the column `fence.row_counts`, as JSON. */
 export interface RowCounts {
-  /** The `write_sequence` that the counts belong to. An older build increases that number without counting. */
-  readonly sequence: number
+  /** The boot that saved the counts. If a later boot has opened the store, that was an older build, which does not count. */
+  readonly boot: number
   /** The number of rows in `meta`, not including the store's own values. */
   readonly meta: number
   readonly epochs: number
@@ -17,10 +17,10 @@ export interface RowCounts {
   readonly undecided: Readonly<Record<Epoch, number>>
 }
 
-/** Returns the saved counts. If the last write was not counted, all counts are 0. */
-export function parseRowCounts(text: string | null, sequence: number): RowCounts {
+/** Returns the saved counts. If the given boot did not save them, all counts are 0. */
+export function parseRowCounts(text: string | null, boot: number): RowCounts {
   const saved = text === null ? undefined : (JSON.parse(text) as RowCounts)
-  return saved?.sequence === sequence ? saved : { sequence, meta: 0, epochs: 0, undecided: {} }
+  return saved?.boot === boot ? saved : { boot, meta: 0, epochs: 0, undecided: {} }
 }
 
 export function lostRowsError(schema: string, table: string): StoreError {
@@ -29,13 +29,15 @@ export function lostRowsError(schema: string, table: string): StoreError {
 
 /** Tracks the rows in memory. Counting them in the database would hide any rows that were lost since `open`. */
 export class RowCounter {
+  readonly #boot: number
   /** The rows of `meta`, each as `<epoch>/<key>`. */
   readonly #meta = new Set<string>()
   readonly #decided = new Map<Epoch, Index>()
   readonly #undecided = new Map<Epoch, Set<Index>>()
 
-  constructor(recovered: readonly RecoveredEpoch[]) {
-    for (const { epoch, meta, decidedThrough, window } of recovered) {
+  constructor({ boot, epochs }: Recovered) {
+    this.#boot = boot
+    for (const { epoch, meta, decidedThrough, window } of epochs) {
       for (const key of meta.keys()) this.#meta.add(`${epoch}/${key}`)
       this.onDecided(epoch, decidedThrough)
       for (const { index } of window) this.#onSlot(epoch, index)
@@ -61,9 +63,9 @@ export class RowCounter {
   }
 
   /** Returns the value for the column `fence.row_counts`. */
-  encode(sequence: number): string {
+  encode(): string {
     const undecided = Object.fromEntries(Array.from(this.#undecided, ([epoch, indexes]) => [epoch, indexes.size]))
-    return JSON.stringify({ sequence, meta: this.#meta.size, epochs: this.#decided.size, undecided } satisfies RowCounts)
+    return JSON.stringify({ boot: this.#boot, meta: this.#meta.size, epochs: this.#decided.size, undecided } satisfies RowCounts)
   }
 
   #onSlot(epoch: Epoch, index: Index): void {

@@ -5,7 +5,7 @@
  * Complete rows are compared with their checksums. Slices cannot be checked in this way, because only a part of the row
  * is read. They are protected only by the page checksums of Postgres.
  *
- * Every query checks that it has got the rows that it asked for. If a disk has filled a page with zeros, Postgres reuses
+ * The key of each row is compared with what the query asked for. If a disk has filled a page with zeros, Postgres reuses
  * the page for new rows. The index entries of the lost rows then point to these new rows, and Postgres does not notice.
  */
 import { applySessionSettings, connectionOptions, openPool, readRows, retry, type CopiedRow } from '@synod/postgres-schema'

@@ -67,7 +67,7 @@ export async function takeOver(
     const genesis = await readGenesis(client, schema)
     requireOwner(genesis, self, cluster)
     const boot = fence.boot + 1
-    await client.query(`update "${schema}".fence set boot = $1`, [boot])
+    await client.query(`update "${schema}".fence set boot = $1, row_counts = $2`, [boot, JSON.stringify({ ...fence.counts, boot })])
     const pieces = await readCheckedPieces(client, schema, fence.boot)
     await savePieceCount(client, schema, boot, pieces.length)
     directory.load(pieces)
@@ -105,8 +105,8 @@ async function lockFence(
   )
   const [row] = rows
   if (row === undefined) throw lostRowsError(schema, 'fence')
-  const sequence = Number(row.write_sequence)
-  return { boot: Number(row.boot), sequence, counts: parseRowCounts(row.row_counts, sequence) }
+  const boot = Number(row.boot)
+  return { boot, sequence: Number(row.write_sequence), counts: parseRowCounts(row.row_counts, boot) }
 }
 
 /** Reads the genesis record. Returns undefined if there is none, or if the tables do not exist yet. */

@@ -16,6 +16,13 @@ import { metaChecksum, slotChecksum } from './checksum.ts'
 import type { Merged, SlotRow } from './operation-merge.ts'
 import type { PieceDirectory } from './piece-directory.ts'
 
+/**
+ * Replaces the header of an existing slot. If the table's index points to the wrong row (slot-reader.ts), the checksum
+ * becomes null, so that the statement fails instead of overwriting that row.
+ */
+const replaceHeader = `on conflict (epoch, index) do update
+  set checksum = case when former.index = excluded.index then excluded.checksum end, header = excluded.header`
+
 export interface WriteStatement {
   /**
    * The name of the prepared statement. The name depends on which parts the statement has. Absent if the statement is
@@ -71,9 +78,9 @@ function tableOf(directory: PieceDirectory, { epoch, index }: SlotRow): number {
 function oneSlotText(schema: string, table: number, isDecided: boolean): string {
   const parts = [
     fencePart(schema),
-    `slot as (insert into "${schema}".slots_${table} (epoch, index, checksum, header, entry)
+    `slot as (insert into "${schema}".slots_${table} as former (epoch, index, checksum, header, entry)
   select $4::bigint, $5::bigint, $6::integer, $7::bytea, $8::bytea from fence
-  on conflict (epoch, index) do update set checksum = excluded.checksum, header = excluded.header, entry = excluded.entry)`,
+  ${replaceHeader}, entry = excluded.entry)`,
   ]
   if (isDecided) parts.push(decidedText(schema, 'select $9::bigint, $10::bigint from fence'))
   return statementText(parts)
@@ -143,10 +150,10 @@ function slotPart(schema: string, table: number, slots: readonly SlotRow[], para
   const headers = parameter(list(slots.map(({ header }) => header.length)), 'integer[]')
   const entries = parameter(list(slots.map(({ entry }) => entry.length)), 'integer[]')
   const blob = parameter(packed.bytes, 'bytea')
-  parts.push(`slot${table} as (insert into "${schema}".slots_${table} (epoch, index, checksum, header, entry)
+  parts.push(`slot${table} as (insert into "${schema}".slots_${table} as former (epoch, index, checksum, header, entry)
   select t.epoch, t.index, t.checksum, substring(${blob} from t.start for t.header), substring(${blob} from t.start + t.header for t.entry)
   from fence, unnest(${epochs}, ${indexes}, ${checksums}, ${starts}, ${headers}, ${entries}) as t (epoch, index, checksum, start, header, entry)
-  on conflict (epoch, index) do update set checksum = excluded.checksum, header = excluded.header, entry = excluded.entry)`)
+  ${replaceHeader}, entry = excluded.entry)`)
   return `unnest(${epochs}, ${indexes})`
 }
 
@@ -158,10 +165,10 @@ function slotPart(schema: string, table: number, slots: readonly SlotRow[], para
 function headerPart(schema: string, table: number, { epoch, index, header, entry }: SlotRow, parameter: Parameter, parts: string[]): void {
   const [ofEpoch, at] = [parameter(epoch, 'bigint'), parameter(index, 'bigint')]
   const checksum = parameter(slotChecksum(epoch, index, header, entry), 'integer')
-  parts.push(`header${parts.length} as (insert into "${schema}".slots_${table} (epoch, index, checksum, header, entry)
+  parts.push(`header${parts.length} as (insert into "${schema}".slots_${table} as former (epoch, index, checksum, header, entry)
   select ${ofEpoch}, ${at}, ${checksum}, ${parameter(header, 'bytea')},
     (select s.entry from "${schema}".slots_${table} s where s.epoch = ${ofEpoch} and s.index = ${at}) from fence
-  on conflict (epoch, index) do update set checksum = excluded.checksum, header = excluded.header)`)
+  ${replaceHeader})`)
 }
 
 function metaPart(schema: string, { meta }: Merged, parameter: Parameter, parts: string[]): void {

@@ -55,7 +55,7 @@ it('later writes do not hide the loss of a promise', async () => {
 
 it.each([
   ['created the store', 'alter table synod_log.fence drop column row_counts'],
-  ['written to the store', 'update synod_log.fence set write_sequence = write_sequence + 1'],
+  ['used the store', 'update synod_log.fence set boot = boot + 1'],
 ])('counting begins again after an older build has %s', async (_, olderBuild) => {
   await using database = await testDatabase()
   const { connectionString } = database

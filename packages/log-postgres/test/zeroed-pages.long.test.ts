@@ -55,6 +55,13 @@ it('the repair of a lost slot does not overwrite the slot that has taken its pla
   expect((await open()).setBack).toBeUndefined()
 })
 
+it.each([[[1]], [[1, 2]]])('writing the lost slots %j again does not overwrite the slots that have taken their places', async (indexes) => {
+  const { store } = await withReusedPage()
+  await store.write(slots(...indexes))
+  await store.repair(1, [2, 3].map(fromPeer))
+  expect(await contents(store)).toEqual(entries(6))
+})
+
 it('lost slots can be repaired in any order', async () => {
   const { store } = await zeroed('slots_1', (first) => first.write([...slots(1, 2, 3), decided(3)]))
   for (const index of [3, 1, 2]) await store.repair(1, [fromPeer(index)])

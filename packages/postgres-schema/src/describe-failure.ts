@@ -20,6 +20,7 @@ export function describeFailure(error: unknown): PostgresFailure {
 /** pg's own errors have no code, so they are recognised by their message. */
 function remedyFor({ code = '', syscall, message }: NodeJS.ErrnoException): string {
   if (code === '53100') return 'free some space on its disk'
+  if (code === '55P03') return 'wait for the session that has locked its tables, such as pg_dump, or end that session'
   if (message.includes('pg_hba.conf'))
     return 'check that pg_hba.conf admits this host, user and database, and set sslmode=verify-full if it requires TLS'
   if (['28P01', '28000', '3D000', '42501'].includes(code) || message.includes('client password must be'))

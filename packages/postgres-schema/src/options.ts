@@ -3,7 +3,7 @@ import { typeParsers } from './type-parsers.ts'
 /**
  * Checks the options of a store: a connection string, the name of a schema, and whole numbers. Absent options get their
  * defaults. If an option is invalid, throws the error that `invalid` returns. `invalid` is called with the name of the
- * option and a description of what it must be. An interval may be 0, and every other number must be at least 1.
+ * option and a description of what it must be.
  */
 export function checkOptions<D extends { readonly schema: string }>(
   given: unknown,
@@ -18,7 +18,7 @@ export function checkOptions<D extends { readonly schema: string }>(
   const set = Object.entries(rest).filter(([, value]) => value !== undefined)
   for (const [name, value] of set) {
     if (!(name in defaults)) throw invalid(name, `one of connectionString, ${Object.keys(defaults).join(', ')}`)
-    const isInterval = name.endsWith('IntervalMs')
+    const isInterval = name === 'rowCheckIntervalMs'
     const min = isInterval ? 0 : 1
     if (name === 'schema') {
       if (typeof value !== 'string' || !/^[a-z_][a-z0-9_]{0,47}$/.test(value) || value.startsWith('pg_'))

@@ -54,11 +54,18 @@ export class KeyTree {
     return this.#parts
   }
 
-  /** False if a part is missing. If such a tree were used, all keys in that part would seem to be forgotten. */
+  /**
+   * False if a part is missing, or has the contents of another part. If such a tree were used, all keys in that part
+   * would seem to be forgotten.
+   */
   get isWhole(): boolean {
     const nodes = this.#parts.get(trunk)!
-    for (let part = 1; part <= 2 ** trunkLevels; part++)
-      if (!this.#parts.has(part) && nodeAbove(nodes, firstLeafOf(part)) === undefined) return false
+    for (let part = 1; part <= 2 ** trunkLevels; part++) {
+      const own = this.#parts.get(part)
+      if (own === undefined) {
+        if (nodeAbove(nodes, firstLeafOf(part)) === undefined) return false
+      } else if (own.length === 0 || partOf(nodeAt(own, 0).readBigUInt64BE()) !== part) return false
+    }
     return true
   }
 
