@@ -7,8 +7,7 @@ export function isRetryable(error: unknown): boolean {
 
 export function readSideErrorOf(error: unknown): ReadSideError {
   if (error instanceof ReadSideError) return error
-  const { cause, code, said, remedy } = describeFailure(error)
-  if (code === 'XX001' || code === 'XX002')
-    return new ReadSideError('damaged', `Postgres found its own data damaged (${said}): ${rebuildHint}`, { cause })
+  const { cause, isDamaged, said, remedy } = describeFailure(error)
+  if (isDamaged) return new ReadSideError('damaged', `Postgres found its own data damaged (${said}): ${rebuildHint}`, { cause })
   return new ReadSideError('unavailable', `the read side's Postgres cannot be used: ${remedy}, then restart this node: ${said}`, { cause })
 }

@@ -109,7 +109,7 @@ export class Restoration implements MachineRestoration {
       this.#isFinished = found.is_finished
     } else {
       await this.#empty()
-      await this.#client.query(`update "${schema}".mark set slot = 0, position = 0, streams = 0, settings = null`)
+      await this.#client.query(`update "${schema}".mark set slot = 0, position = 0, streams = 0, settings = null, suspect = null`)
       await this.#client.query(`insert into "${schema}".restoration (name, pages, is_finished) values ($1, 0, false)`, [this.#name])
     }
     await this.#client.query('commit')

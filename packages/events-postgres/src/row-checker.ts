@@ -10,10 +10,8 @@ import { runLongStatement } from './long-statement.ts'
 import type { CheckedOptions } from './postgres-read-side-options.ts'
 import type { ReadPool } from './read-pool.ts'
 import { checkCount, rowCounts } from './row-counts.ts'
-import type { TableName } from './tables.ts'
+import { tableNames, type TableName } from './tables.ts'
 
-/** The table `slots` is left out. Its rows have no gaps between them, so a read that needs a missing row fails. */
-const checkedTables = ['cells', 'keys', 'streams', 'runs', 'postings'] as const
 /** Only tables up to this size are counted during `open`, so that counting does not delay the start by much. */
 const smallTableBytesMax = 64 * 1024 * 1024
 /** Larger tables are first counted this long after `open`, when the node has usually caught up. */
@@ -45,7 +43,7 @@ export class RowChecker {
     let delayMs = this.#options.rowCheckIntervalMs
     if (delayMs === 0) return
     this.#boot = boot
-    for (const table of checkedTables)
+    for (const table of tableNames)
       if (!(await this.#check(table, table === suspect ? 'any' : 'small'))) delayMs = Math.min(delayMs, largeTableDelayMs)
     this.checkIn(delayMs)
   }
@@ -66,7 +64,7 @@ export class RowChecker {
 
   async #checkAll(): Promise<void> {
     this.#isChecking = true
-    for (const table of checkedTables) await this.#check(table, 'any')
+    for (const table of tableNames) await this.#check(table, 'any')
     this.#isChecking = false
     this.checkIn(this.#options.rowCheckIntervalMs)
   }

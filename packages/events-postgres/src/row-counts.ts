@@ -24,10 +24,10 @@ export const counterColumns: OptionalColumns = {
   ]),
 }
 
-/** SQL assignments for the update of the mark that begins a new boot. */
+/** SQL assignments for the update of the mark that begins a new boot. A damaged table keeps its base. */
 export const countersOfNextBoot = [
   'counted_boot = boot + 1',
-  ...tablesWithCounter.map((table) => `${table}_base = case when counted_boot = boot then ${table}_base end`),
+  ...tablesWithCounter.map((table) => `${table}_base = case when counted_boot = boot or suspect = '${table}' then ${table}_base end`),
 ].join(', ')
 
 /**

@@ -34,12 +34,13 @@ async function filled() {
     await sql(`vacuum synod_events.${table}`)
     await zeroPage(connectionString, `synod_events.${table}`, 0)
   }
-  return { side, open, failures, sql, zero }
+  return { side, open, failures, sql, zero, connectionString }
 }
 
 test.for([
   ['streams', 'number = 2'],
   ['runs', 'stream = 1 and revision = 4'],
+  ['slots', 'slot = 1'],
   ['keys', 'sequence = 3'],
   ['postings', 'first = 1 and count = 2'],
   ['cells', `key = 'odd'`],
@@ -52,10 +53,22 @@ test.for([
   for (let attempt = 0; attempt < 2; attempt++) await expect(open()).rejects.toMatchObject(damageIn(table))
 })
 
-test('a read side that has lost a row of slots opens, but takes no snapshot', async () => {
-  const { open, sql } = await filled()
-  await sql('delete from synod_events.slots where slot = 1')
-  await expect((await open()).takeSnapshot(async () => {})).rejects.toMatchObject(damageIn('slots'))
+test('known damage is not forgotten when an older build uses the read side, but a restoration ends it', async () => {
+  const { side, open, sql, connectionString } = await filled()
+  const pages: Uint8Array[] = []
+  const { header } = await side.takeSnapshot(async (page) => void pages.push(page))
+  await side.flush(keyedFlush(4))
+  await sql('delete from synod_events.cells')
+  await expect(open()).rejects.toMatchObject(damageIn('cells'))
+  await sql('update synod_events.mark set boot = boot + 1')
+  await expect(open()).rejects.toMatchObject(damageIn('cells'))
+  const restoring = postgresReadSide({ connectionString })
+  onTestFinished(() => restoring.close())
+  const restoration = await restoring.restore('snapshot', header, 's')
+  for (const page of pages) await restoration.add(page)
+  await restoration.finish()
+  await restoration.close()
+  expect(await (await open()).cells('', '', 10)).toHaveLength(2)
 })
 
 test('a read side that has lost its mark is damaged', async () => {

@@ -10,12 +10,12 @@
  * the previous piece. These rows are never read, and are deleted before the next copy. Tables that do not belong to any
  * piece are dropped by the next reclaim. After a failed commit, they stay until the store is opened again.
  */
-import { checkKept, fencedError, reclaimedError, StoreError, type Epoch, type KeptSlot, type Piece } from '@synod/log'
+import { checkKept, reclaimedError, StoreError, type Epoch, type KeptSlot, type Piece } from '@synod/log'
 import type { Bytes } from '@synod/codec'
 import { dropUnlessLocked } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
 import type { KnownPiece, PieceDirectory, PieceRow } from './piece-directory.ts'
-import { beginOwned, createKeptTable, insertParts, keptRowHasPart, nextNumber, replacePieces } from './piece-tables.ts'
+import { beginOwned, createKeptTable, insertParts, keptRowHasPart, nextNumber, replacePieces, requireBoot } from './piece-tables.ts'
 import type { StoreSettings } from './postgres-log-store-options.ts'
 import { lostRowsError } from './row-counts.ts'
 import type { SlotReader } from './slot-reader.ts'
@@ -202,8 +202,7 @@ export class PieceReclaimer {
     const { schema } = this.#settings
     await client.query(`begin; select from "${schema}".pieces where epoch = ${epoch} and from_index = ${from} for update`)
     const { rows } = await client.query<{ boot: string }>(`select boot from "${schema}".fence`)
-    const present = Number(rows[0]?.boot)
-    if (present !== this.#boot) throw fencedError(this.#boot, present)
+    requireBoot(schema, this.#boot, rows[0])
   }
 
   async #copyParts(client: ClientBase, { epoch, slots, kept }: KnownPiece, table: number, parts: readonly PartRow[]): Promise<void> {

@@ -77,9 +77,14 @@ export async function beginOwned(client: ClientBase, schema: string, boot: numbe
   const { rows } = await client.query<{ boot: string; write_sequence: string }>(
     `select boot, write_sequence from "${schema}".fence for ${lock}`,
   )
-  const present = Number(rows[0]?.boot)
-  if (present !== boot) throw fencedError(boot, present)
+  requireBoot(schema, boot, rows[0])
   return Number(rows[0]?.write_sequence)
+}
+
+/** Throws a StoreError `fenced` if the fence row belongs to another boot, or `damaged` if the row is missing. */
+export function requireBoot(schema: string, boot: number, fence: { readonly boot: string } | undefined): void {
+  if (fence === undefined) throw lostRowsError(schema, 'fence')
+  if (Number(fence.boot) !== boot) throw fencedError(boot, Number(fence.boot))
 }
 
 /**

@@ -24,7 +24,10 @@ export function parseRowCounts(text: string | null, boot: number): RowCounts {
 }
 
 export function lostRowsError(schema: string, table: string): StoreError {
-  return new StoreError('damaged', `rows are missing from the table ${schema}.${table}: check the disk, and replace this node`)
+  return new StoreError(
+    'damaged',
+    `rows are missing from the table ${schema}.${table}: check the disk, start this node on an empty database, and run synod members replace`,
+  )
 }
 
 /** Tracks the rows in memory. Counting them in the database would hide any rows that were lost since `open`. */

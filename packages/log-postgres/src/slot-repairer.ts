@@ -1,8 +1,8 @@
 /**
- * Replaces damaged slots with copies from a peer. If a row is missing or has the wrong contents, only this row is
- * written again. If Postgres cannot read the page, or if the table's index is wrong, the readable rows of the piece are
- * first copied into a new table (salvage-piece.ts). Each piece is repaired in one transaction. There are no other writes
- * at the same time.
+ * Replaces damaged slots with copies from a peer. If a row is only missing, it is inserted again. In all other cases, the
+ * readable rows of the piece are first copied into a new table (salvage-piece.ts). A damaged row is never updated in
+ * place: that would delete its entry through an index that may point to other entries (slot-reader.ts). Each piece is
+ * repaired in one transaction. There are no other writes at the same time.
  */
 import { StoreError, type Epoch, type StoredSlot } from '@synod/log'
 import type { ClientBase } from 'pg'
@@ -12,6 +12,7 @@ import { beginOwned } from './piece-tables.ts'
 import type { StoreSettings } from './postgres-log-store-options.ts'
 import { replaceTable, salvagePiece, unlessDamaged } from './salvage-piece.ts'
 import { withConnection } from './write-connection.ts'
+import { replaceHeader } from './write-statement.ts'
 
 export class SlotRepairer {
   readonly #settings: StoreSettings
@@ -65,7 +66,7 @@ export class SlotRepairer {
     if (piece?.slots === undefined) throw new StoreError('unavailable', 'the piece of a damaged slot was reclaimed in the meantime')
     await beginOwned(client, schema, this.#boot, 'update')
     const isInPlace =
-      slots !== undefined && (await unlessDamaged(client, () => writeSlots(client, `"${schema}".slots_${piece.slots}`, piece, slots)))
+      slots !== undefined && (await unlessDamaged(client, () => insertMissing(client, `"${schema}".slots_${piece.slots}`, piece, slots)))
     const now = isInPlace ? piece : { ...piece, slots: await salvagePiece(client, schema, piece) }
     if (!isInPlace) {
       await refuseLostVotes(client, schema, piece, now.slots!)
@@ -86,14 +87,15 @@ export class SlotRepairer {
  * and a store that forgets votes must begin a new incarnation.
  */
 async function refuseLostVotes(client: ClientBase, schema: string, { epoch, slots }: KnownPiece, now: number): Promise<void> {
+  const { rows: epochs } = await client.query<{ decided: string }>(
+    `select decided_through as decided from "${schema}".epochs where epoch = ${epoch}`,
+  )
+  const decided = Number(epochs[0]?.decided ?? 0)
   const undecided = (table: number): string =>
-    `(select count(*) from (select index from "${schema}".slots_${table} where epoch = ${epoch} and index > decided order by index) open)`
+    `(select count(*) from (select index from "${schema}".slots_${table} where epoch = ${epoch} and index > ${decided} order by index) open)`
   let isKept = false
   await unlessDamaged(client, async () => {
-    const { rows } = await client.query<{ is_kept: boolean }>(
-      `select ${undecided(slots!)} = ${undecided(now)} as is_kept
-        from (select coalesce(max(decided_through), 0) as decided from "${schema}".epochs where epoch = ${epoch}) e`,
-    )
+    const { rows } = await client.query<{ is_kept: boolean }>(`select ${undecided(slots!)} = ${undecided(now)} as is_kept`)
     isKept = rows[0]?.is_kept === true
   })
   if (!isKept)
@@ -104,22 +106,29 @@ async function refuseLostVotes(client: ClientBase, schema: string, { epoch, slot
 }
 
 /**
- * Throws a StoreError `damaged` if the table's index points to another row for one of these slots (slot-reader.ts). The
- * caller must then roll back, because that row may have been overwritten.
+ * Inserts slots whose rows are missing. Throws a StoreError `damaged` if Postgres finds any row for one of them, or if it
+ * finds too many rows afterwards. The caller must then roll back.
  */
+async function insertMissing(client: ClientBase, table: string, piece: KnownPiece, slots: readonly StoredSlot[]): Promise<void> {
+  const requireRows = async (count: number): Promise<void> => {
+    // Selecting `checksum` makes Postgres read the rows themselves, and not only the index.
+    const { rowCount } = await client.query(`select checksum from ${table} where epoch = $1::bigint and index = any($2::bigint[])`, [
+      piece.epoch,
+      slots.map(({ index }) => index),
+    ])
+    if (rowCount !== count) throw new StoreError('damaged', `${table} cannot be repaired in place`)
+  }
+  await requireRows(0)
+  await writeSlots(client, table, piece, slots)
+  await requireRows(slots.length)
+}
+
 async function writeSlots(client: ClientBase, table: string, { epoch }: KnownPiece, slots: readonly StoredSlot[]): Promise<void> {
   for (const { index, header, entry } of slots) {
     await client.query(
-      `insert into ${table} (epoch, index, checksum, header, entry) values ($1::bigint, $2::bigint, $3::integer, $4::bytea, $5::bytea)
-        on conflict (epoch, index) do update set checksum = excluded.checksum, header = excluded.header, entry = excluded.entry`,
+      `insert into ${table} as former (epoch, index, checksum, header, entry) values ($1::bigint, $2::bigint, $3::integer, $4::bytea, $5::bytea)
+        ${replaceHeader}, entry = excluded.entry`,
       [epoch, index, slotChecksum(epoch, index, header, entry), header, entry],
     )
-    // Selecting `checksum` makes Postgres read the rows themselves, and not only the index.
-    const { rows } = await client.query<{ index: string }>(
-      `select index, checksum from ${table} where epoch = $1::bigint and index = $2::bigint`,
-      [epoch, index],
-    )
-    if (rows.length !== 1 || Number(rows[0]?.index) !== index)
-      throw new StoreError('damaged', `the index of ${table} points to the wrong row for slot ${index}`)
   }
 }

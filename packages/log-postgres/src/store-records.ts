@@ -69,7 +69,6 @@ export async function takeOver(
     const boot = fence.boot + 1
     await client.query(`update "${schema}".fence set boot = $1, row_counts = $2`, [boot, JSON.stringify({ ...fence.counts, boot })])
     const pieces = await readCheckedPieces(client, schema, fence.boot)
-    await savePieceCount(client, schema, boot, pieces.length)
     directory.load(pieces)
     const epochs: RecoveredEpoch[] = []
     const decided = await readDecided(client, schema)
@@ -77,6 +76,7 @@ export async function takeOver(
     const metaByEpoch = new Map<Epoch, ReadonlyMap<string, Bytes>>()
     for (const epoch of await readEpochs(client, schema, directory, decided)) metaByEpoch.set(epoch, await readMeta(client, schema, epoch))
     if (metaByEpoch.values().reduce((sum, { size }) => sum + size, 0) < fence.counts.meta) throw lostRowsError(schema, 'meta')
+    await savePieceCount(client, schema, boot, pieces.length)
     for (const [epoch, meta] of metaByEpoch) {
       const decidedThrough = decided.get(epoch) ?? 0
       const window = await readSlots({ epoch, from: decidedThrough + 1, count: fence.counts.undecided[epoch] ?? 0 })

@@ -20,7 +20,7 @@ import type { PieceDirectory } from './piece-directory.ts'
  * Replaces the header of an existing slot. If the table's index points to the wrong row (slot-reader.ts), the checksum
  * becomes null, so that the statement fails instead of overwriting that row.
  */
-const replaceHeader = `on conflict (epoch, index) do update
+export const replaceHeader = `on conflict (epoch, index) do update
   set checksum = case when former.index = excluded.index then excluded.checksum end, header = excluded.header`
 
 export interface WriteStatement {

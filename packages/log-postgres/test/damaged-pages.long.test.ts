@@ -6,7 +6,7 @@ import type { LogStore, StoredSlot, StoreOperation } from '@synod/log'
 import { postgresLogStore } from '@synod/log-postgres'
 import { damageTable, testDatabase } from '@synod/local-servers'
 import { expect, it } from 'vitest'
-import { run } from './store-fixture.ts'
+import { run, toastTable } from './store-fixture.ts'
 
 const total = 300
 const header = Uint8Array.of(7)
@@ -44,17 +44,9 @@ async function damaged(connectionString: string, damage: () => Promise<void>): P
   return next
 }
 
-const toast = async (connectionString: string): Promise<string> => {
-  const [row] = await run(
-    connectionString,
-    `select reltoastrelid::regclass::text as name from pg_class where oid = 'synod_log.slots_1'::regclass`,
-  )
-  return String(row?.['name'])
-}
-
 it.each([
   ['the index', async (server: string) => damageTable(server, 'synod_log.slots_1_pkey', 1), total],
-  ['an entry that lies outside of its row', async (server: string) => damageTable(server, await toast(server), 'true'), total - 6],
+  ['an entry that lies outside of its row', async (server: string) => damageTable(server, await toastTable(server), 'true'), total - 6],
 ] as const)(
   '%s is damaged: one repair saves everything that can be read',
   async (_, damage, left) => {

@@ -65,3 +65,11 @@ it.each([
   await run(connectionString, 'delete from synod_log.slots_1')
   expect((await boot(connectionString)).setBack).toMatch(/not decided yet/)
 })
+
+it('a missing fence row is reported as damage, and not as another owner', async () => {
+  await using database = await testDatabase()
+  await boot(database.connectionString, async (store) => {
+    await run(database.connectionString, 'delete from synod_log.fence')
+    await expect(store.write([slot(1)])).rejects.toMatchObject({ code: 'damaged' })
+  })
+})

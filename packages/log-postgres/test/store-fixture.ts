@@ -20,3 +20,12 @@ export const entries = (count: number): string[] => Array.from({ length: count }
 
 /** Runs a statement directly on the database, bypassing the store. */
 export const run = runStatement
+
+/** Returns the table in which Postgres stores the large entries of the first piece. */
+export const toastTable = async (connectionString: string): Promise<string> => {
+  const [row] = await run(
+    connectionString,
+    `select reltoastrelid::regclass::text as name from pg_class where oid = 'synod_log.slots_1'::regclass`,
+  )
+  return String(row?.['name'])
+}

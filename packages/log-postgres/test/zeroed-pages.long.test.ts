@@ -7,7 +7,7 @@ import type { LogStore, StoredSlot, StoreOperation } from '@synod/log'
 import { postgresLogStore } from '@synod/log-postgres'
 import { testDatabase, zeroPage } from '@synod/local-servers'
 import { expect, it, onTestFinished } from 'vitest'
-import { contents, entries, slot } from './store-fixture.ts'
+import { contents, entries, run, slot, toastTable } from './store-fixture.ts'
 
 const decided = (index: number): StoreOperation => ({ op: 'decidedThrough', epoch: 1, index })
 const slots = (...indexes: number[]): StoreOperation[] => indexes.map((index) => slot(index))
@@ -26,8 +26,8 @@ async function zeroed(table: string, fill: (store: LogStore) => Promise<void>, p
   const { store } = await open()
   await fill(store)
   await store.close()
-  await zeroPage(database.connectionString, `synod_log.${table}`, 0)
-  return { ...(await open()), open }
+  await zeroPage(database.connectionString, table === 'toast' ? await toastTable(database.connectionString) : `synod_log.${table}`, 0)
+  return { ...(await open()), open, connectionString: database.connectionString }
 }
 
 /** Returns a store in which the slots 4 to 6 have taken the places of the lost slots 1 to 3. */
@@ -91,5 +91,30 @@ it('a lost kept part is not answered with the part that has taken its place', as
 
 it.each(['fence', 'meta', 'epochs', 'pieces'])('a store whose table %s is zeroed does not open', async (table) => {
   const promise: StoreOperation = { op: 'meta', epoch: 1, key: 'promised', value: Uint8Array.of(1) }
-  await expect(zeroed(table, (store) => store.write([promise, slot(1), decided(1)]))).rejects.toMatchObject({ code: 'damaged' })
+  await expect(zeroed(table, (store) => store.write([promise, slot(1), decided(1)]))).rejects.toMatchObject({
+    code: 'damaged',
+    message: expect.stringContaining(`missing from the table synod_log.${table}`) as string,
+  })
+})
+
+it('the repair of a large entry does not damage the entry that has taken its place', async () => {
+  const [first, second] = ['a', 'b'].map((letter) => letter.repeat(9000)) as [string, string]
+  const { store, connectionString } = await zeroed('toast', (former) => former.write([slot(1, first), decided(1)]))
+  // VACUUM makes the zeroed page available for new rows.
+  await run(connectionString, 'vacuum synod_log.slots_1')
+  await store.write([slot(2, second)])
+  await expect(contents(store)).rejects.toMatchObject(damage)
+  await store.repair(1, [{ ...fromPeer(1), entry: Buffer.from(first) }])
+  expect(await contents(store)).toEqual([`1: ${first}`, `2: ${second}`])
+})
+
+it.each([
+  ['epochs_pkey', /REINDEX/],
+  ['piece_numbers', /replace this node/],
+])('if %s is zeroed, the error says what helps', async (table, advice) => {
+  const writeAgain = async (): Promise<void> => {
+    const { store } = await zeroed(table, (first) => first.write([slot(1), decided(1)]), 1)
+    await store.write([slot(2), decided(2)])
+  }
+  await expect(writeAgain()).rejects.toMatchObject({ code: 'damaged', message: expect.stringMatching(advice) as string })
 })

@@ -6,6 +6,8 @@ export interface PostgresFailure {
   readonly code: string
   /** The message of `cause`, followed by the SQLSTATE if there is one. */
   readonly said: string
+  /** Whether Postgres has found that one of its files is damaged or missing. */
+  readonly isDamaged: boolean
   /** What the operator can do to make Postgres usable again. */
   readonly remedy: string
 }
@@ -14,7 +16,12 @@ export interface PostgresFailure {
 export function describeFailure(error: unknown): PostgresFailure {
   const cause = error instanceof Error ? error : new Error(String(error))
   const code = error instanceof pg.DatabaseError ? (error.code ?? '') : ''
-  return { cause, code, said: `${cause.message}${code === '' ? '' : ` (SQLSTATE ${code})`}`, remedy: remedyFor(cause) }
+  const isDamaged =
+    code === 'XX001' ||
+    code === 'XX002' ||
+    (code === '58P01' && cause.message.includes('base/')) ||
+    (code === 'XX000' && cause.message.includes('bad magic number'))
+  return { cause, code, isDamaged, said: `${cause.message}${code === '' ? '' : ` (SQLSTATE ${code})`}`, remedy: remedyFor(cause) }
 }
 
 /** pg's own errors have no code, so they are recognised by their message. */

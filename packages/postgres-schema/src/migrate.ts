@@ -75,7 +75,7 @@ export async function firstUseOfSchema<T>(pool: pg.Pool, schema: string, refusal
 }
 
 function sharedSchema(schema: string, evidence: string): string {
-  return `the schema ${schema} is used by something else (${evidence}). The log and the read side each need their own schema: set the option "schema" to an unused name`
+  return `the schema ${schema} is used by something else (${evidence}). The log and the read side each need their own schema: set the option "schema" to an unused name. If this node has used the schema before, its disk has lost data (docs/operating.md)`
 }
 
 async function applyMissing(pool: pg.Pool, schema: string, migrations: Migrations, refusal: Refusal): Promise<void> {
