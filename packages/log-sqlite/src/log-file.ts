@@ -2,8 +2,8 @@
  * The SQLite file of a store. All methods are synchronous. Those that write must be called in a `transaction`, which is
  * durable when it returns.
  *
- * SQLite does not verify its pages, so slots, kept parts, values and decided indexes have checksums. The boot number,
- * the genesis record and the bounds of the pieces have none.
+ * SQLite does not verify its pages, so slots, kept parts, values, decided indexes, the boot number and the genesis
+ * record have checksums. The sums in tally.ts reveal lost rows, and also cover the pieces.
  */
 import { isDeepStrictEqual } from 'node:util'
 import { DatabaseSync, type StatementSync } from 'node:sqlite'
@@ -23,21 +23,29 @@ import {
   type StoreOperation,
 } from '@synod/log'
 import { Pieces } from './pieces.ts'
+import { keepTally, recordsFound, votesFound } from './tally.ts'
 
 /** Raise this number whenever the tables or their checksums change. */
-const version = 2
+const version = 3
+/**
+ * `AUTOINCREMENT` ensures that the id of a slot is never used again. Otherwise, an outdated page could supply a truncated
+ * entry, with a valid checksum, in place of the entry that replaced it.
+ */
 const schema = `
-  CREATE TABLE node (id INTEGER PRIMARY KEY, boot INTEGER NOT NULL, genesis TEXT) STRICT;
-  INSERT INTO node VALUES (1, 0, NULL);
+  CREATE TABLE node (id INTEGER PRIMARY KEY, boot INTEGER NOT NULL, genesis TEXT, checksum INTEGER NOT NULL,
+    records INTEGER NOT NULL, votes INTEGER NOT NULL) STRICT;
+  INSERT INTO node VALUES (1, 0, NULL, ${checksumOf([0, null])}, 0, 0);
   CREATE TABLE epoch (epoch INTEGER PRIMARY KEY, decided INTEGER NOT NULL, checksum INTEGER NOT NULL) STRICT;
-  CREATE TABLE value (epoch INTEGER, key TEXT, value BLOB NOT NULL, checksum INTEGER NOT NULL, PRIMARY KEY (epoch, key)) STRICT;
+  CREATE TABLE value (epoch INTEGER, key TEXT, value BLOB NOT NULL, checksum INTEGER NOT NULL,
+    PRIMARY KEY (epoch, key)) STRICT, WITHOUT ROWID;
   CREATE TABLE slot (epoch INTEGER, slot INTEGER, header BLOB NOT NULL, entry BLOB NOT NULL, checksum INTEGER NOT NULL,
-    PRIMARY KEY (epoch, slot)) STRICT;
-  CREATE TABLE piece (epoch INTEGER, first INTEGER, last INTEGER NOT NULL, kept INTEGER, PRIMARY KEY (epoch, first)) STRICT;
+    id INTEGER PRIMARY KEY AUTOINCREMENT, UNIQUE (epoch, slot)) STRICT;
+  CREATE TABLE piece (epoch INTEGER, first INTEGER, last INTEGER NOT NULL, kept INTEGER, PRIMARY KEY (epoch, first)) STRICT, WITHOUT ROWID;
   CREATE TABLE part (epoch INTEGER, slot INTEGER, start INTEGER, bytes BLOB NOT NULL, checksum INTEGER NOT NULL,
     PRIMARY KEY (epoch, slot, start)) STRICT;
   PRAGMA user_version = ${version};`
 
+type NodeRow = { boot: number; genesis: string | null; checksum: number }
 type SlotRow = { slot: Index; header: Bytes; entry: Bytes; checksum: number }
 type PartRow = { slot: Index; start: number; bytes: Bytes; checksum: number }
 
@@ -47,6 +55,8 @@ export class LogFile {
   readonly #statements = new Map<string, StatementSync>()
   /** The undecided slots that were found to be damaged during recovery. The first write after that deletes them. */
   #lost: { readonly epoch: Epoch; readonly index: Index }[] = []
+  /** Whether recovery found that votes were damaged or missing, and nothing has been written since. */
+  #isSetBack = false
 
   /** Throws a StoreError `unknown_version` if the file has a different version. May also throw a SQLite error. */
   constructor(path: string, pieceBytes: number) {
@@ -63,6 +73,7 @@ export class LogFile {
           `${path} has version ${found}, but this build only knows version ${version}: use the build that wrote the file`,
         )
     })
+    keepTally(this.#database)
   }
 
   /**
@@ -81,8 +92,18 @@ export class LogFile {
     }
   }
 
+  /**
+   * Calls `work`, and adds its changes to the sum of the votes. Every change to slots or decided indexes must be made in
+   * such a call. Triggers could do the same, but they would nearly double the cost of a small slot.
+   */
+  tallyVotes(work: () => void): void {
+    this.#sql(`UPDATE node SET votes = votes - (${votesFound})`).run()
+    work()
+    this.#sql(`UPDATE node SET votes = votes + (${votesFound})`).run()
+  }
+
   get boot(): number {
-    return (this.#sql('SELECT boot FROM node').get() as { boot: number }).boot
+    return this.#node().boot
   }
 
   get bytes(): number {
@@ -90,7 +111,7 @@ export class LogFile {
   }
 
   genesis(): Genesis | undefined {
-    const { genesis } = this.#sql('SELECT genesis FROM node').get() as { genesis: string | null }
+    const { genesis } = this.#node()
     return genesis === null ? undefined : (JSON.parse(genesis) as Genesis)
   }
 
@@ -104,25 +125,34 @@ export class LogFile {
       )
     if (this.#sql('SELECT epoch FROM epoch LIMIT 1').get() !== undefined)
       throw new StoreError('already_founded', 'this store contains records but no genesis record: use an empty one')
-    this.#sql('UPDATE node SET genesis = ?').run(JSON.stringify(genesis))
+    this.#writeNode(this.boot, JSON.stringify(genesis))
   }
 
   takeOver(self: NodeId, cluster: string | undefined): Recovered {
     const genesis = this.genesis()
     requireOwner(genesis, self, cluster)
-    this.#sql('UPDATE node SET boot = boot + 1').run()
+    const matches = this.#sql(`SELECT records = ${recordsFound} AS records, votes = (${votesFound}) AS votes FROM node`).get()!
+    if (matches['records'] !== 1)
+      throw new StoreError('damaged', 'values, decided indexes or pieces of this store are missing or have changed: replace this node')
+    this.#writeNode(this.boot + 1, this.#node().genesis)
     const rows = this.#sql('SELECT epoch FROM epoch ORDER BY epoch').all() as { epoch: Epoch }[]
     const epochs = rows.map(({ epoch }) => this.#recover(epoch, this.decided(epoch)))
+    this.#isSetBack = this.#lost.length > 0 || matches['votes'] !== 1
     return {
       boot: this.boot,
       ...(genesis !== undefined && { genesis }),
-      ...(this.#lost.length > 0 && { setBack: 'slots that were not decided yet are damaged' }),
+      ...(this.#isSetBack && { setBack: 'slots that were not decided yet are damaged or missing' }),
       epochs: epochs.filter(({ meta, decidedThrough, window }) => meta.size > 0 || decidedThrough > 0 || window.length > 0),
     }
   }
 
   apply(operations: readonly StoreOperation[]): void {
-    for (const { epoch, index } of this.#lost.splice(0)) this.#sql('DELETE FROM slot WHERE epoch = ? AND slot = ?').run(epoch, index)
+    if (this.#isSetBack && operations.length > 0) {
+      for (const { epoch, index } of this.#lost.splice(0)) this.#sql('DELETE FROM slot WHERE epoch = ? AND slot = ?').run(epoch, index)
+      // The loss has been reported, so `tallyVotes` now starts again from the votes that are left.
+      this.#sql('UPDATE node SET votes = 0').run()
+      this.#isSetBack = false
+    }
     for (const epoch of new Set(operations.map((operation) => operation.epoch)))
       this.#sql('INSERT OR IGNORE INTO epoch VALUES (?, 0, ?)').run(epoch, checksumOf([epoch, 0]))
     for (const operation of operations) this.#apply(operation)
@@ -130,7 +160,7 @@ export class LogFile {
 
   /** Writes a slot without updating the pieces. */
   writeSlot(epoch: Epoch, { index, header, entry }: StoredSlot): void {
-    this.#sql('INSERT OR REPLACE INTO slot VALUES (?, ?, ?, ?, ?)').run(
+    this.#sql('INSERT OR REPLACE INTO slot VALUES (?, ?, ?, ?, ?, NULL)').run(
       epoch,
       index,
       nativeBytes(header),
@@ -160,6 +190,7 @@ export class LogFile {
     const found: StoredSlot[] = []
     let bytes = 0
     for (const row of this.#rows(epoch, from, Math.min(to, gone - 1))) {
+      if (!ArrayBuffer.isView(row.header) || !ArrayBuffer.isView(row.entry)) throw damaged(epoch, row.slot)
       bytes += row.header.length + row.entry.length
       if (found.length > 0 && bytes > bytesMax) break
       if (!isSound(epoch, row)) throw damaged(epoch, row.slot)
@@ -226,6 +257,16 @@ export class LogFile {
     this.#database.close()
   }
 
+  #node(): NodeRow {
+    const row = this.#sql('SELECT boot, genesis, checksum FROM node WHERE id = 1').get() as NodeRow | undefined
+    if (row !== undefined && checksumOf([row.boot, row.genesis]) === row.checksum) return row
+    throw new StoreError('damaged', 'the boot number or the genesis record is missing or fails its checksum: replace this node')
+  }
+
+  #writeNode(boot: number, genesis: string | null): void {
+    this.#sql('UPDATE node SET boot = ?, genesis = ?, checksum = ?').run(boot, genesis, checksumOf([boot, genesis]))
+  }
+
   #recover(epoch: Epoch, decidedThrough: Index): RecoveredEpoch {
     const window: StoredSlot[] = []
     for (const row of this.#rows(epoch, decidedThrough + 1, Number.MAX_SAFE_INTEGER)) {
@@ -265,7 +306,9 @@ export class LogFile {
 }
 
 /** The checksum also covers the row's key (`place`), so that a row with a wrong epoch or index counts as damaged. */
-function checksumOf(place: readonly (number | string)[], ...contents: readonly Bytes[]): number {
+function checksumOf(place: readonly (number | string | null)[], ...contents: readonly Bytes[]): number {
+  // Damage can change the type of a column. NaN is not equal to any stored checksum.
+  if (!contents.every((bytes) => ArrayBuffer.isView(bytes))) return NaN
   return contents.reduce((sum, bytes) => crc32(nativeBytes(bytes), sum), crc32(`${place.join('/')}/`))
 }
 

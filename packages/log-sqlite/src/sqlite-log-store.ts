@@ -192,7 +192,7 @@ class SqliteLogStore implements LogStore {
       opened.file.transaction(() => {
         const { boot } = opened.file
         if (boot !== opened.boot) throw this.#commits.fail(fencedError(opened.boot, boot))
-        work(opened)
+        opened.file.tallyVotes(() => work(opened))
       })
     } catch (error) {
       throw this.#explained(error)
@@ -224,9 +224,13 @@ class SqliteLogStore implements LogStore {
 
   /** Converts an error from SQLite into a StoreError. */
   #explained(error: unknown): unknown {
-    if (!(error instanceof Error) || (error as NodeJS.ErrnoException).code !== 'ERR_SQLITE_ERROR') return error
+    if (!(error instanceof Error)) return error
     const { file } = this.#options
     const said = `${file}: ${error.message}`
+    const { code: kind } = error as NodeJS.ErrnoException
+    // Node refuses to read an integer that is too large for a number. Only damage produces such an integer.
+    if (kind === 'ERR_OUT_OF_RANGE') return new StoreError('damaged', `${said}: replace this node`, { cause: error })
+    if (kind !== 'ERR_SQLITE_ERROR') return error
     // The lowest byte is the primary result code of SQLite.
     const code = (error as Error & { errcode: number }).errcode & 0xff
     if (code === 13) return new StoreError('disk_full', `${said}: free some space, then restart the node`, { cause: error })

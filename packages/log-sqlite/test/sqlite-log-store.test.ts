@@ -41,7 +41,7 @@ it('reports the limit of its outstanding bytes', () => {
   expect(sqliteLogStore({ file: newFile() }).counters()).toMatchObject({ outstanding_bytes: 0, outstanding_bytes_max: 512 * 1024 * 1024 })
 })
 
-it.for([1, 3])('refuses a file of version %i, which another build has written', async (version) => {
+it.for([1, 2, 4])('refuses a file of version %i, which another build has written', async (version) => {
   const file = newFile()
   const database = new DatabaseSync(file)
   database.exec(`PRAGMA user_version = ${version}`)
