@@ -83,9 +83,9 @@ export class EventCodec {
       [Symbol.asyncIterator]: () => {
         if (this.#schemas === undefined) return begin()
         const iterator = begin()
-        const next = () => iterator.next()
+        const take = () => iterator.next()
         let last: Promise<unknown> = Promise.resolve()
-        return { next: () => (last = last.then(next, next)), return: () => iterator.return() }
+        return { next: () => (last = last.then(take, take)), return: () => iterator.return() }
       },
     }
   }

@@ -207,7 +207,7 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
     this.fail(this.#options.signal?.reason)
   }
 
-  /** The identity of the log that the connected node's positions belong to, if the node has one. */
+  /** Identifies the connected node's log. Undefined if there is no connection, or the node has not named its log. */
   protected get log(): string | undefined {
     return this.#connection?.topology?.log || undefined
   }

@@ -84,9 +84,11 @@ export class FlushConnection {
     }
     const cellsAdded = await writeCells(client, schema, cells)
     // Postgres only accepts several statements in one message if they have no parameters. So the values are written
-    // into the SQL text, which is safe because they are numbers.
+    // into the SQL text, which is safe because they are numbers. The condition with `+ 0` cannot use the index, so it
+    // checks the row itself (see `wrongRow`).
     await client.query(`with forgotten as (
-        delete from "${schema}".keys where sequence > ${this.#keysDeleted} and sequence <= ${keysForgotten} returning sequence)
+        delete from "${schema}".keys where sequence > ${this.#keysDeleted} and sequence <= ${keysForgotten}
+          and sequence + 0 <= ${keysForgotten} returning sequence)
       update "${schema}".mark set slot = ${to.slot}, position = ${to.position}, streams = ${to.streams},
         keys_added = keys_added + ${keys.length} - (select count(*) from forgotten),
         postings_added = postings_added + ${postingsAdded}, cells_added = cells_added + ${cellsAdded};

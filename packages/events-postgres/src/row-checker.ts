@@ -9,6 +9,7 @@ import type { QueryResult } from 'pg'
 import { runLongStatement } from './long-statement.ts'
 import type { CheckedOptions } from './postgres-read-side-options.ts'
 import type { ReadPool } from './read-pool.ts'
+import { damaged } from './row.ts'
 import { checkCount, rowCounts } from './row-counts.ts'
 import { tableNames, type TableName } from './tables.ts'
 
@@ -43,8 +44,11 @@ export class RowChecker {
     let delayMs = this.#options.rowCheckIntervalMs
     if (delayMs === 0) return
     this.#boot = boot
-    for (const table of tableNames)
-      if (!(await this.#check(table, table === suspect ? 'any' : 'small'))) delayMs = Math.min(delayMs, largeTableDelayMs)
+    for (const table of tableNames) {
+      if (await this.#check(table, table === suspect ? 'any' : 'small')) continue
+      if (table === suspect) throw damaged(`the table ${table} had lost rows, and could not be counted again`)
+      delayMs = Math.min(delayMs, largeTableDelayMs)
+    }
     this.checkIn(delayMs)
   }
 
@@ -52,7 +56,10 @@ export class RowChecker {
   checkIn(delayMs: number): void {
     if (this.#isClosed || this.#isChecking || this.#options.rowCheckIntervalMs === 0) return
     clearTimeout(this.#timer)
-    const check = (): void => void this.#checkAll().catch((error: unknown) => this.#reads.failed(error))
+    const check = (): void =>
+      void this.#checkAll().catch((error: unknown) => {
+        if (!this.#isClosed) this.#reads.failed(error)
+      })
     this.#timer = setTimeout(check, delayMs * (1 - Math.random() / 10)).unref()
   }
 
@@ -69,7 +76,7 @@ export class RowChecker {
     this.checkIn(this.#options.rowCheckIntervalMs)
   }
 
-  /** Counts the table if it has this size. Returns whether it was counted. */
+  /** Counts the table, unless `size` is 'small' and the table is large. Returns whether it was counted. */
   async #check(table: TableName, size: 'small' | 'any'): Promise<boolean> {
     if (this.#isClosed) return false
     const text = countStatement(this.#options.schema, this.#boot, table, size === 'any' ? Number.MAX_SAFE_INTEGER : smallTableBytesMax)
@@ -115,7 +122,7 @@ export class RowChecker {
 /** One statement reads both the table and the mark, so a concurrent flush cannot make them disagree. */
 function countStatement(schema: string, boot: number, table: TableName, bytesMax: number): string {
   const { unit, expected } = rowCounts[table]
-  // With `count(*)`, Postgres could read only the index, which still has entries for the lost rows.
+  // With `count(*)`, Postgres might read just the index, which still has entries for the lost rows.
   const count = `select ${unit === 'events' ? 'coalesce(sum(count), 0)' : 'count(ctid)'} from "${schema}".${table}`
   return `select *, ${expected} as expected, case when pg_relation_size('"${schema}".${table}') <= ${bytesMax} then (${count}) end as found
     from "${schema}".mark where boot = ${boot}`

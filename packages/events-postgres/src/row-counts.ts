@@ -1,11 +1,9 @@
 /**
  * Says how many rows each table must have. Postgres treats a page of zeros as an empty page, so rows can vanish without
- * an error.
- *
- * The mark already has the number of streams and events. For each of the other tables, the mark's row has two columns,
- * whose sum is the number of rows. Every flush updates `<table>_added`. `<table>_base` is null until the table has been
- * counted once (row-checker.ts). An older build and a restoration both change the tables without counting. They also
- * increase `boot` but not `counted_boot`, which tells the next `open` to discard the bases.
+ * an error.  The mark already has the number of streams and events. For each of the other tables, the mark's row has
+ * two columns, whose sum is the number of rows. Every flush updates `<table>_added`. `<table>_base` is null until the
+ * table has been counted once (row-checker.ts). An older build and a restoration both change the tables without
+ * counting. They increase `boot` but not `counted_boot`. The next `open` sees the mismatch and discards the bases.
  */
 import type { OptionalColumns } from '@synod/postgres-schema'
 import { damaged } from './row.ts'
@@ -24,7 +22,9 @@ export const counterColumns: OptionalColumns = {
   ]),
 }
 
-/** SQL assignments for the update of the mark that begins a new boot. A damaged table keeps its base. */
+/**
+ * SQL assignments that `open` applies to the mark. A suspect table keeps its base, so that its loss is not forgotten.
+ */
 export const countersOfNextBoot = [
   'counted_boot = boot + 1',
   ...tablesWithCounter.map((table) => `${table}_base = case when counted_boot = boot or suspect = '${table}' then ${table}_base end`),

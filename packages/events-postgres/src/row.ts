@@ -23,14 +23,14 @@ export function damaged(what: string): ReadSideError {
 }
 
 /**
- * Returns the error for a row that is not the one that was looked up. If a disk has filled a page with zeros, Postgres
- * reuses the page for new rows. The index entries of the lost rows then point to these new rows.
+ * Returns the error for a lookup that found the wrong row. If a disk has filled a page with zeros, Postgres reuses the
+ * page for new rows. The index entries of the lost rows then point to these new rows.
  */
 export function wrongRow(table: TableName): ReadSideError {
   return damaged(`an index of the table ${table} points to the wrong row`)
 }
 
-/** Returns the rows. Throws `wrongRow` unless the first column of each row is a different one of these names. */
+/** Returns the rows. Throws `wrongRow` if a row's name (its first column) was not requested, or appears twice. */
 export function requireNamed(table: TableName, rows: readonly Row[], names: readonly string[]): readonly Row[] {
   if (rows.length === 0) return rows
   const asked = new Set(names.map((name) => name.toWellFormed()))
@@ -38,7 +38,10 @@ export function requireNamed(table: TableName, rows: readonly Row[], names: read
   return rows
 }
 
-/** Returns the rows. Throws `wrongRow` unless their first columns have this prefix, and ascend from `after`. */
+/**
+ * Returns the rows. Throws `wrongRow` unless all names start with `prefix`, come after `after`, and are in ascending
+ * order.
+ */
 export function requireListed(table: TableName, rows: readonly Row[], prefix: string, after: string): readonly Row[] {
   const start = Buffer.from(prefix)
   let previous: Uint8Array = Buffer.from(after)

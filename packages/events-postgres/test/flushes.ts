@@ -6,7 +6,7 @@ const counter = 'flushes'
 
 /**
  * Returns the n-th flush, which has one slot with three events of two streams, and postings of two terms. One cell
- * counts the flushes, and another one is set and removed in turn.
+ * counts the flushes, and another one is alternately set and removed.
  */
 export function flush(n: number): Flush {
   const at = (slots: number) => ({ slot: slots, position: slots * 3, streams: slots === 0 ? 0 : 2 })

@@ -30,8 +30,8 @@ export function createKeptTable(schema: string, number: number): string {
 }
 
 /**
- * An SQL condition: the kept row `k` contains the requested part `t`. The condition repeats the key that the row was
- * looked up by, because the table's index may point to the wrong row (slot-reader.ts).
+ * An SQL condition: the kept row `k` contains the requested part `t`. The condition checks the row's key again, because
+ * the table's index may point to the wrong row (slot-reader.ts).
  */
 export const keptRowHasPart = 'k.index = t.index and k.start <= t.start and t.start + t.length <= k.start + octet_length(k.bytes)'
 

@@ -8,7 +8,10 @@ import type { Merged } from './operation-merge.ts'
 
 /** The contents of the column `fence.row_counts`, as JSON. */
 export interface RowCounts {
-  /** The boot that saved the counts. If a later boot has opened the store, that was an older build, which does not count. */
+  /**
+   * The boot that saved the counts. It lags behind `fence.boot` if an older build, which keeps no counts, has opened
+   * the store since.
+   */
   readonly boot: number
   /** The number of rows in `meta`, not including the store's own values. */
   readonly meta: number

@@ -1,8 +1,9 @@
 /**
- * Replaces damaged slots with copies from a peer. If a row is only missing, it is inserted again. In all other cases, the
- * readable rows of the piece are first copied into a new table (salvage-piece.ts). A damaged row is never updated in
- * place: that would delete its entry through an index that may point to other entries (slot-reader.ts). Each piece is
- * repaired in one transaction. There are no other writes at the same time.
+ * Replaces damaged slots with copies from a peer. If a row is missing and no other row has taken its place, it is
+ * inserted again. In all other cases, the readable rows of the piece are first copied into a new table
+ * (salvage-piece.ts). A damaged row is never updated in place: Postgres would delete the old value through the TOAST
+ * index, which may point to another slot's data (slot-reader.ts). Each piece is repaired in one transaction. There are
+ * no other writes at the same time.
  */
 import { StoreError, type Epoch, type StoredSlot } from '@synod/log'
 import type { ClientBase } from 'pg'

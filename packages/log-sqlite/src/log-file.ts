@@ -28,8 +28,8 @@ import { keepTally, recordsFound, votesFound } from './tally.ts'
 /** Raise this number whenever the tables or their checksums change. */
 const version = 3
 /**
- * `AUTOINCREMENT` ensures that the id of a slot is never used again. Otherwise, an outdated page could supply a truncated
- * entry, with a valid checksum, in place of the entry that replaced it.
+ * `AUTOINCREMENT` ensures that the id of a slot is never used again. Otherwise, an outdated page could bring back a
+ * deleted entry, with a valid checksum, instead of its replacement.
  */
 const schema = `
   CREATE TABLE node (id INTEGER PRIMARY KEY, boot INTEGER NOT NULL, genesis TEXT, checksum INTEGER NOT NULL,
@@ -93,8 +93,8 @@ export class LogFile {
   }
 
   /**
-   * Calls `work`, and adds its changes to the sum of the votes. Every change to slots or decided indexes must be made in
-   * such a call. Triggers could do the same, but they would nearly double the cost of a small slot.
+   * Calls `work`, and adds its changes to the sum of the votes. Every change to slots or decided indexes must be made
+   * in such a call. Triggers could do the same, but they would nearly double the cost of writing a small slot.
    */
   tallyVotes(work: () => void): void {
     this.#sql(`UPDATE node SET votes = votes - (${votesFound})`).run()

@@ -1,18 +1,19 @@
 /**
  * The checksum of a row cannot show that the row has vanished, or that an older version of it has come back. So the
- * table `node` has two sums, which are compared with the other tables when the store is opened:
- *
- * - `records` is the sum of the digests of all epochs, values and pieces.
- * - `votes` is the sum of the ids of all undecided slots. Each version of a slot has a new id.
- *
- * A write only adds its own changes to the sums. If it saved the sums that it found, it would hide an earlier loss.
+ * table `node` has two sums, which are compared with the other tables when the store is opened:  - `records` is the sum
+ * of the digests of all epochs, values and pieces. - `votes` is the sum of the ids of all undecided slots. Each version
+ * of a slot has a new id.  A write only adds its own changes to the sums. Recomputing them from the tables would hide
+ * an earlier loss.
  */
 import type { DatabaseSync } from 'node:sqlite'
 import { crc32 } from 'node:zlib'
 
 const records = Object.entries({ epoch: ['decided'], value: ['key', 'checksum'], piece: ['first', 'last', 'kept'] })
 
-/** These queries compute the sums from the tables. They search as recovery does, so that they miss the same rows. */
+/**
+ * These queries compute the sums from the tables. They use the same indexes as recovery, so a row that recovery cannot
+ * find is missing from the sums too.
+ */
 export const votesFound = `SELECT coalesce(sum(id), 0) FROM epoch CROSS JOIN slot USING (epoch)
   WHERE slot BETWEEN decided + 1 AND ${Number.MAX_SAFE_INTEGER}`
 export const recordsFound = records

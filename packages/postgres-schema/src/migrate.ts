@@ -42,7 +42,7 @@ export function migrate(
 }
 
 async function addColumns(pool: pg.Pool, name: string, columns: OptionalColumns['columns']): Promise<void> {
-  // Look first, because ALTER TABLE waits for `pg_dump` even if it has nothing to add.
+  // Check for the columns first, because ALTER TABLE waits for `pg_dump` even if it has nothing to add.
   const { fields } = await pool.query(`select * from ${name} where false`)
   const missing = Object.entries(columns).filter(([column]) => !fields.some((field) => field.name === column))
   if (missing.length === 0) return

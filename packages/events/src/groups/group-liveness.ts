@@ -23,7 +23,7 @@ export interface GroupLivenessOptions {
   readonly limits: Pick<EventLimits, 'groupHeartbeatMs' | 'groupMemberSilenceMs'>
   /** Proposes a command to the log. Rejects if the outcome is unknown. */
   readonly propose: (command: GroupCommand) => Promise<unknown>
-  /** Called when too much time has passed since a heartbeat of this node was last decided. */
+  /** Called when none of this node's heartbeats has been decided for more than `groupMemberSilenceMs`. */
   readonly onSilent: () => void
   /** Called at each periodic check of the other nodes. These checks only run while some node has consumers. */
   readonly onLook: (now: number) => void

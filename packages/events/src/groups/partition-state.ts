@@ -10,7 +10,7 @@ import { groupFormat } from './group-format.ts'
 
 export interface Parked {
   readonly attempts: number
-  /** The name of the event's key (partition-key.ts). Later events with the same key are parked too. */
+  /** A hash of the event's partition key (`PartitionKey.name`). Later events with the same key are parked too. */
   readonly key: string
   readonly stream: string
   readonly revision: number

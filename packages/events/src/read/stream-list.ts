@@ -130,9 +130,9 @@ export class StreamList {
 
   /**
    * Leaves out the streams without visible events. The oldest events are hidden first, so it is enough to look at a
-   * stream's last event. The check uses the stream's current revision, not the revision in `found`. A later append may
-   * have hidden the event in `found` (`maxCount`), but the stream then has a newer visible event and must still be
-   * listed.
+   * stream's last event. The check uses the stream's current revision, not the revision in `found`. This matters for a
+   * stream with `maxCount`. A later append can hide the event that was found, but it also adds a visible one, so the
+   * stream must still be listed.
    */
   async #visible(found: readonly Found[]): Promise<readonly Found[]> {
     const { streams, visibility } = this.#index

@@ -24,7 +24,7 @@ const ticked: Verdict = { kind: 'retention', outcome: 'ticked' }
 
 /** The state that this node has derived from all the ticks applied so far. */
 export interface RetentionProgress {
-  /** Retention time: milliseconds since the voters began to tick. */
+  /** Retention time: milliseconds since the voters first reported their clocks. */
   readonly time: number
   /**
    * Returns the slot up to which every voter has applied and flushed everything, or 0 if some voter has never ticked.

@@ -110,7 +110,7 @@ export class RetentionModel {
     return this.#streams.get(stream)?.isDeleted ?? false
   }
 
-  /** Returns the changes of a stream. The first change created version 1. */
+  /** Returns the changes made to a stream, oldest first. */
   changesOf(stream: string): readonly StreamChange[] {
     return this.#streams.get(stream)?.changes ?? []
   }
