@@ -160,3 +160,19 @@ test('a list of streams does not contain the stream that has taken the place of 
   await expect(side.streamsNamed(['one'])).rejects.toMatchObject(damageIn('streams'))
   await expect(side.streamsNumbered([1])).rejects.toMatchObject({ code: 'damaged' })
 })
+
+test('forgetting a lost idempotency key does not delete the key that has taken its place', async () => {
+  const { open, zero } = await filled()
+  await zero('keys')
+  const side = await open(0)
+  await side.flush({ ...flush(4), keys: [4, 5, 6].flatMap((n) => keyedFlush(n).keys), keysForgotten: 3 })
+  expect((await side.keys(3, 10)).map(({ sequence }) => sequence)).toEqual([4, 5, 6])
+})
+
+test('a range of slots does not contain the slot that has taken the place of a lost one', async () => {
+  const { open, zero } = await filled()
+  await zero('slots')
+  const side = await open(0)
+  await side.flush(flush(4))
+  await expect(side.slots(1, 3, 10)).rejects.toMatchObject(damageIn('slots'))
+})
