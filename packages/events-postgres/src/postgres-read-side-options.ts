@@ -25,8 +25,8 @@ export interface PostgresReadSideOptions {
   /** How long one statement may take before its connection is considered lost, in milliseconds. Default 30,000. */
   readonly statementTimeoutMs?: number
   /**
-   * How often the tables are checked for rows that a disk has lost, in milliseconds. 0 turns off all checks, including
-   * the one at the start. Default 86,400,000 (a day).
+   * How often the tables are checked for rows that a disk has lost, in milliseconds. With 0, they are not checked at
+   * the start either, but only when a snapshot is taken. Default 86,400,000 (a day).
    */
   readonly rowCheckIntervalMs?: number
 }

@@ -1,9 +1,11 @@
 /**
  * Says how many rows each table must have. Postgres treats a page of zeros as an empty page, so rows can vanish without
- * an error.  The mark already has the number of streams and events. For each of the other tables, the mark's row has
- * two columns, whose sum is the number of rows. Every flush updates `<table>_added`. `<table>_base` is null until the
- * table has been counted once (row-checker.ts). An older build and a restoration both change the tables without
- * counting. They increase `boot` but not `counted_boot`. The next `open` sees the mismatch and discards the bases.
+ * an error.
+ *
+ * The mark already has the number of streams and events. For each of the other tables, the mark's row has two columns,
+ * whose sum is the number of rows. Every flush updates `<table>_added`. `<table>_base` is null until the table has been
+ * counted once (row-checker.ts). An older build and a restoration both change the tables without counting. They
+ * increase `boot` but not `counted_boot`. The next `open` sees the mismatch and discards the bases.
  */
 import type { OptionalColumns } from '@synod/postgres-schema'
 import { damaged } from './row.ts'
@@ -31,8 +33,8 @@ export const countersOfNextBoot = [
 ].join(', ')
 
 /**
- * What is counted in each table. `expected` is an SQL expression over the mark's row. If the unit is events, the count
- * is the sum of the table's column `count`.
+ * Each table is counted in rows or in events. The number of events is the sum of the table's column `count`. `expected`
+ * is an SQL expression over the mark's row.
  */
 export const rowCounts: Readonly<Record<TableName, { readonly unit: 'rows' | 'events'; readonly expected: string }>> = {
   streams: { unit: 'rows', expected: 'streams' },

@@ -17,7 +17,9 @@ import { checkMark, markColumns, markOf, type OwnedMark } from './mark.ts'
 import type { CheckedOptions } from './postgres-read-side-options.ts'
 import type { ReadPool } from './read-pool.ts'
 import { checkCount, rowCounts } from './row-counts.ts'
-import { copyStatement, tableNames } from './tables.ts'
+import { copyStatement, tableNames, type TableName } from './tables.ts'
+
+const expectedCounts = tableNames.map((table) => `${rowCounts[table].expected} as ${table}_expected`).join(', ')
 
 /**
  * How long to wait for the lock on the table of pages when a snapshot is released. Autovacuum gives up its own lock
@@ -57,14 +59,11 @@ export async function takeSnapshot(
         : `delete from "${schema}".snapshot_pages`,
     )
     await client.query('begin transaction isolation level repeatable read, read only')
-    const { rows } = await client.query(`select ${markColumns}, settings from "${schema}".mark`)
+    const { rows } = await client.query(`select ${markColumns}, settings, ${expectedCounts} from "${schema}".mark`)
     const { boot, mark } = markOf(rows[0])
     checkMark(schema, { boot, mark }, expected)
     let places = 0
     for (const table of tableNames) {
-      const counted = await client.query<{ expected: string | null }>(
-        `select ${rowCounts[table].expected} as expected from "${schema}".mark`,
-      )
       let found = 0
       for await (const page of copyPages(table, client.query(copyTo(copyStatement(schema, table, 'to stdout'))))) {
         found += countIn(table, page)
@@ -75,7 +74,7 @@ export async function takeSnapshot(
         isInCallback = false
         timer = startTimer()
       }
-      checkCount(table, found, counted.rows[0]!.expected)
+      checkCount(table, found, (rows[0] as Record<`${TableName}_expected`, string | null>)[`${table}_expected`])
     }
     const { settings } = rows[0] as { readonly settings: string }
     return {

@@ -53,6 +53,12 @@ test.for([
   for (let attempt = 0; attempt < 2; attempt++) await expect(open()).rejects.toMatchObject(damageIn(table))
 })
 
+test('a read side that has lost all rows of a table takes no snapshot', async () => {
+  const { side, sql } = await filled()
+  await sql('delete from synod_events.slots')
+  await expect(side.takeSnapshot(async () => {})).rejects.toMatchObject(damageIn('slots'))
+})
+
 test('known damage is not forgotten when an older build uses the read side, but a restoration ends it', async () => {
   const { side, open, sql, connectionString } = await filled()
   const pages: Uint8Array[] = []

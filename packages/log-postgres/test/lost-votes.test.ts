@@ -3,9 +3,8 @@ import type { LogStore, Recovered, StoreOperation } from '@synod/log'
 import { postgresLogStore } from '@synod/log-postgres'
 import { testDatabase } from '@synod/local-servers'
 import { expect, it } from 'vitest'
-import { run, slot } from './store-fixture.ts'
+import { decided, run, slot } from './store-fixture.ts'
 
-const decided = (index: number): StoreOperation => ({ op: 'decidedThrough', epoch: 1, index })
 const truncate = (index: number): StoreOperation => ({ op: 'truncateFrom', epoch: 1, index })
 const meta = (key: string): StoreOperation => ({ op: 'meta', epoch: 1, key, value: Uint8Array.of(1) })
 

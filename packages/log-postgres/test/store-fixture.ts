@@ -7,6 +7,8 @@ export const slot = (index: number, text = `entry ${index}`, epoch = 1): StoreOp
   return { op: 'slot', epoch, index, header: empty, entry: new TextEncoder().encode(text) }
 }
 
+export const decided = (index: number): StoreOperation => ({ op: 'decidedThrough', epoch: 1, index })
+
 /** Returns the index and the text of every slot, in order. */
 export async function contents(store: LogStore): Promise<string[]> {
   const found: string[] = []

@@ -7,9 +7,8 @@ import type { LogStore, StoredSlot, StoreOperation } from '@synod/log'
 import { postgresLogStore } from '@synod/log-postgres'
 import { testDatabase, zeroPage } from '@synod/local-servers'
 import { expect, it, onTestFinished } from 'vitest'
-import { contents, entries, run, slot, toastTable } from './store-fixture.ts'
+import { contents, decided, entries, run, slot, toastTable } from './store-fixture.ts'
 
-const decided = (index: number): StoreOperation => ({ op: 'decidedThrough', epoch: 1, index })
 const slots = (...indexes: number[]): StoreOperation[] => indexes.map((index) => slot(index))
 const fromPeer = (index: number): StoredSlot => ({ index, header: new Uint8Array(0), entry: Buffer.from(`entry ${index}`) })
 const damage = { code: expect.stringMatching(/^(damaged|missing)$/) as string }
