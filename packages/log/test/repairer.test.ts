@@ -1,8 +1,9 @@
 import { EpochChain, StoreError, type LogStore } from '@synod/log'
 import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { DamageRecord } from '../src/repair/damage-record.ts'
 import { Repairer } from '../src/repair/repairer.ts'
+import { RepairingLogStore } from '../src/repair/repairing-log-store.ts'
 import type { SlotSource } from '../src/repair/slot-source.ts'
 import { genesis } from './support/open-node.ts'
 
@@ -47,3 +48,17 @@ test.for(['closed', 'fenced', 'disk_full'] as const)(
     expect(warnings).toEqual(code === 'closed' ? [] : [expect.stringContaining('the store cannot write')])
   },
 )
+
+test('a read of a damaged slice succeeds if another reader has repaired the slot in the meantime', async () => {
+  const store: LogStore = memoryLogStore(new MemoryDisk())
+  const recovered = await store.open('n1')
+  const repairing = new RepairingLogStore({ store, recovered, chain: EpochChain.begin(genesis.configuration), source: {} as SlotSource })
+  await repairing.write([
+    { op: 'slot', epoch: 1, index: 1, header: new Uint8Array(0), entry: Uint8Array.of(7) },
+    { op: 'decidedThrough', epoch: 1, index: 1 },
+  ])
+  const damaged = new StoreError('damaged', 'a page is unreadable')
+  vi.spyOn(store, 'slices').mockRejectedValueOnce(damaged).mockRejectedValueOnce(damaged)
+  expect(await repairing.slices([{ epoch: 1, index: 1, offset: 0, length: 1 }])).toEqual([Uint8Array.of(7)])
+  await expect(repairing.slices([{ epoch: 1, index: 1, offset: 0, length: 2 }])).rejects.toMatchObject({ code: 'missing' })
+})

@@ -51,12 +51,10 @@ export class Repairer {
     })
   }
 
-  /** Repairs the slot or the reclaimed piece that holds the slice. Throws `why` if the slot is not damaged. */
-  async repairSlice({ epoch, index }: Slice, why: StoreError): Promise<void> {
+  /** Repairs the slot or the reclaimed piece that holds the slice. Throws `why` if it cannot be repaired. */
+  repairSlice({ epoch, index }: Slice, why: StoreError): Promise<void> {
     const piece = this.#pieceOf(epoch, index)
-    if (piece?.keptBytes !== undefined) return this.repairPiece(epoch, piece, why)
-    if (await this.#isSound(epoch, index)) throw why
-    return this.repairSlot(epoch, index, why)
+    return piece?.keptBytes === undefined ? this.repairSlot(epoch, index, why) : this.repairPiece(epoch, piece, why)
   }
 
   /**
