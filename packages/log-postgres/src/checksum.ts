@@ -10,6 +10,22 @@ export function slotChecksum(epoch: Epoch, index: Index, header: Bytes, entry: B
   return crc32(nativeBytes(entry), crc32(nativeBytes(header), crc32(`${epoch}/${index}/${header.length}/`))) | 0
 }
 
+/** The size of a block. It is part of the stored format. */
+export const blockBytes = 1024
+
+/**
+ * Returns a checksum of four bytes for each block of `bytes`, so that a part of a row can be checked without reading the
+ * rest. The last block may be shorter. `offset` is where `bytes` begins in the slot's entry. Each checksum also covers
+ * the place of its block.
+ */
+export function blockChecksums(epoch: Epoch, index: Index, offset: number, bytes: Bytes): Buffer {
+  const checksums = Buffer.allocUnsafe(4 * Math.ceil(bytes.length / blockBytes))
+  const place = crc32(`${epoch}/${index}`) + offset
+  for (let at = 0; at < bytes.length; at += blockBytes)
+    checksums.writeUInt32BE(crc32(bytes.subarray(at, at + blockBytes), (place + at) >>> 0), (4 * at) / blockBytes)
+  return checksums
+}
+
 export function metaChecksum(epoch: Epoch, key: string, value: Bytes): number {
   return crc32(nativeBytes(value), crc32(`${epoch}/${key}/`)) | 0
 }

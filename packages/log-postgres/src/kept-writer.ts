@@ -9,7 +9,7 @@ import type { Epoch, KeptEntry, Piece } from '@synod/log'
 import type { PostgresClient } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
 import type { KnownPiece, PieceDirectory, PieceRow } from './piece-directory.ts'
-import { beginOwned, createKeptTable, createSlotsTable, insertParts, nextNumber, replacePieces } from './piece-tables.ts'
+import { beginOwned, createKeptTable, createSlotsTable, insertParts, nextNumber, replacePieces, slotColumns } from './piece-tables.ts'
 import { storeErrorOf } from './postgres-failure.ts'
 import type { StoreSettings } from './postgres-log-store-options.ts'
 import type { RowCounter } from './row-counts.ts'
@@ -59,7 +59,7 @@ export class KeptWriter {
     const free = pieces.filter((piece) => piece.from > decided)
     const isCut = below !== undefined && below.to > decided
     const joined = below?.slots === undefined && (below?.keptBytes ?? Infinity) < this.#settings.pieceBytes ? below : undefined
-    const kept = await this.#keep(client, joined, entries)
+    const kept = await this.#keep(client, epoch, joined, entries)
     const now: PieceRow[] = [
       { epoch, from: joined?.from ?? (isCut ? range.from : (free[0]?.from ?? 1)), ...kept },
       {
@@ -88,6 +88,7 @@ export class KeptWriter {
    */
   async #keep(
     client: ClientBase,
+    epoch: Epoch,
     joined: KnownPiece | undefined,
     entries: readonly KeptEntry[],
   ): Promise<Pick<PieceRow, 'kept' | 'keptBytes'>> {
@@ -101,7 +102,7 @@ export class KeptWriter {
         table = await nextNumber(client, schema)
         await client.query(createKeptTable(schema, table))
       }
-      await insertParts(client, `"${schema}".kept_${table}`, parts)
+      await insertParts(client, `"${schema}".kept_${table}`, epoch, parts)
     }
     const keptBytes = parts.reduce((sum, { bytes }) => sum + bytes.length, joined?.keptBytes ?? 0)
     return { ...(table !== undefined && { kept: table }), keptBytes }
@@ -125,8 +126,8 @@ export class KeptWriter {
       if (slots === undefined || slots === table) continue
       await client.query(
         `with moved as (delete from "${schema}".slots_${slots} where index >= $1::bigint returning *)
-          insert into "${schema}".slots_${table} (epoch, index, checksum, header, entry)
-          select epoch, index, checksum, header, entry from moved where index > $2::bigint`,
+          insert into "${schema}".slots_${table} (${slotColumns})
+          select ${slotColumns} from moved where index > $2::bigint`,
         [from, to],
       )
     }

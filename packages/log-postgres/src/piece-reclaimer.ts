@@ -15,7 +15,7 @@ import type { Bytes } from '@synod/codec'
 import { dropUnlessLocked } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
 import type { KnownPiece, PieceDirectory, PieceRow } from './piece-directory.ts'
-import { beginOwned, createKeptTable, insertParts, keptRowHasPart, nextNumber, replacePieces, requireBoot } from './piece-tables.ts'
+import { beginOwned, createKeptTable, insertParts, nextNumber, replacePieces, requireBoot } from './piece-tables.ts'
 import type { StoreSettings } from './postgres-log-store-options.ts'
 import { lostRowsError } from './row-counts.ts'
 import type { SlotReader } from './slot-reader.ts'
@@ -169,20 +169,15 @@ export class PieceReclaimer {
     for await (const batch of keep) {
       this.#refuseClosed()
       last = checkKept(piece, batch, last)
-      // Kept parts have no checksums of their own, so this is the last chance to find damage in them.
-      const copied = batch.filter(({ parts }) => parts.some((part) => part.bytes === undefined)).map(({ index }) => index)
-      if (piece.slots !== undefined) await this.#reader.check(piece, copied)
-      for (const parts of chunks(batch)) {
+      for (const chunk of chunks(batch)) {
+        const parts = await this.#withBytes(piece.epoch, chunk)
         if (table === undefined) {
           table = await nextNumber(client, schema)
           this.#unused.unshift(`kept_${table}`)
           await client.query(createKeptTable(schema, table))
         }
         if (shared !== undefined) await this.#beginCopy(client, shared)
-        const given = parts.flatMap(({ index, offset, bytes: own }) => (own === undefined ? [] : [{ index, offset, bytes: own }]))
-        if (given.length > 0) await insertParts(client, `"${schema}".kept_${table}`, given)
-        const own = given.length === 0 ? parts : parts.filter((part) => part.bytes === undefined)
-        if (own.length > 0) await this.#copyParts(client, piece, table, own)
+        await insertParts(client, `"${schema}".kept_${table}`, piece.epoch, parts)
         if (shared !== undefined) await client.query('commit')
         this.#counters.parts_kept += parts.length
         bytes += parts.reduce((sum, { length }) => sum + length, 0)
@@ -205,28 +200,15 @@ export class PieceReclaimer {
     requireBoot(schema, this.#boot, rows[0])
   }
 
-  async #copyParts(client: ClientBase, { epoch, slots, kept }: KnownPiece, table: number, parts: readonly PartRow[]): Promise<void> {
-    const { schema } = this.#settings
-    const column = (name: keyof PartRow): string => `{${parts.map((part) => part[name]).join(',')}}`
-    const asked = `unnest($1::bigint[], $2::integer[], $3::integer[]) as t (index, start, length)`
-    const values: unknown[] = [column('index'), column('offset'), column('length')]
-    let rowCount: number | null = 0
-    if (slots !== undefined) {
-      const text = `insert into "${schema}".kept_${table} (index, start, bytes)
-        select t.index, t.start, substring(s.entry from t.start + 1 for t.length)
-        from ${asked} join "${schema}".slots_${slots} s on s.epoch = $4::bigint and s.index = t.index
-        where t.start + t.length <= octet_length(s.entry)`
-      ;({ rowCount } = await client.query(text, [...values, epoch]))
-    } else if (kept !== undefined) {
-      const text = `insert into "${schema}".kept_${table} (index, start, bytes)
-        select t.index, t.start, substring(k.bytes from t.start - k.start + 1 for t.length)
-        from ${asked} cross join lateral (select index, start, bytes from "${schema}".kept_${kept} where index = t.index and start <= t.start
-          order by start desc limit 1) k
-        where ${keptRowHasPart}`
-      ;({ rowCount } = await client.query(text, values))
-    }
-    const [first] = parts
-    if (rowCount !== parts.length && first !== undefined) throw reclaimedError(epoch, first.index)
+  /** Reads the bytes of the parts that did not come from a peer. Reading also checks them for damage. */
+  async #withBytes(epoch: Epoch, parts: readonly PartRow[]): Promise<Required<PartRow>[]> {
+    const wanted = parts.filter(({ bytes }) => bytes === undefined).map((part) => ({ epoch, ...part }))
+    const found = (await this.#reader.slices(wanted, ({ index }) => reclaimedError(epoch, index))).values()
+    return parts.map((part) => {
+      const bytes = part.bytes ?? found.next().value
+      if (bytes === undefined) throw reclaimedError(epoch, part.index)
+      return { ...part, bytes }
+    })
   }
 
   /**

@@ -1,7 +1,10 @@
 /** The tables of the pieces (piece-directory.ts), and the statements that change them. */
 import type { Bytes } from '@synod/codec'
-import { fencedError, StoreError, type Epoch, type Index } from '@synod/log'
-import type { ClientBase } from 'pg'
+import { fencedError, StoreError, type Epoch, type Index, type StoredSlot } from '@synod/log'
+import { addColumns } from '@synod/postgres-schema'
+import type { ClientBase, Pool } from 'pg'
+import { list, pack } from './array-parameters.ts'
+import { blockChecksums, slotChecksum } from './checksum.ts'
 import { readPieceCount, savePieceCount } from './piece-count.ts'
 import type { PieceRow } from './piece-directory.ts'
 import { lostRowsError } from './row-counts.ts'
@@ -13,9 +16,16 @@ import { lostRowsError } from './row-counts.ts'
 export function createSlotsTable(schema: string, number: number): string {
   return `create table "${schema}".slots_${number} (
     epoch bigint not null, index bigint not null, checksum integer not null,
-    header bytea not null, entry bytea not null,
+    header bytea not null, entry bytea not null, block_checksums bytea,
     primary key (epoch, index)) with (fillfactor = 100, toast_tuple_target = 8160);
     alter table "${schema}".slots_${number} alter column header set storage main, alter column entry set storage external`
+}
+
+export const slotColumns = 'epoch, index, checksum, header, entry, block_checksums'
+
+/** Returns the values for `slotColumns`. */
+export function slotValues(epoch: Epoch, { index, header, entry }: StoredSlot): unknown[] {
+  return [epoch, index, slotChecksum(epoch, index, header, entry), header, entry, blockChecksums(epoch, index, 0, entry)]
 }
 
 /**
@@ -24,16 +34,19 @@ export function createSlotsTable(schema: string, number: number): string {
  */
 export function createKeptTable(schema: string, number: number): string {
   return `create table "${schema}".kept_${number} (
-    index bigint not null, start integer not null, bytes bytea not null,
+    index bigint not null, start integer not null, bytes bytea not null, block_checksums bytea,
     primary key (index, start)) with (fillfactor = 100, toast_tuple_target = 8160);
     alter table "${schema}".kept_${number} alter column bytes set storage external`
 }
 
-/**
- * An SQL condition: the kept row `k` contains the requested part `t`. The condition checks the row's key again, because
- * the table's index may point to the wrong row (slot-reader.ts).
- */
-export const keptRowHasPart = 'k.index = t.index and k.start <= t.start and t.start + t.length <= k.start + octet_length(k.bytes)'
+/** Adds the column `block_checksums` to the tables that an older build has created. It stays null in existing rows. */
+export async function addBlockChecksums(pool: Pool, schema: string): Promise<void> {
+  const { rows } = await pool.query<{ name: string }>(
+    `select name from "${schema}".pieces, to_regclass('"${schema}".' || coalesce('slots_' || slots, 'kept_' || kept)) as name
+      where name is not null and not exists (select from pg_attribute where attrelid = name and attname = 'block_checksums')`,
+  )
+  for (const { name } of rows) await addColumns(pool, name, { block_checksums: 'bytea' })
+}
 
 const pieceColumns = 'epoch, from_index, slots, kept, kept_bytes'
 
@@ -119,25 +132,26 @@ export async function replacePieces(
   await savePieceCount(client, schema, boot, before - former.length + now.length)
 }
 
-/** Inserts parts of entries, received from a peer, into a table of kept parts (see `createKeptTable`). */
+/** Inserts parts of entries into a table of kept parts (see `createKeptTable`). */
 export async function insertParts(
   client: ClientBase,
   table: string,
+  epoch: Epoch,
   parts: readonly { readonly index: Index; readonly offset: number; readonly bytes: Bytes }[],
 ): Promise<void> {
-  const column = (values: readonly number[]): string => `{${values.join(',')}}`
-  let end = 1
-  const starts = parts.map(({ bytes }) => (end += bytes.length) - bytes.length)
+  const checksums = parts.map(({ index, offset, bytes }) => blockChecksums(epoch, index, offset, bytes))
+  const packed = pack(parts.flatMap(({ bytes }, at) => [bytes, checksums[at]!]))
   await client.query(
-    `insert into ${table} (index, start, bytes)
-      select t.index, t.start, substring($5::bytea from t.at for t.length)
-      from unnest($1::bigint[], $2::integer[], $3::integer[], $4::integer[]) as t (index, start, at, length)`,
+    `insert into ${table} (index, start, bytes, block_checksums)
+      select t.index, t.start, substring($6::bytea from t.at for t.length), substring($6::bytea from t.at + t.length for t.sums)
+      from unnest($1::bigint[], $2::integer[], $3::integer[], $4::integer[], $5::integer[]) as t (index, start, at, length, sums)`,
     [
-      column(parts.map(({ index }) => index)),
-      column(parts.map(({ offset }) => offset)),
-      column(starts),
-      column(parts.map(({ bytes }) => bytes.length)),
-      Buffer.concat(parts.map(({ bytes }) => bytes)),
+      list(parts.map(({ index }) => index)),
+      list(parts.map(({ offset }) => offset)),
+      list(packed.starts.filter((_, at) => at % 2 === 0)),
+      list(parts.map(({ bytes }) => bytes.length)),
+      list(checksums.map(({ length }) => length)),
+      packed.bytes,
     ],
   )
 }

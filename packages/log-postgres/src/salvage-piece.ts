@@ -10,7 +10,7 @@ import { StoreError } from '@synod/log'
 import { dropUnlessLocked } from '@synod/postgres-schema'
 import type { ClientBase } from 'pg'
 import type { KnownPiece, PieceDirectory } from './piece-directory.ts'
-import { createSlotsTable, nextNumber } from './piece-tables.ts'
+import { createSlotsTable, nextNumber, slotColumns } from './piece-tables.ts'
 import { isDamage } from './postgres-failure.ts'
 
 /** How many blocks to copy at once: 8 MiB of rows, plus the entries that are stored outside their rows. */
@@ -27,8 +27,8 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
   const copy = (where: string): Promise<boolean> =>
     unlessDamaged(client, async () => {
       await client.query(
-        `insert into "${schema}".slots_${slots} (epoch, index, checksum, header, entry)
-          select epoch, index, checksum, header, entry from ${table} where ${where} on conflict do nothing`,
+        `insert into "${schema}".slots_${slots} (${slotColumns})
+          select ${slotColumns} from ${table} where ${where} on conflict do nothing`,
       )
     })
   const copyBlocks = async (from: number, to: number): Promise<void> => {

@@ -2,8 +2,8 @@
  * Reads slots on its own connections, so that a long catch-up does not delay writes. Between two batches, a reader
  * holds neither a connection nor a transaction, so it may pause for as long as it likes.
  *
- * Complete rows are compared with their checksums. Slices cannot be checked in this way, because only a part of the row
- * is read. They are protected only by the page checksums of Postgres.
+ * A whole slot is compared with its checksum. For a slice or a kept part, the reader fetches the blocks that contain it,
+ * and compares them with their block checksums (checksum.ts).
  *
  * The key of each row is compared with what the query asked for. If a disk has filled a page with zeros, Postgres reuses
  * the page for new rows. The index entries of the lost rows then point to these new rows, and Postgres does not notice.
@@ -23,9 +23,9 @@ import {
   type StoredSlot,
 } from '@synod/log'
 import type pg from 'pg'
-import { slotChecksum } from './checksum.ts'
+import { list } from './array-parameters.ts'
+import { blockBytes, blockChecksums, slotChecksum } from './checksum.ts'
 import type { KnownPiece, PieceDirectory } from './piece-directory.ts'
-import { keptRowHasPart } from './piece-tables.ts'
 import { isDamage, isRetryable, isTableGone, storeErrorOf } from './postgres-failure.ts'
 import type { StoreSettings } from './postgres-log-store-options.ts'
 
@@ -59,7 +59,14 @@ interface KeptColumns {
   readonly index: string
   readonly start: number
   readonly bytes: Buffer
+  readonly checksums: Buffer | null
 }
+
+/**
+ * The blocks that contain a slice, their checksums, and their offset in the entry as a 32-bit integer. All three are
+ * absent if there is no row for the slice. The blocks are also absent if the row is too short.
+ */
+type BlocksRow = readonly (Buffer | null | undefined)[]
 
 export class SlotReader {
   readonly pool: pg.Pool
@@ -102,22 +109,8 @@ export class SlotReader {
   }
 
   /**
-   * Compares these slots with their checksums. The indexes must be ascending, and the piece must not be reclaimed.
-   * Throws a StoreError `damaged` or `missing`.
-   */
-  async check(piece: KnownPiece, indexes: readonly Index[]): Promise<void> {
-    for (let at = 0; at < indexes.length;) {
-      const which = `in (${indexes.slice(at, at + rowsMax).join()})`
-      const rows = (await this.#whilePieceStands(piece, () => this.#rows(piece, which))) ?? []
-      const before = at
-      for (const row of rows) if (this.#checked(piece.epoch, row).index === indexes[at]) at++
-      if (at === before) throw missingSlot(piece.epoch, indexes[at]!)
-    }
-  }
-
-  /**
    * Reads the kept parts of the slots from `from` to `to`, in ascending order. Returns as many as fit into a batch, but
-   * at least one slot's parts if the range contains any. Throws a StoreError `damaged` if a piece has lost parts.
+   * at least one slot's parts if the range contains any. Throws a StoreError `damaged` if parts are damaged or lost.
    */
   async keptBatch(epoch: Epoch, from: Index, to: Index): Promise<KeptEntry[]> {
     for (let next = Math.max(1, from); next <= to;) {
@@ -126,7 +119,7 @@ export class SlotReader {
       const last = Math.min(to, piece.to)
       const rows = piece.kept === undefined ? [] : await this.#whilePieceStands(piece, () => this.#keptRows(piece, next, last))
       if (rows === undefined) continue
-      if (rows.length > 0) return requireAscending(epoch, next, last, entriesOf(rows))
+      if (rows.length > 0) return requireAscending(epoch, next, last, entriesOf(epoch, rows))
       next = piece.to + 1
     }
     return []
@@ -134,16 +127,17 @@ export class SlotReader {
 
   /**
    * Returns the parts in the requested order, with undefined for reclaimed ones. Throws a StoreError `missing` if a
-   * part does not exist.
+   * part does not exist, or `damaged` if it fails its checksum. `tooLong` creates the error for a part that reaches past
+   * the end of its entry.
    */
-  async slices(requests: readonly Slice[]): Promise<(Bytes | undefined)[]> {
+  async slices(requests: readonly Slice[], tooLong = missingSlice): Promise<(Bytes | undefined)[]> {
     const found: (Bytes | undefined)[] = Array.from({ length: requests.length })
     const places = requests.map((slice, place) => ({ slice, place }))
     for (let left = places; left.length > 0;) {
       const again: Place[] = []
       for (const [piece, own] of Map.groupBy(left, ({ slice }) => this.#pieceOf(slice))) {
         for (const group of this.#groups(own)) {
-          const parts = await this.#whilePieceStands(piece, () => this.#parts(piece, group))
+          const parts = await this.#whilePieceStands(piece, () => this.#parts(piece, group, tooLong))
           if (parts === undefined) again.push(...group)
           else group.forEach(({ place }, at) => (found[place] = parts[at]))
         }
@@ -189,8 +183,8 @@ export class SlotReader {
       return Number(row?.bytes)
     })
     return this.#query<KeptColumns>({
-      text: `select index, start, bytes from (
-          select index, start, bytes, sum(octet_length(bytes)) over (order by index) as through, first_value(index) over (order by index) as first
+      text: `select index, start, bytes, block_checksums as checksums from (
+          select *, sum(octet_length(bytes)) over (order by index) as through, first_value(index) over (order by index) as first
           from ${kept} where index between $1::bigint and
             (select max(index) from (select index from ${kept} where index between $1::bigint and $2::bigint order by index limit ${keptRowsMax}) wanted)
         ) counted
@@ -199,33 +193,55 @@ export class SlotReader {
     })
   }
 
-  async #parts(piece: KnownPiece, group: readonly Place[]): Promise<(Bytes | undefined)[]> {
-    const { slots, kept } = piece
+  async #parts(piece: KnownPiece, group: readonly Place[], tooLong: typeof missingSlice): Promise<(Bytes | undefined)[]> {
+    const { epoch, slots, kept } = piece
     if (slots === undefined && kept === undefined) return group.map(() => undefined)
-    const isLarge = group.reduce((sum, { slice }) => sum + slice.length, 0) >= copiedBytesMin
-    const parts = isLarge ? await this.#copyParts(piece, group) : await this.#queryParts(piece, group)
-    return group.map(({ slice }, at) => {
-      const part = parts[at]
-      if (part === undefined && slots !== undefined) throw missingSlice(slice)
+    const slices = group.map(({ slice }) => slice)
+    const rows = await this.#blocks(piece, slices)
+    const unchecked: Place[] = []
+    const parts = slices.map((slice, place) => {
+      const [blocks, checksums, start] = rows[place]!
+      if (!blocks && slots !== undefined) throw start ? tooLong(slice) : missingSlice(slice)
+      if (!blocks) return undefined
+      const offset = start!.readInt32BE()
+      if (slots === undefined) checkKeptBlocks(epoch, slice.index, offset, blocks, checksums)
+      else if (/* @fault block-checksum-ignored */ checksums?.equals(blockChecksums(epoch, slice.index, offset, blocks)) !== true)
+        unchecked.push({ slice, place })
       this.#counters.slices_read++
-      this.#counters.bytes_read += part?.length ?? 0
-      return part
+      this.#counters.bytes_read += slice.length
+      // Copy the part, because a view would keep the whole result in memory.
+      return new Uint8Array(blocks.subarray(slice.offset - offset, slice.offset - offset + slice.length))
     })
+    await this.#cutFromWholeSlots(piece, unchecked, parts)
+    return parts
   }
 
-  async #copyParts(piece: KnownPiece, group: readonly Place[]): Promise<(Bytes | undefined)[]> {
-    const columns = columnsOf(group).map((column) => `'${column}'`)
-    const rows = await this.#retried(() => readRows(this.pool, this.#partsQuery(piece, columns)))
-    // Each part is copied, because a row is only a view into the whole result, and holding on to it would keep all
-    // parts in memory.
-    return rows.map(([part]) => part && new Uint8Array(part))
+  /**
+   * Reads the whole slots of these slices, and puts the slices into `parts`. This is needed if block checksums are missing
+   * or wrong. The slot may still be intact, because an older build writes entries without updating their block checksums.
+   */
+  async #cutFromWholeSlots(piece: KnownPiece, places: readonly Place[], parts: (Bytes | undefined)[]): Promise<void> {
+    const left = Map.groupBy(places, ({ slice }) => slice.index)
+    while (left.size > 0) {
+      const indexes = [...left.keys()]
+      for (const row of await this.#rows(piece, `in (${indexes.join()})`)) {
+        const { index, entry } = this.#checked(piece.epoch, row)
+        for (const { slice, place } of left.get(index) ?? []) parts[place] = entry.slice(slice.offset, slice.offset + slice.length)
+        left.delete(index)
+      }
+      if (left.size === indexes.length) throw missingSlot(piece.epoch, indexes[0]!)
+    }
   }
 
-  async #queryParts(piece: KnownPiece, group: readonly Place[]): Promise<(Bytes | undefined)[]> {
+  async #blocks(piece: KnownPiece, slices: readonly Slice[]): Promise<readonly BlocksRow[]> {
+    const columns = (['index', 'offset', 'length'] as const).map((name) => list(slices.map((slice) => slice[name])))
+    if (slices.reduce((sum, { length }) => sum + length + blockBytes, 0) >= copiedBytesMin) {
+      const literals = columns.map((column) => `'${column}'`)
+      return this.#retried(() => readRows(this.pool, this.#blocksQuery(piece, literals)))
+    }
     const name = piece.slots === undefined ? this.#named('kept', piece.kept) : this.#named('slices', piece.slots)
-    const text = this.#partsQuery(piece, ['$1', '$2', '$3'])
-    const rows = await this.#query<{ part: Buffer | null }>({ ...name, text, values: columnsOf(group) })
-    return rows.map(({ part }) => (part === null ? undefined : new Uint8Array(part)))
+    const query = { ...name, text: this.#blocksQuery(piece, ['$1', '$2', '$3']), values: columns, rowMode: 'array' }
+    return this.#query<BlocksRow>(query)
   }
 
   /**
@@ -233,16 +249,19 @@ export class SlotReader {
    * `lateral` with `limit 1` forces one lookup per part. A plain join that was planned while the piece was small would
    * scan the whole piece on every read.
    */
-  #partsQuery({ slots, kept, epoch }: KnownPiece, [indexes, offsets, lengths]: readonly string[]): string {
+  #blocksQuery({ slots, kept, epoch }: KnownPiece, [indexes, offsets, lengths]: readonly string[]): string {
     const { schema } = this.#settings
     const asked = `unnest(${indexes}::bigint[], ${offsets}::integer[], ${lengths}::integer[]) with ordinality as t (index, start, length, place)`
-    return slots === undefined
-      ? `select case when ${keptRowHasPart} then substring(k.bytes from t.start - k.start + 1 for t.length) end as part
-          from ${asked} left join lateral (select index, start, bytes from "${schema}".kept_${kept} where index = t.index and start <= t.start
-            order by start desc limit 1) k on true order by t.place`
-      : `select case when s.index = t.index and t.start + t.length <= octet_length(s.entry) then substring(s.entry from t.start + 1 for t.length) end as part
-          from ${asked} left join lateral (select index, entry from "${schema}".slots_${slots} where epoch = ${epoch} and index = t.index
-            limit 1) s on true order by t.place`
+    const row =
+      slots === undefined
+        ? `select index, start, bytes, block_checksums from "${schema}".kept_${kept} where index = t.index and start <= t.start order by start desc`
+        : `select index, 0 as start, entry as bytes, block_checksums from "${schema}".slots_${slots} where epoch = ${epoch} and index = t.index`
+    const fits = 't.start + t.length <= r.start + octet_length(r.bytes)'
+    const first = `((t.start - r.start) / ${blockBytes})`
+    const count = `((t.start - r.start + t.length + ${blockBytes - 1}) / ${blockBytes} - ${first})`
+    return `select case when ${fits} then substring(r.bytes from ${first} * ${blockBytes} + 1 for ${count} * ${blockBytes}) end,
+        substring(r.block_checksums from ${first} * 4 + 1 for ${count} * 4), int4send(r.start + ${first} * ${blockBytes})
+      from ${asked} left join lateral (${row} limit 1) r on r.index = t.index and r.start <= t.start order by t.place`
   }
 
   /**
@@ -338,17 +357,20 @@ function requireAscending<S extends { readonly index: Index }>(epoch: Epoch, fro
   throw new StoreError('damaged', `Postgres returned slot ${wrong.index} of epoch ${epoch} in place of a slot that it has lost`)
 }
 
-/** Returns the indexes, offsets and lengths of the slices as arrays for Postgres. */
-function columnsOf(group: readonly Place[]): string[] {
-  return (['index', 'offset', 'length'] as const).map((name) => `{${group.map(({ slice }) => slice[name]).join(',')}}`)
+/** Throws a StoreError `damaged` if the checksums are wrong. Parts that an older build has kept have no checksums. */
+function checkKeptBlocks(epoch: Epoch, index: Index, offset: number, blocks: Bytes, checksums: Buffer | null | undefined): void {
+  // @fault kept-checksum-ignored
+  if (checksums?.equals(blockChecksums(epoch, index, offset, blocks)) === false)
+    throw new StoreError('damaged', `a kept part of slot ${index} of epoch ${epoch} fails its checksum: repair it from a peer`)
 }
 
-/** Groups kept parts by slot. The rows must be sorted by `index` and then by `start`. */
-function entriesOf(rows: readonly KeptColumns[]): KeptEntry[] {
+/** Checks kept parts, and groups them by slot. The rows must be sorted by `index` and then by `start`. */
+function entriesOf(epoch: Epoch, rows: readonly KeptColumns[]): KeptEntry[] {
   const entries: { index: Index; parts: { offset: number; bytes: Bytes }[] }[] = []
-  for (const { index: digits, start: offset, bytes: buffer } of rows) {
+  for (const { index: digits, start: offset, bytes: buffer, checksums } of rows) {
     const index = Number(digits)
     const bytes = plainBytes(buffer)
+    checkKeptBlocks(epoch, index, offset, bytes, checksums)
     const last = entries.at(-1)
     if (last?.index === index) last.parts.push({ offset, bytes })
     else entries.push({ index, parts: [{ offset, bytes }] })

@@ -7,13 +7,12 @@
  */
 import { StoreError, type Epoch, type StoredSlot } from '@synod/log'
 import type { ClientBase } from 'pg'
-import { slotChecksum } from './checksum.ts'
 import type { KnownPiece, PieceDirectory } from './piece-directory.ts'
-import { beginOwned } from './piece-tables.ts'
+import { beginOwned, slotColumns, slotValues } from './piece-tables.ts'
 import type { StoreSettings } from './postgres-log-store-options.ts'
 import { replaceTable, salvagePiece, unlessDamaged } from './salvage-piece.ts'
 import { withConnection } from './write-connection.ts'
-import { replaceHeader } from './write-statement.ts'
+import { replaceSlot } from './write-statement.ts'
 
 export class SlotRepairer {
   readonly #settings: StoreSettings
@@ -125,11 +124,6 @@ async function insertMissing(client: ClientBase, table: string, piece: KnownPiec
 }
 
 async function writeSlots(client: ClientBase, table: string, { epoch }: KnownPiece, slots: readonly StoredSlot[]): Promise<void> {
-  for (const { index, header, entry } of slots) {
-    await client.query(
-      `insert into ${table} as former (epoch, index, checksum, header, entry) values ($1::bigint, $2::bigint, $3::integer, $4::bytea, $5::bytea)
-        ${replaceHeader}, entry = excluded.entry`,
-      [epoch, index, slotChecksum(epoch, index, header, entry), header, entry],
-    )
-  }
+  const text = `insert into ${table} as former (${slotColumns}) values ($1, $2, $3, $4, $5, $6) ${replaceSlot}`
+  for (const slot of slots) await client.query(text, slotValues(epoch, slot))
 }

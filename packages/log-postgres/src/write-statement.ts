@@ -11,17 +11,19 @@
  * The statement writes directly to each piece's table, because writing through one partitioned table was measured to be
  * 2 % slower.
  */
-import type { Bytes } from '@synod/codec'
-import { metaChecksum, slotChecksum } from './checksum.ts'
+import { list, pack } from './array-parameters.ts'
+import { blockChecksums, metaChecksum, slotChecksum } from './checksum.ts'
 import type { Merged, SlotRow } from './operation-merge.ts'
 import type { PieceDirectory } from './piece-directory.ts'
+import { slotColumns, slotValues } from './piece-tables.ts'
 
 /**
  * Replaces the header of an existing slot. If the table's index points to the wrong row (slot-reader.ts), the checksum
  * becomes null, so that the statement fails instead of overwriting that row.
  */
-export const replaceHeader = `on conflict (epoch, index) do update
+const replaceHeader = `on conflict (epoch, index) do update
   set checksum = case when former.index = excluded.index then excluded.checksum end, header = excluded.header`
+export const replaceSlot = `${replaceHeader}, entry = excluded.entry, block_checksums = excluded.block_checksums`
 
 export interface WriteStatement {
   /**
@@ -51,14 +53,13 @@ export function writeStatements(
     const [slot, another] = slots
     const isOneSlot = slot?.isEntryThere === false && another === undefined && meta.length === 0 && truncations.size === 0
     if (!isOneSlot || decided.size > 1) return anyStatement(schema, fenceValues, merged, directory)
-    const { epoch, index, header, entry } = slot
     const own = tableOf(directory, slot)
     if (own !== table) {
       table = own
       ofOneSlot = { name: `synod_write_one_${own}`, text: oneSlotText(schema, own, false) }
       ofOneSlotDecided = { name: `synod_write_one_d_${own}`, text: oneSlotText(schema, own, true) }
     }
-    const values: unknown[] = [...fenceValues, epoch, index, slotChecksum(epoch, index, header, entry), header, entry]
+    const values = [...fenceValues, ...slotValues(slot.epoch, slot)]
     if (decided.size === 0) return { ...ofOneSlot, values }
     for (const [of, through] of decided) values.push(of, through)
     return { ...ofOneSlotDecided, values }
@@ -78,11 +79,11 @@ function tableOf(directory: PieceDirectory, { epoch, index }: SlotRow): number {
 function oneSlotText(schema: string, table: number, isDecided: boolean): string {
   const parts = [
     fencePart(schema),
-    `slot as (insert into "${schema}".slots_${table} as former (epoch, index, checksum, header, entry)
-  select $4::bigint, $5::bigint, $6::integer, $7::bytea, $8::bytea from fence
-  ${replaceHeader}, entry = excluded.entry)`,
+    `slot as (insert into "${schema}".slots_${table} as former (${slotColumns})
+  select $4::bigint, $5::bigint, $6::integer, $7::bytea, $8::bytea, $9::bytea from fence
+  ${replaceSlot})`,
   ]
-  if (isDecided) parts.push(decidedText(schema, 'select $9::bigint, $10::bigint from fence'))
+  if (isDecided) parts.push(decidedText(schema, 'select $10::bigint, $11::bigint from fence'))
   return statementText(parts)
 }
 
@@ -147,15 +148,18 @@ function slotPart(schema: string, table: number, slots: readonly SlotRow[], para
   const epochs = parameter(list(slots.map(({ epoch }) => epoch)), 'bigint[]')
   const indexes = parameter(list(slots.map(({ index }) => index)), 'bigint[]')
   const checksums = parameter(list(slots.map(({ epoch, index, header, entry }) => slotChecksum(epoch, index, header, entry))), 'integer[]')
-  const packed = pack(slots.flatMap(({ header, entry }) => [header, entry]))
-  const starts = parameter(list(packed.starts.filter((_, at) => at % 2 === 0)), 'integer[]')
+  const blocks = slots.map(({ epoch, index, entry }) => blockChecksums(epoch, index, 0, entry))
+  const packed = pack(slots.flatMap(({ header, entry }, at) => [header, entry, blocks[at]!]))
+  const starts = parameter(list(packed.starts.filter((_, at) => at % 3 === 0)), 'integer[]')
   const headers = parameter(list(slots.map(({ header }) => header.length)), 'integer[]')
   const entries = parameter(list(slots.map(({ entry }) => entry.length)), 'integer[]')
+  const sums = parameter(list(blocks.map(({ length }) => length)), 'integer[]')
   const blob = parameter(packed.bytes, 'bytea')
-  parts.push(`slot${table} as (insert into "${schema}".slots_${table} as former (epoch, index, checksum, header, entry)
-  select t.epoch, t.index, t.checksum, substring(${blob} from t.start for t.header), substring(${blob} from t.start + t.header for t.entry)
-  from fence, unnest(${epochs}, ${indexes}, ${checksums}, ${starts}, ${headers}, ${entries}) as t (epoch, index, checksum, start, header, entry)
-  ${replaceHeader}, entry = excluded.entry)`)
+  parts.push(`slot${table} as (insert into "${schema}".slots_${table} as former (${slotColumns})
+  select t.epoch, t.index, t.checksum, substring(${blob} from t.start for t.header), substring(${blob} from t.start + t.header for t.entry),
+    substring(${blob} from t.start + t.header + t.entry for t.sums)
+  from fence, unnest(${epochs}, ${indexes}, ${checksums}, ${starts}, ${headers}, ${entries}, ${sums}) as t (epoch, index, checksum, start, header, entry, sums)
+  ${replaceSlot})`)
   return `unnest(${epochs}, ${indexes})`
 }
 
@@ -202,20 +206,4 @@ function decidedText(schema: string, rows: string): string {
   return `decided as (insert into "${schema}".epochs as e (epoch, decided_through)
   ${rows}
   on conflict (epoch) do update set decided_through = excluded.decided_through where e.decided_through < excluded.decided_through)`
-}
-
-/** Formats numbers as a Postgres array literal. Passing the array to pg directly would put each number in quotes. */
-function list(numbers: readonly number[]): string {
-  return `{${numbers.join(',')}}`
-}
-
-/** Concatenates the byte arrays. Also returns where each of them begins, counted from 1 as in `substring`. */
-function pack(pieces: readonly Bytes[]): { readonly bytes: Buffer; readonly starts: number[] } {
-  let at = 1
-  const starts = pieces.map((piece) => {
-    const start = at
-    at += piece.length
-    return start
-  })
-  return { bytes: Buffer.concat(pieces, at - 1), starts }
 }

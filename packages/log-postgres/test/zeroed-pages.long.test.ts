@@ -96,12 +96,13 @@ it.each(['fence', 'meta', 'epochs', 'pieces'])('a store whose table %s is zeroed
   })
 })
 
-it('the repair of a large entry does not damage the entry that has taken its place', async () => {
+it('neither a read nor a repair confuses a large entry with the entry that has taken its place', async () => {
   const [first, second] = ['a', 'b'].map((letter) => letter.repeat(9000)) as [string, string]
   const { store, connectionString } = await zeroed('toast', (former) => former.write([slot(1, first), decided(1)]))
   // VACUUM makes the zeroed page available for new rows.
   await run(connectionString, 'vacuum synod_log.slots_1')
   await store.write([slot(2, second)])
+  await expect(store.slices([{ epoch: 1, index: 1, offset: 0, length: 7 }])).rejects.toMatchObject(damage)
   await expect(contents(store)).rejects.toMatchObject(damage)
   await store.repair(1, [{ ...fromPeer(1), entry: Buffer.from(first) }])
   expect(await contents(store)).toEqual([`1: ${first}`, `2: ${second}`])

@@ -41,7 +41,8 @@ export function migrate(
   })
 }
 
-async function addColumns(pool: pg.Pool, name: string, columns: OptionalColumns['columns']): Promise<void> {
+/** Adds those columns that the table does not have yet. `name` is the table's name in SQL, including its schema. */
+export async function addColumns(pool: pg.Pool, name: string, columns: OptionalColumns['columns']): Promise<void> {
   // Check for the columns first, because ALTER TABLE waits for `pg_dump` even if it has nothing to add.
   const { fields } = await pool.query(`select * from ${name} where false`)
   const missing = Object.entries(columns).filter(([column]) => !fields.some((field) => field.name === column))
