@@ -43,7 +43,7 @@ const defaults = {
 
 /** Validates the options. If one is invalid, throws a ReadSideError `invalid_options` that names it. */
 export function checkOptions(given: unknown): CheckedOptions {
-  return check(given, defaults, invalid)
+  return check(given, defaults, invalid, { rowCheckIntervalMs: 0 })
 }
 
 function invalid(name: string, wanted: string): ReadSideError {

@@ -99,7 +99,7 @@ class PostgresReadSide implements ReadSide {
     this.#reads.refuseClosed()
     if (this.#reads.lastMark === undefined) throw new ReadSideError('closed', 'the read side is not open')
     return takeSnapshot(this.#settings, this.#reads, this.#reads.lastMark, onPage).catch((error: unknown) => {
-      if (error instanceof ReadSideError && error.code === 'damaged') this.#rowChecker.checkIn(0)
+      if (error instanceof ReadSideError && error.code === 'damaged') this.#rowChecker.checkNow()
       throw error
     })
   }

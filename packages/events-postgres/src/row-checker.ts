@@ -17,6 +17,8 @@ import { tableNames, type TableName } from './tables.ts'
 const smallTableBytesMax = 64 * 1024 * 1024
 /** Larger tables are first counted this long after `open`, when the node has usually caught up. */
 const largeTableDelayMs = 60_000
+/** If a background count cannot be completed, it is repeated after this delay. */
+const retryDelayMs = 3_600_000
 
 /** `found` is null if the table was too large to count. The result also has the columns of the mark. */
 type CountColumns = Readonly<Record<string, string | null> & { found: string | null; expected: string | null }>
@@ -25,8 +27,9 @@ export class RowChecker {
   readonly #options: CheckedOptions
   readonly #reads: ReadPool
   #boot = 0
-  #timer: NodeJS.Timeout | undefined
-  #isChecking = false
+  readonly #timers = new Map<TableName, NodeJS.Timeout>()
+  /** Background counts run one at a time. */
+  #queue = Promise.resolve()
   #isClosed = false
   #client: PostgresClient | undefined
   readonly counters = { read_side_tables_counted: 0, read_side_counts_failed: 0 }
@@ -41,39 +44,45 @@ export class RowChecker {
    * `suspect` is the table whose count was wrong before the restart. It is counted even if it is large.
    */
   async start(boot: number, suspect: string | null): Promise<void> {
-    let delayMs = this.#options.rowCheckIntervalMs
-    if (delayMs === 0) return
+    const { rowCheckIntervalMs } = this.#options
+    if (rowCheckIntervalMs === 0) return
     this.#boot = boot
+    const counted = new Set<TableName>()
     for (const table of tableNames) {
-      if (await this.#check(table, table === suspect ? 'any' : 'small')) continue
-      if (table === suspect) throw damaged(`the table ${table} had lost rows, and could not be counted again`)
-      delayMs = Math.min(delayMs, largeTableDelayMs)
+      if (await this.#check(table, table === suspect ? 'any' : 'small')) counted.add(table)
+      else if (table === suspect) throw damaged(`the table ${table} had lost rows, and could not be counted again`)
     }
-    this.checkIn(delayMs)
+    for (const table of tableNames) this.#schedule(table, counted.has(table) ? rowCheckIntervalMs : largeTableDelayMs)
   }
 
-  /** Schedules the next background check. The delay varies a little, so that the nodes do not all count at once. */
-  checkIn(delayMs: number): void {
-    if (this.#isClosed || this.#isChecking || this.#options.rowCheckIntervalMs === 0) return
-    clearTimeout(this.#timer)
-    const check = (): void =>
-      void this.#checkAll().catch((error: unknown) => {
-        if (!this.#isClosed) this.#reads.failed(error)
-      })
-    this.#timer = setTimeout(check, delayMs * (1 - Math.random() / 10)).unref()
+  /** Counts all tables in the background, without waiting for the interval. */
+  checkNow(): void {
+    for (const table of tableNames) this.#schedule(table, 0)
   }
 
   close(): void {
     this.#isClosed = true
-    clearTimeout(this.#timer)
+    for (const timer of this.#timers.values()) clearTimeout(timer)
     this.#client?.cut()
   }
 
-  async #checkAll(): Promise<void> {
-    this.#isChecking = true
-    for (const table of tableNames) await this.#check(table, 'any')
-    this.#isChecking = false
-    this.checkIn(this.#options.rowCheckIntervalMs)
+  /** Schedules the next count of a table. The delay varies a little, so that the nodes do not all count at once. */
+  #schedule(table: TableName, delayMs: number): void {
+    const { rowCheckIntervalMs } = this.#options
+    if (this.#isClosed || rowCheckIntervalMs === 0) return
+    const enqueue = (): void => void (this.#queue = this.#queue.then(() => this.#checkInBackground(table)))
+    clearTimeout(this.#timers.get(table))
+    this.#timers.set(table, setTimeout(enqueue, Math.min(delayMs, rowCheckIntervalMs) * (1 - Math.random() / 10)).unref())
+  }
+
+  async #checkInBackground(table: TableName): Promise<void> {
+    try {
+      const isCounted = await this.#check(table, 'any')
+      this.#schedule(table, isCounted ? this.#options.rowCheckIntervalMs : retryDelayMs)
+    } catch (error) {
+      if (!this.#isClosed) this.#reads.failed(error)
+      this.close()
+    }
   }
 
   /** Counts the table, unless `size` is 'small' and the table is large. Returns whether it was counted. */

@@ -3,7 +3,7 @@ import { termOf, type Flush, type ReadSide } from '@synod/events'
 import { positionsOf } from '@synod/events/conformance'
 import { postgresReadSide } from '@synod/events-postgres'
 import { runStatement, testDatabase, zeroPage } from '@synod/local-servers'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { everything, flush, term } from './flushes.ts'
 
 const damageIn = (table: string) => ({ code: 'damaged', message: expect.stringContaining(`the table ${table} `) as string })
@@ -91,6 +91,28 @@ test('the background check is not misled by concurrent flushes, and stops the re
   await sql('delete from synod_events.postings where first = 1')
   await expect.poll(() => failures, patiently).toMatchObject([damageIn('postings')])
   await expect(side.cells('', '', 1)).rejects.toMatchObject(damageIn('postings'))
+})
+
+test('a count that has failed is repeated within an hour, without counting the other tables again', async () => {
+  const { side: former, open, sql } = await filled()
+  await former.close()
+  await sql('alter table synod_events.cells rename to away')
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+  onTestFinished(() => void vi.useRealTimers())
+  const side = await open(86_400_000)
+  vi.advanceTimersByTime(60_000)
+  await expect.poll(() => side.counters()).toMatchObject({ read_side_tables_counted: 5, read_side_counts_failed: 2 })
+  await sql('alter table synod_events.away rename to cells')
+  vi.advanceTimersByTime(3_600_000)
+  await expect.poll(() => side.counters()).toMatchObject({ read_side_tables_counted: 6, read_side_counts_failed: 2 })
+})
+
+test('a table that had lost rows must be counted before the read side opens', async () => {
+  const { open, sql } = await filled()
+  await sql('delete from synod_events.cells')
+  await expect(open()).rejects.toMatchObject(damageIn('cells'))
+  await sql('alter table synod_events.cells rename to away')
+  await expect(open()).rejects.toMatchObject(damageIn('cells had lost rows,'))
 })
 
 test('a large table is counted only after the start, unless it is known to be damaged', async () => {

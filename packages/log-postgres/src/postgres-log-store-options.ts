@@ -51,10 +51,8 @@ const defaults = {
 
 /** Validates the options. Throws a StoreError `invalid_options` that names the invalid option. */
 export function checkOptions(given: unknown): CheckedOptions {
-  const options = check(given, defaults, invalid)
   // `open` needs two connections of the pool: it locks the fence row on one of them, and reads slots on the other.
-  if (options.readConnectionsMax < 2) throw invalid('readConnectionsMax', 'a whole number of at least 2')
-  return options
+  return check(given, defaults, invalid, { readConnectionsMax: 2 })
 }
 
 function invalid(name: string, wanted: string): StoreError {

@@ -3,12 +3,13 @@ import { typeParsers } from './type-parsers.ts'
 /**
  * Checks the options of a store: a connection string, the name of a schema, and whole numbers. Absent options get their
  * defaults. If an option is invalid, throws the error that `invalid` returns. `invalid` is called with the name of the
- * option and a description of what it must be.
+ * option and a description of what it must be. A number must be at least 1, unless `minimums` says otherwise.
  */
 export function checkOptions<D extends { readonly schema: string }>(
   given: unknown,
   defaults: D,
   invalid: (name: string, wanted: string) => Error,
+  minimums: Readonly<Record<string, number>>,
 ): D & { readonly connectionString: string } {
   if (typeof given !== 'object' || given === null) throw invalid('options', 'an object with a connectionString')
   const { connectionString, ...rest } = given as Record<string, unknown>
@@ -18,14 +19,13 @@ export function checkOptions<D extends { readonly schema: string }>(
   const set = Object.entries(rest).filter(([, value]) => value !== undefined)
   for (const [name, value] of set) {
     if (!(name in defaults)) throw invalid(name, `one of connectionString, ${Object.keys(defaults).join(', ')}`)
-    const isInterval = name === 'rowCheckIntervalMs'
-    const min = isInterval ? 0 : 1
+    const min = minimums[name] ?? 1
     if (name === 'schema') {
       if (typeof value !== 'string' || !/^[a-z_][a-z0-9_]{0,47}$/.test(value) || value.startsWith('pg_'))
         throw invalid(name, 'at most 48 lower-case letters, digits and _, and not begin with a digit or pg_')
     } else if (!Number.isSafeInteger(value) || Number(value) < min) throw invalid(name, `a whole number of at least ${min}`)
     // A Node.js timer with a longer delay than this limit would fire immediately.
-    if ((isInterval || name === 'statementTimeoutMs') && Number(value) > 2_147_483_647) throw invalid(name, 'at most 2147483647')
+    if (name.endsWith('Ms') && Number(value) > 2_147_483_647) throw invalid(name, 'at most 2147483647')
   }
   return { ...defaults, ...Object.fromEntries(set), connectionString }
 }
