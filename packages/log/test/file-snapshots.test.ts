@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileSnapshots, type MachineSnapshots } from '@synod/log'
 import { afterEach, beforeEach, expect, it } from 'vitest'
+import { digestOf } from '../src/snapshot/manifest.ts'
 
 const state = Buffer.from('the state of a machine, which fills five pages and a half'.padEnd(88, '.'))
 const pageBytes = 16
@@ -65,12 +66,12 @@ it('an interrupted restoration continues after its last complete page, and anoth
   const path = join(`${file}.restoring`, 'ab')
   const damaged = readFileSync(path).fill(0, 2 * pageBytes)
   writeFileSync(path, damaged)
-  const second = await snapshots.restore('ab', taken.header)
+  const second = await snapshots.restore('ab', taken.header, pages.map(digestOf))
   expect(second.pages).toBe(2)
   await second.add(pages[2]!)
   await second.close()
   appendFileSync(path, 'a part')
-  const third = await snapshots.restore('ab', taken.header)
+  const third = await snapshots.restore('ab', taken.header, pages.map(digestOf))
   expect(third.pages).toBe(3)
   for (const page of pages.slice(3)) await third.add(page)
   await third.close()
@@ -80,6 +81,21 @@ it('an interrupted restoration continues after its last complete page, and anoth
   await other.finish()
   await taken.release()
   expect(readFileSync(file)).toEqual(state)
+})
+
+it.for([0, 1, 5, 6])('a resumed restoration keeps only the %i pages before the damage', async (intact) => {
+  const { file, snapshots } = snapshotsOf('to')
+  writeFileSync(file, state)
+  const { taken, pages } = await takeFrom(snapshots)
+  await taken.release()
+  const first = await snapshots.restore('ab', taken.header)
+  for (const [place, page] of pages.entries()) await first.add(place === intact ? page.with(3, 0) : page)
+  await first.close()
+  const second = await snapshots.restore('ab', taken.header, pages.map(digestOf))
+  for (const page of pages.slice(second.pages)) await second.add(page)
+  await second.finish()
+  expect(readFileSync(file)).toEqual(state)
+  expect(second.pages).toBe(intact)
 })
 
 it('what belongs to the former file is discarded before the new one takes its place', async () => {

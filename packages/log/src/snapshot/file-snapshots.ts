@@ -4,10 +4,11 @@
  */
 import { open, readdir, rename, rm, type FileHandle } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import type { Bytes } from '@synod/codec'
+import { bytesEqual, type Bytes } from '@synod/codec'
 import { makeFolder, syncFolder } from '@synod/durable-files'
 import type { Slot } from '../slot.ts'
 import type { MachineRestoration, MachineSnapshots } from './machine-snapshots.ts'
+import { digestOf, type PageDigest } from './manifest.ts'
 
 export interface FileSnapshotsOptions {
   /**
@@ -55,21 +56,32 @@ export function fileSnapshots(options: FileSnapshotsOptions): MachineSnapshots {
       }
       return { slot, header: encodeHeader(pageBytes), page, release }
     },
-    restore: async (name, header) => restoreFile(options, name, decodeHeader(header)),
+    restore: async (name, header, digests = []) => restoreFile(options, name, decodeHeader(header), digests),
   }
 }
 
-async function restoreFile({ file, discard }: FileSnapshotsOptions, name: string, pageBytes: number): Promise<MachineRestoration> {
+async function restoreFile(
+  { file, discard }: FileSnapshotsOptions,
+  name: string,
+  pageBytes: number,
+  digests: readonly PageDigest[],
+): Promise<MachineRestoration> {
   const folder = `${file}.restoring`
   await makeFolder(folder)
   for (const other of await readdir(folder)) if (other !== name) await rm(join(folder, other))
   const path = join(folder, name)
-  const handle = await open(path, 'a')
+  const handle = await open(path, 'a+')
   const { size } = await handle.stat()
-  // Discard the last page: after a power failure, it may have the right length but the wrong content. All earlier pages
-  // were synced.
-  const pages = Math.max(0, Math.ceil(size / pageBytes) - 1)
-  await handle.truncate(pages * pageBytes)
+  // Keep the pages up to the first one that is incomplete, damaged or unreadable. The rest are fetched again.
+  let pages = 0
+  for (const { sha256 } of digests) {
+    const page = await readPage(handle, pages, pageBytes).catch(() => undefined)
+    if (page === undefined || !bytesEqual(digestOf(page).sha256, sha256)) break
+    pages++
+  }
+  await handle.truncate(Math.min(size, pages * pageBytes))
+  // A killed process may have written the last page without syncing it.
+  await handle.datasync()
   const finish = async (): Promise<void> => {
     await handle.close()
     await discard?.()

@@ -235,7 +235,7 @@ class Installation {
 
   async #installMachine(peer: PeerSnapshot, manifest: Manifest): Promise<void> {
     const { machinePages, header, logPages } = manifest
-    const restoration = await this.#options.machine.restore(peer.name, header)
+    const restoration = await this.#options.machine.restore(peer.name, header, machinePages)
     try {
       const wanted = machinePages.map((digest, place) => ({ digest, place })).slice(restoration.pages)
       for await (const [{ place }, bytes] of inTurn(wanted, ({ place, digest }) => peer.page('machine', place, digest))) {

@@ -5,6 +5,7 @@
  */
 import type { Bytes } from '@synod/codec'
 import type { Slot } from '../slot.ts'
+import type { PageDigest } from './manifest.ts'
 
 export interface MachineSnapshots {
   /**
@@ -16,8 +17,9 @@ export interface MachineSnapshots {
   /**
    * Begins to replace the state. If a restoration with the same name was interrupted, it is continued. The log does not
    * open the machine before the restoration is finished. Rejects if this machine cannot read pages with this header.
+   * The log passes the `digests` of all pages, so that the machine can check the pages that it already has.
    */
-  restore(name: string, header: Bytes): Promise<MachineRestoration>
+  restore(name: string, header: Bytes, digests?: readonly PageDigest[]): Promise<MachineRestoration>
 }
 
 export interface MachineSnapshot {
