@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import fs from 'node:fs'
-import { link, mkdtemp, open, readdir, readFile, rm, writeFile, type FileHandle } from 'node:fs/promises'
+import { link, mkdir, mkdtemp, open, readdir, readFile, rm, writeFile, type FileHandle } from 'node:fs/promises'
 import { syncBuiltinESMExports } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -129,6 +129,7 @@ test.for(['saved', 'loaded'])('a node stops if keys that it has %s get damaged, 
   await writeFile(part, (await readFile(part)).fill(0xff, 32))
   const unavailable = expect.objectContaining({ name: 'EventStoreError', code: 'unavailable' }) as Error
   expect(() => keys.key('ada', 0)).toThrow(unavailable)
+  expect(() => keys.key('ada', 0)).toThrow(part)
   // A node without peers keeps running, because it could not fetch the keys after a restart.
   expect(onFailure).not.toHaveBeenCalled()
   expect(keys.key('grace', 0)).toHaveLength(32)
@@ -137,6 +138,19 @@ test.for(['saved', 'loaded'])('a node stops if keys that it has %s get damaged, 
   expect(onFailure.mock.calls).toMatchObject([[{ code: 'damaged' }]])
   expect(() => [...keys.pages()]).toThrow(unavailable)
   expect(() => keys.forget('ada', 0)).toThrow(unavailable)
+})
+
+test.for(['empty', 'a folder'])('a sole member that starts with a key file that is %s names the file', async (how) => {
+  const folder = await temporaryFolder()
+  const tree = 'ab'.repeat(16)
+  const file = join(folder, `${tree}-0.keys`)
+  await mkdir(folder)
+  await (how === 'empty' ? writeFile(file, '') : mkdir(file))
+  const keys = new NodeKeys({ store: keyFolder(folder), forgotten: new Map(), scheduler: systemScheduler, onFailure() {} })
+  onTestFinished(() => keys.close())
+  await keys.open(undefined)
+  keys.use(tree)
+  await vi.waitFor(() => expect(() => keys.key('ada', 0)).toThrow(`${file} is damaged, and no node has the keys`))
 })
 
 test('a file that the disk cannot read counts as damaged', async () => {

@@ -19,8 +19,8 @@ export interface SavedKeys {
 }
 
 export interface KeyStore {
-  /** Returns all saved contents by name, skipping any that are damaged. */
-  load(): Promise<ReadonlyMap<string, SavedKeys>>
+  /** Returns all saved contents by name, skipping any that are damaged. `onDamaged` gets the paths of those. */
+  load(onDamaged?: (path: string) => void): Promise<ReadonlyMap<string, SavedKeys>>
   /**
    * Saves the content durably and atomically, and destroys the previous content. Names consist of letters, digits and
    * `-`. The returned object can be read until the next call for the same name.
@@ -47,7 +47,7 @@ export function keyFolder(folder: string): KeyStore {
   }
   const destroy = (path: string): Promise<void> => replace(path, () => rm(path, { force: true }), folder)
   const files: KeyStore = {
-    async load() {
+    async load(onDamaged) {
       await makeOnce()
       const contents = new Map<string, SavedKeys>()
       for (const file of await readdir(folder)) {
@@ -61,6 +61,7 @@ export function keyFolder(folder: string): KeyStore {
           const content = bytes.subarray(hashBytes)
           if (hash('sha256', content, 'buffer').equals(bytes.subarray(0, hashBytes)))
             contents.set(file.slice(0, -ending.length), contentOf(join(folder, file), content))
+          else onDamaged?.(join(folder, file))
         }
       }
       return contents
@@ -83,7 +84,7 @@ export function keyFolder(folder: string): KeyStore {
     throw new StoreError(isFull ? 'disk_full' : 'unavailable', message, { cause })
   }
   return {
-    load: () => files.load().catch(fail),
+    load: (onDamaged) => files.load(onDamaged).catch(fail),
     save: (name, content) => files.save(name, content).catch(fail),
     remove: (name) => files.remove(name).catch(fail),
   }
@@ -133,7 +134,7 @@ function readRange(path: string, offset: number, length: number): Bytes {
 /** True if the file is gone, or if the disk or the file system has found damage in it. */
 function isUnreadable(error: unknown): error is Error {
   const { code } = error as NodeJS.ErrnoException
-  return code === 'ENOENT' || code === 'EIO'
+  return code === 'ENOENT' || code === 'EISDIR' || code === 'EIO'
 }
 
 function damaged(path: string, why: string): StoreError {

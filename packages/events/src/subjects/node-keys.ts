@@ -65,6 +65,8 @@ export class NodeKeys {
     get: (id) => this.#trees.get(id),
     hold: (root) => (this.#used === undefined ? this.#hold(root) : Promise.reject(new Error('the cluster already has keys'))),
   })
+  /** A file that was found damaged when the keys were loaded. */
+  #damagedFile: string | undefined
   #isLoaded = false
   readonly #closed = Promise.withResolvers<void>()
   #isClosed = false
@@ -85,7 +87,7 @@ export class NodeKeys {
   /** Loads the keys. `used` is the tree that the log had decided on, if any. */
   async open(used: string | undefined): Promise<void> {
     const parts = new Map<string, [number, SavedKeys][]>()
-    for (const [name, nodes] of (await this.#options.store?.load()) ?? []) {
+    for (const [name, nodes] of (await this.#options.store?.load((path) => (this.#damagedFile = path))) ?? []) {
       const [tree = '', part] = name.split('-')
       parts.set(tree, [...(parts.get(tree) ?? []), [Number(part), this.#stopIfDamaged(nodes)]])
     }
@@ -126,8 +128,9 @@ export class NodeKeys {
   #usedTree(): KeyTree {
     const tree = this.#trees.get(this.#used ?? '')
     if (tree !== undefined) return tree
+    const damage = this.#damagedFile === undefined ? '' : `${this.#damagedFile} is damaged, and `
     const why = this.#exchange.isLost
-      ? 'no node has the keys for personal data: put back the folder "keys" of a node and restart that node, or restore a backup from before the loss (docs/personal-data.md)'
+      ? `${damage}no node has the keys for personal data: put back the folder "keys" of a node and restart that node, or restore a backup from before the loss (docs/personal-data.md)`
       : 'this node is still fetching the keys for personal data from its peers: ask another node'
     throw new EventStoreError('unavailable', why)
   }
@@ -289,7 +292,9 @@ export class NodeKeys {
           if (cause instanceof StoreError && cause.code === 'damaged' && this.#exchange.hasOtherMembers) this.#options.onFailure(cause)
           throw new EventStoreError(
             'unavailable',
-            'this node cannot read its keys for personal data: ask another node, or see docs/personal-data.md',
+            cause instanceof StoreError
+              ? cause.message
+              : 'this node cannot read its keys for personal data: ask another node, or see docs/personal-data.md',
             { cause },
           )
         }
