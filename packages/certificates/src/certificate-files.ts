@@ -35,7 +35,11 @@ const makeNew = 'make a new one with "synod certificates node"'
  * Maps a system error code to advice for the operator. Other codes are left out, because they may have nothing to do
  * with the file. For example, the process may have too many open files.
  */
-const advice: Readonly<Record<string, string>> = { ENOENT: 'create it with "synod certificates"', EACCES: 'correct its permissions' }
+const advice: Readonly<Record<string, string>> = {
+  ENOENT: 'create it with "synod certificates"',
+  EACCES: 'correct its permissions',
+  EISDIR: 'replace this folder with the file',
+}
 
 export class CertificateFiles implements Credentials {
   readonly isRequired: boolean
@@ -126,7 +130,7 @@ function pathToAuthority(
 /** Returns all certificates in a file. There is at least one. */
 function parse(path: string, pem: string): readonly X509Certificate[] {
   const certificates = orExplain(path, () => parseCertificates(pem))
-  if (certificates.length === 0) throw new CertificateError(`${path} has no certificate: it must be a PEM file`)
+  if (certificates.length === 0) throw new CertificateError(`${path} has no certificate: replace it with a complete PEM file`)
   return certificates
 }
 

@@ -71,7 +71,7 @@ export class CertificateFolder {
     const { cluster } = this.#with
     const authority = {
       certificate: this.#readAuthority(),
-      key: read(this.authorityKey, 'copy it back from where you keep it'),
+      key: read(this.authorityKey, 'copy it back from where you keep it', createPrivateKey),
     }
     const certificate = new X509Certificate(authority.certificate)
     const name = certificate.subjectAltName
@@ -90,7 +90,7 @@ export class CertificateFolder {
   }
 
   #readAuthority(): string {
-    return read(this.authority, 'create it with "synod certificates authority"')
+    return read(this.authority, 'create it with "synod certificates authority"', (pem) => new X509Certificate(pem))
   }
 }
 
@@ -110,11 +110,16 @@ function toFileName(client: string): string {
  */
 const loadIssuer = () => import('./issue-certificate.ts')
 
-function read(path: string, remedy: string): string {
+/** Returns the text of a PEM file. `check` must throw if the text is damaged. */
+function read(path: string, remedy: string, check: (pem: string) => unknown): string {
   try {
-    return readFileSync(path, 'utf8')
+    const pem = readFileSync(path, 'utf8')
+    check(pem)
+    return pem
   } catch (cause) {
-    const { code } = cause as NodeJS.ErrnoException
+    const { code, syscall } = cause as NodeJS.ErrnoException
+    if (syscall === undefined || code === 'EISDIR')
+      throw new CertificateError(`${path} is damaged: restore it from a copy, or replace the authority (docs/security.md)`, { cause })
     throw new CertificateError(`${path} cannot be read (${code}): ${remedy}`, { cause })
   }
 }

@@ -1,9 +1,10 @@
 import { execFile } from 'node:child_process'
-import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, realpathSync } from 'node:fs'
+import { chmodSync, existsSync, mkdirSync, readdirSync, realpathSync } from 'node:fs'
 import { delimiter, dirname, join, resolve } from 'node:path'
 import { promisify } from 'node:util'
 import { installCondaPackage } from './conda-package.ts'
 import { downloadDebianPackage, libraryFolders, programCache } from './debian-package.ts'
+import { readSmallFile } from './read-small-file.ts'
 import { ServerError } from './server-error.ts'
 import { blockedFolder, unprivilegedUser } from './unprivileged-user.ts'
 
@@ -100,8 +101,9 @@ function notFound(what: string, writtenBy: number | undefined): ServerError {
 function writerOf(dataFolder: string): number | undefined {
   const file = join(dataFolder, 'PG_VERSION')
   if (!existsSync(file)) return undefined
-  const major = Number.parseInt(readFileSync(file, 'utf8'), 10)
-  if (major > 0) return major
+  const major = Number.parseInt(readSmallFile(file), 10)
+  // A single digit means that the file was cut short.
+  if (major >= 10) return major
   throw new ServerError(
     'data_folder_damaged',
     `${file} does not say which PostgreSQL wrote this folder, so the disk has lost data: replace this node, or restore the folder from a backup`,

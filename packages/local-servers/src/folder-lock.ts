@@ -1,12 +1,13 @@
-import { linkSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { linkSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { bootId, isAlive, startedAt } from './process-table.ts'
+import { readSmallFile } from './read-small-file.ts'
 import { ServerError } from './server-error.ts'
 
 /**
  * Makes sure that only one running process uses a data folder. The lock file contains its owner's process id and start
  * time, and the machine's boot id. Together, these identify the owner even if its process id has been reused. So a lock
  * file that a killed process left behind is recognised as stale.
- * @throws ServerError `data_folder_in_use`
+ * @throws ServerError `data_folder_in_use`, `data_folder_damaged`
  */
 export function lockFolder(file: string): { release(): void } {
   const boot = bootId()
@@ -68,7 +69,7 @@ function release(file: string, mine: string): void {
  */
 function readOwner(file: string): string {
   try {
-    return readFileSync(file, 'utf8')
+    return readSmallFile(file, 'remove it')
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error
     return ''

@@ -1,23 +1,12 @@
 import { execFile, spawn } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
-import {
-  chownSync,
-  closeSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  openSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs'
+import { chownSync, closeSync, existsSync, mkdirSync, mkdtempSync, openSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { isMissing, syncFolder, writeWhole } from '@synod/durable-files'
 import type { PostgresPrograms } from './find-postgres.ts'
 import { freePort } from './free-port.ts'
+import { readSmallFile } from './read-small-file.ts'
 import { ServerError } from './server-error.ts'
 import { blockedFolder, unprivilegedUser } from './unprivileged-user.ts'
 
@@ -62,7 +51,7 @@ export function serverEnvironment({ environment }: PostgresPrograms): NodeJS.Pro
 /**
  * Creates the database cluster in `folder` if necessary, and returns how to connect to it. The cluster is created under
  * another name and then renamed, so that an interrupted start leaves nothing that looks like a complete cluster.
- * @throws ServerError `data_folder_foreign` if the folder contains something else
+ * @throws ServerError `data_folder_foreign` if the folder contains something else, or `data_folder_damaged`
  */
 export async function ensureCluster(folder: string, programs: PostgresPrograms, durable: boolean): Promise<ClusterRecord> {
   if (!isMissing(join(folder, recordName))) return readRecord(folder)
@@ -119,7 +108,18 @@ async function copyFolder(from: string, to: string): Promise<void> {
 }
 
 function readRecord(folder: string): ClusterRecord {
-  return JSON.parse(readFileSync(join(folder, recordName), 'utf8')) as ClusterRecord
+  const file = join(folder, recordName)
+  const text = readSmallFile(file)
+  try {
+    const { port, password } = JSON.parse(text) as Partial<ClusterRecord>
+    if (typeof port === 'number' && typeof password === 'string') return { port, password }
+  } catch {
+    // The parser's error is left out, because it may quote the password.
+  }
+  throw new ServerError(
+    'data_folder_damaged',
+    `${file}, which holds the password of Postgres, is damaged: restore the file, or replace this node`,
+  )
 }
 
 /** Replaces the record atomically and durably, so that neither a crash nor a power failure can lose the password. */

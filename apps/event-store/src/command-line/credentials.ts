@@ -22,8 +22,10 @@ export class Credentials {
    * that a long-running command picks up a renewed token.
    */
   readonly token: (() => Promise<string>) | undefined
+  readonly #source: string
 
   constructor({ tokenFile }: CredentialOptions, environment: NodeJS.ProcessEnv = process.env) {
+    this.#source = tokenFile ?? 'SYNOD_TOKEN'
     const given = environment.SYNOD_TOKEN ?? ''
     if (tokenFile !== undefined) this.token = tokenReader(tokenFile)
     else if (given !== '') this.token = async () => checkToken(given, 'SYNOD_TOKEN')
@@ -50,7 +52,7 @@ export class Credentials {
     const what =
       this.token === undefined
         ? 'the nodes require authentication: put your token into the environment variable SYNOD_TOKEN, or name its file with --token-file'
-        : `the nodes do not accept your token: correct SYNOD_TOKEN or --token-file (${why})`
+        : `the nodes do not accept your token: correct ${this.#source} (${why})`
     return new CommandError('unauthenticated', exitCodes.noPermission, what)
   }
 }

@@ -5,6 +5,8 @@ export function parseJson(source: string, text: string): unknown {
   try {
     return JSON.parse(text)
   } catch (cause) {
-    throw new ConfigError('config_invalid', `${source} is not JSON: ${(cause as Error).message}`, { cause })
+    throw new ConfigError('config_invalid', `${source} is not JSON (${(cause as Error).message}): correct it, or restore it from a copy`, {
+      cause,
+    })
   }
 }

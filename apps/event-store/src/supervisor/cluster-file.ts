@@ -3,7 +3,7 @@
  * genesis record, and then becomes `founded`. Nodes run only in a `founded` cluster, and its stores are never founded
  * again. If a wiped store were founded again, its node could vote even though it has forgotten its promises.
  */
-import { readFileSync } from 'node:fs'
+import { readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { isMissing, writeWhole } from '@synod/durable-files'
 import { z } from 'zod'
@@ -78,7 +78,7 @@ export function writeClusterFile(data: string, file: ClusterFile): Promise<void>
 }
 
 function parse(path: string): ClusterFile {
-  const text = readFileSync(path, 'utf8')
+  const text = statSync(path).isDirectory() ? '' : readFileSync(path, 'utf8')
   try {
     return clusterSchema.parse(JSON.parse(text))
   } catch (cause) {

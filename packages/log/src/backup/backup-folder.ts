@@ -55,7 +55,7 @@ export class BackupFolder {
 
   /** Rejects with a SnapshotError: `damaged` if the file has changed, or `unknown_version`. */
   async manifest({ file, name }: Backup): Promise<Manifest> {
-    const bytes = await readFile(join(this.path, file))
+    const bytes = await readContent(join(this.path, file))
     // The error advises moving the file away, because a damaged manifest also affects other backups: restoring to an
     // earlier moment and deleting old backups both read other manifests.
     if (nameOf(bytes) !== name) throw damaged(file, 'move it out of the folder, and use the other backups')
@@ -71,7 +71,7 @@ export class BackupFolder {
   /** Reads a page. Rejects with a SnapshotError `damaged` if the page is missing or has changed. */
   async page(digest: PageDigest): Promise<Bytes> {
     const path = this.#pathOf(digest)
-    const bytes = await readFile(path).catch((error: NodeJS.ErrnoException) => {
+    const bytes = await readContent(path).catch((error: NodeJS.ErrnoException) => {
       if (error.code === 'ENOENT') throw new SnapshotError('damaged', `the backup needs the file ${path}, which is missing`)
       throw error
     })
@@ -88,7 +88,7 @@ export class BackupFolder {
       return false
     } catch (error) {
       if (!(error instanceof SnapshotError) && (error as NodeJS.ErrnoException).code !== 'EIO') throw error
-      await rm(this.#pathOf(digest), { force: true })
+      await rm(this.#pathOf(digest), { force: true, recursive: true })
       return true
     }
   }
@@ -161,6 +161,11 @@ export function pagePath({ sha256 }: PageDigest): string {
 export function backupOf(manifest: Bytes, node: string, takenAt: Date): Backup {
   const time = takenAt.toISOString().replaceAll(':', '-')
   return parseFile(`${time}_${encodeURIComponent(node)}_${nameOf(manifest)}${extension}`)
+}
+
+/** Reads a file. A folder in its place counts as an empty file, which then fails the check of its hash. */
+function readContent(path: string): Promise<Bytes> {
+  return readFile(path).catch((error: NodeJS.ErrnoException) => (error.code === 'EISDIR' ? new Uint8Array(0) : Promise.reject(error)))
 }
 
 function pagesOf({ logPages, machinePages }: Manifest): readonly PageDigest[] {

@@ -78,7 +78,7 @@ export async function lockAccessFile(path: string): Promise<Disposable> {
       const lock = lockFolder(`${path}.lock`)
       return { [Symbol.dispose]: () => lock.release() }
     } catch (error) {
-      if (!(error instanceof ServerError)) throw error
+      if (!(error instanceof ServerError) || error.code !== 'data_folder_in_use') throw error
     }
   }
   throw new InputError(`another command is changing ${path}: try again when it has ended. Its process id is in ${path}.lock`)
@@ -91,7 +91,8 @@ function read(path: string): string | undefined {
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException
     if (code === 'ENOENT') return undefined
-    throw new ConfigError('config_unreadable', `${path} cannot be read (${code}): run this command as the owner of the file`, { cause })
+    const advice = code === 'EISDIR' ? 'replace this folder with the file' : 'run this command as the owner of the file'
+    throw new ConfigError('config_unreadable', `${path} cannot be read (${code}): ${advice}`, { cause })
   }
   // Report an invalid file with the same error that a node would give.
   checkAccessFile(path)

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { writeWhole } from '@synod/durable-files'
 import type { RestoreUntil } from '@synod/events'
 import type { Backup, BackupFolder, InstallProgress } from '@synod/log'
@@ -72,10 +72,13 @@ async function restoreFrom(
  */
 function newClusterId(idFile: string, configFile: string): string {
   const config = readFileSync(configFile, 'utf8')
-  const kept = existsSync(idFile) ? readFileSync(idFile, 'utf8') : undefined
+  if (!existsSync(idFile)) return drawId()
+  const kept = statSync(idFile).isDirectory() ? '' : readFileSync(idFile, 'utf8')
+  if (!/^[0-9a-f]{32}$/.test(kept))
+    throw new InputError(`${idFile} is damaged, so the interrupted restore cannot continue: remove it, and restore into an empty store`)
   // If the config file already contains the kept id, the earlier restore was completed. A new cluster must never reuse
   // that id.
-  return kept === undefined || config.includes(kept) ? drawId() : kept
+  return config.includes(kept) ? drawId() : kept
 }
 
 function untilOf(position: bigint | undefined, time: Date | undefined): RestoreUntil | undefined {

@@ -79,12 +79,14 @@ async function readCheckpoint(file: string): Promise<z.infer<typeof content> | u
     text = await readFile(file, 'utf8')
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined
-    throw new InputError(`the checkpoint ${file} cannot be read: ${(error as Error).message}`)
+    throw new InputError(`the checkpoint ${file} cannot be read (${(error as Error).message}): correct that, or choose another file`)
   }
   try {
     return content.parse(JSON.parse(text))
   } catch {
-    throw new InputError(`${file} is not a checkpoint file ({"stream", "checkpoint"}): choose another file, or remove it`)
+    throw new InputError(
+      `${file} is not a checkpoint file ({"stream", "checkpoint"}): restore it, or choose another file. If you remove it, the subscription starts over`,
+    )
   }
 }
 

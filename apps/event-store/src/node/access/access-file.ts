@@ -27,7 +27,11 @@ const readMilliseconds = 1_000
  * What to tell the user if the file cannot be read, by error code. Errors that are not caused by the file, such as too
  * many open files, have no entry.
  */
-const advice: Readonly<Record<string, string>> = { ENOENT: 'create it with "synod access"', EACCES: 'correct its permissions' }
+const advice: Readonly<Record<string, string>> = {
+  ENOENT: 'create it with "synod access"',
+  EACCES: 'correct its permissions',
+  EISDIR: 'replace this folder with the file',
+}
 
 /** Checks a file as a node does when it reads the file. @throws ConfigError */
 export function checkAccessFile(path: string): void {
@@ -197,7 +201,11 @@ function openProvider(settings: ProviderSettings, path: string): IdentityProvide
   try {
     return new IdentityProvider(settings, dirname(path))
   } catch (cause) {
-    throw new ConfigError('config_invalid', `${path}: jwt.keys: ${(cause as Error).message}`, { cause })
+    throw new ConfigError(
+      'config_invalid',
+      `${path}: jwt.keys: ${settings.keys} cannot be used (${(cause as Error).message}): copy the provider's key set to that file`,
+      { cause },
+    )
   }
 }
 
