@@ -100,7 +100,7 @@ export async function runNode(options: RunNodeOptions): Promise<number> {
   }
   const code = await ending.code()
   if (code === exitCodes.ok) await stop(life, stack, log, await ending.requested)
-  else await notifySupervisor(ending.failure?.message ?? 'failed')
+  else await notifySupervisor(ending.failure ?? new Error('failed'))
   lock?.release()
   return code
 }
@@ -265,7 +265,7 @@ class Ending {
   async refuse(error: Error): Promise<number> {
     this.fail(error)
     process.stderr.write(`${error.message}\n`)
-    await notifySupervisor(error.message)
+    await notifySupervisor(error)
     return nodeExitCode(error)
   }
 
@@ -318,9 +318,9 @@ async function handOver(life: NodeLife, composition: Composition, log: NodeLog, 
   else log.event('steppedDown', { leader, milliseconds }, `${leader} is the new leader`)
 }
 
-function notifySupervisor(message: string): Promise<void> {
+function notifySupervisor({ message, code }: NodeJS.ErrnoException): Promise<void> {
   return new Promise((resolve) => {
     if (process.send === undefined || !process.connected) return resolve()
-    process.send({ failed: message }, undefined, undefined, () => resolve())
+    process.send({ failed: message, code }, undefined, undefined, () => resolve())
   })
 }

@@ -36,6 +36,14 @@ export interface SupervisedNodeOptions {
 
 const restartMilliseconds = 1000
 const failedSoonMilliseconds = 5000
+const damageCodes = new Set<unknown>(['damaged', 'missing', 'data_folder_damaged'])
+/**
+ * After this many failures in a row because of damaged data, a node is not restarted. One failure is not enough,
+ * because a restart repairs some damage with the help of the other nodes.
+ */
+const damagedRunsMax = 3
+/** If a process has run for this long, the failures before it no longer count. */
+const steadyMilliseconds = 60_000
 const stopMillisecondsMax = 12_000
 const logBytesMax = 16 * 1024 * 1024
 /**
@@ -133,16 +141,25 @@ export class SupervisedNode {
 
   async #keepRunning(): Promise<void> {
     const restart = new RestartPause(restartMilliseconds, this.#stopping.signal)
+    let damagedRuns = 0
     while (!this.#stopping.signal.aborted) {
       const startedAt = performance.now()
       const ended = await this.#runOnce()
       if (this.#stopping.signal.aborted) return
-      if (!this.#options.restarts || ended.code === exitCodes.nodeRefused) {
+      const milliseconds = performance.now() - startedAt
+      if (!ended.isDamaged || milliseconds > steadyMilliseconds) damagedRuns = 0
+      if (ended.isDamaged) damagedRuns++
+      if (!this.#options.restarts || ended.code === exitCodes.nodeRefused || damagedRuns === damagedRunsMax) {
         this.#over = ended.why
         this.#options.report(`${this.id}: ${ended.why}; it will not be restarted`)
+        if (damagedRuns === damagedRunsMax)
+          this.#options.report(
+            `${this.id} has damaged data (see docs/operating.md). If a majority of the nodes is ready, you can replace it: ` +
+              `stop this command, move ${this.#options.folder} away, start again, and run "synod members replace ${this.id}"`,
+          )
         return
       }
-      const failedSoon = ended.code !== undefined && performance.now() - startedAt < failedSoonMilliseconds
+      const failedSoon = ended.code !== undefined && milliseconds < failedSoonMilliseconds
       const wait = restart.next(failedSoon)
       this.#options.report(`${this.id}: ${ended.why}; restarting it in ${wait / 1000} s`)
       await restart.wait()
@@ -150,22 +167,24 @@ export class SupervisedNode {
   }
 
   /** Runs the process until it ends. `code` is absent if it was killed by a signal. */
-  async #runOnce(): Promise<{ readonly code?: number; readonly why: string }> {
+  async #runOnce(): Promise<{ readonly code?: number; readonly why: string; readonly isDamaged: boolean }> {
     try {
       const config = this.#options.configure(await this.database())
-      if (this.#stopping.signal.aborted) return { why: 'stopped' }
-      let failure: string | undefined
+      if (this.#stopping.signal.aborted) return { why: 'stopped', isDamaged: false }
+      let failure: { readonly failed?: string; readonly code?: unknown } = {}
       const child = this.#spawn(config)
       this.#child = child
       child.on('message', (message) => {
         if ('optionsOf' in (message as object)) void this.#answer(child, message as OptionsQuestion)
-        else failure = (message as { failed?: string }).failed
+        else failure = message as typeof failure
       })
       const [code, signal] = (await once(child, 'exit')) as [number | null, NodeJS.Signals | null]
       const how = code === null ? `was killed by ${signal}` : `exited with code ${code}`
-      return { ...(code !== null && { code }), why: failure === undefined ? `${how} (its log: ${this.#logFile})` : `${how}: ${failure}` }
+      const why = failure.failed === undefined ? `${how} (its log: ${this.#logFile})` : `${how}: ${failure.failed}`
+      return { ...(code !== null && { code }), why, isDamaged: damageCodes.has(failure.code) }
     } catch (error) {
-      return { code: exitCodes.failure, why: `cannot be started: ${(error as Error).message}` }
+      const { message, code } = error as NodeJS.ErrnoException
+      return { code: exitCodes.failure, why: `cannot be started: ${message}`, isDamaged: damageCodes.has(code) }
     }
   }
 

@@ -149,9 +149,14 @@ export class Supervisor {
     this.#nodes = ids.map((id, index) => this.#node(file, places, id, index))
     if (signal.aborted) return
     report(`starting Postgres for ${ids.join(', ')}`)
-    const databases = await Promise.all(this.#nodes.map((node) => node.database()))
+    const databases = this.#nodes.map((node) => node.database())
+    // One damaged database must not keep the other nodes from running. Its node reports the damage when it is run.
+    const ignoreDamage = (error: ServerError): void => {
+      if (error.code !== 'data_folder_damaged') throw error
+    }
+    await Promise.all(databases.map((database) => database.catch(ignoreDamage)))
     if (signal.aborted) return
-    if (file.state === 'founding') file = await this.#initStores(file, places, databases)
+    if (file.state === 'founding') file = await this.#initStores(file, places, await Promise.all(databases))
     if (signal.aborted) return
     report(`starting nodes ${ids.join(', ')}`)
     for (const node of this.#nodes) node.run()
@@ -279,8 +284,9 @@ export class Supervisor {
         try {
           lockFolder(file).release()
         } catch (error) {
-          if (!(error instanceof ServerError) || performance.now() > deadline) {
-            throw new StartError(`a node from an earlier run is still running: ${(error as Error).message}`, { cause: error })
+          if (!(error instanceof ServerError) || error.code !== 'data_folder_in_use') throw error
+          if (performance.now() > deadline) {
+            throw new StartError(`a node from an earlier run is still running: ${error.message}`, { cause: error })
           }
           await sleep(50)
         }
