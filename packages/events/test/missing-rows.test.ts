@@ -1,6 +1,7 @@
 /** Rows can vanish without an error, because Postgres treats a page of zeros as empty. */
 import { createEventMachine } from '@synod/events'
 import { memoryReadSide } from '@synod/events/memory'
+import type { OrderedLog } from '@synod/log'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { visibleParts } from '../src/reclaim/visible-parts.ts'
 import { appendEvents, event, openNode, type TestNode } from './node.ts'
@@ -43,4 +44,27 @@ test('a node stops if it finds that a stream is missing, because it would create
   const onFailure = vi.fn<(error: Error) => void>()
   await createEventMachine({ readSide: memoryReadSide({ storage }), onFailure }).open()
   await expect.poll(() => onFailure.mock.calls).toMatchObject([[{ code: 'damaged' }]])
+})
+
+test.for([
+  ['a read', ({ store }: TestNode) => store.readAll({ limit: 100, consistency: 'local' })],
+  [
+    'a list of streams',
+    async ({ store }: TestNode) => (await store.listStreams({ limit: 100, order: 'name', consistency: 'local' })).streams,
+  ],
+] as const)('%s fails while the log has lost a visible event, and asks the log to repair it', async ([, read]) => {
+  const { storage, log } = await filled()
+  const node = await openNode({ storage, slots: await log.crash() })
+  onTestFinished(() => node.store.close())
+  const lost = new Set([10, 60].map((at) => storage.slots[at]!.slot))
+  let isRepairable = false
+  const slices: OrderedLog<unknown>['slices'] = node.log.slices.bind(node.log)
+  const losing: typeof slices = async (requests, options) => {
+    if (isRepairable && options?.mustExist === true) for (const { slot } of requests) lost.delete(slot)
+    return (await slices(requests)).map((part, at) => (lost.has(requests[at]!.slot) ? undefined : part))
+  }
+  Object.assign(node.log, { slices: losing })
+  await expect(read(node)).rejects.toMatchObject({ code: 'unavailable', message: expect.stringContaining('is missing') })
+  isRepairable = true
+  expect(await read(node)).toHaveLength(100)
 })

@@ -110,8 +110,11 @@ export interface OrderedLog<O> {
   /**
    * Returns parts of applied entries in the requested order. A part that was reclaimed is undefined. Rejects with a
    * StoreError `unavailable` if an entry is still being fetched or checked, for example after the store was set back.
+   *
+   * A kept part that the disk has lost is also undefined. If you know that a part was not reclaimed, ask again with
+   * `mustExist`. The log then checks the part's piece, which is slow, and repairs it if it has lost anything.
    */
-  slices(requests: readonly SlotSlice[]): Promise<(Bytes | undefined)[]>
+  slices(requests: readonly SlotSlice[], options?: { readonly mustExist?: boolean }): Promise<(Bytes | undefined)[]>
   readonly space: LogSpace
   /** The identity of the cluster in hexadecimal digits. Empty if the node's state is `wiped` or `foreign`. */
   readonly identity: string

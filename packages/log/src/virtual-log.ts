@@ -287,11 +287,12 @@ export class VirtualLog<O> implements OrderedLog<O> {
     return this.#applier.entries(Math.max(1, from), to)
   }
 
-  slices(requests: readonly SlotSlice[]): Promise<(Bytes | undefined)[]> {
+  slices(requests: readonly SlotSlice[], options?: { readonly mustExist?: boolean }): Promise<(Bytes | undefined)[]> {
     if (requests.some(({ slot }) => slot > this.#readableThrough))
       return Promise.reject(new StoreError('unavailable', `the slots after ${this.#readableThrough} are still being fetched or checked`))
     const { chain } = this.#epochs
-    return this.#options.store.slices(requests.map(({ slot, offset, length }) => ({ ...chain.place(slot), offset, length })))
+    const slices = requests.map(({ slot, offset, length }) => ({ ...chain.place(slot), offset, length }))
+    return this.#options.store.slices(slices, options)
   }
 
   reconfigure(change: Change, { signal }: { readonly signal?: AbortSignal } = {}): Promise<Configuration> {

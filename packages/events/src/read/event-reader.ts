@@ -174,6 +174,23 @@ export class EventReader {
     return read
   }
 
+  /**
+   * Handles events whose records the log did not return. Returns false if they are all hidden by now. Otherwise, asks the
+   * log for a repair and returns true, and the caller must read the records again. Throws if a visible event still has no
+   * record, because readers would see a gap.
+   */
+  async repairMissing(missing: Found[]): Promise<boolean> {
+    const [gone] = await this.#visible(missing)
+    if (gone === undefined) return false
+    const [record] = await this.#log.slices([gone], { mustExist: true })
+    if (record !== undefined || (await this.#visible([gone])).length === 0) return true
+    const { position, revision, stream, slot } = gone
+    throw new ReadSideError(
+      'damaged',
+      `event ${position} (revision ${revision} of ${JSON.stringify(stream)}) is missing from this node's log (slot ${slot}), although it is not hidden: if another node can read the event, replace this node; otherwise, see "Missing events" in docs/backups.md`,
+    )
+  }
+
   async #readFingerprint(position: number): Promise<string | undefined> {
     const places = placesAt(await this.#index.readSide.slotsHolding(position, position), [position])
     try {
@@ -269,21 +286,12 @@ export class EventReader {
     return Array.isArray(events) ? { events, next } : this.#fetched(found, events, next)
   }
 
-  /**
-   * Waits for the records to be fetched. A record may be missing from the log only if its event is now hidden. Throws
-   * if a visible event has no record, because readers would see a gap.
-   */
+  /** Waits for the records to be fetched. A record may be missing only if its event is now hidden. */
   async #fetched(found: readonly Found[], fetching: Promise<RecordedEvent[]>, next: number): Promise<Scanned> {
     const events = await fetching
     if (events.length === found.length) return { events, next }
     const here = new Set(events.map(({ position }) => position))
-    const [gone] = await this.#visible(found.filter(({ position }) => !here.has(position)))
-    if (gone === undefined) return { events, next }
-    const { position, revision, stream, slot } = gone
-    throw new ReadSideError(
-      'damaged',
-      `event ${position} (revision ${revision} of ${JSON.stringify(stream)}) is missing from this node's log (slot ${slot}), although it is not hidden: if another node can read the event, replace this node; otherwise, see "Missing events" in docs/backups.md`,
-    )
+    return (await this.repairMissing(found.filter(({ position }) => !here.has(position)))) ? this.#fill(found, next) : { events, next }
   }
 
   async #streamRows(state: StreamState, from: number, to: number): Promise<Found[]> {

@@ -41,7 +41,7 @@ export class StoreReads {
 
   constructor(parts: StoreParts) {
     this.#parts = parts
-    this.#list = new StreamList(parts.machine.index, parts.log)
+    this.#list = new StreamList(parts.machine.index, parts.log, parts.reader)
     this.#building = new TurnBudget(parts.machine.index.scheduler, requestedEventsPerTurn)
     this.#answering = new TurnBudget(parts.machine.index.scheduler, readEventsPerTurn)
   }

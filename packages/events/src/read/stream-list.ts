@@ -14,7 +14,7 @@ import type { ListStreamsOptions, StreamPage } from '../event-store.ts'
 import type { EventIndex } from '../machine/event-machine.ts'
 import { ReadSideError, rebuildHint, type StreamName } from '../read-side/read-side.ts'
 import type { Found } from './event-payloads.ts'
-import { checkAborted } from './event-reader.ts'
+import { checkAborted, type EventReader } from './event-reader.ts'
 import { lastChanges } from './last-changes.ts'
 import { compareNames, streamNames } from './stream-names.ts'
 
@@ -56,10 +56,12 @@ interface ListedEvents {
 export class StreamList {
   readonly #index: EventIndex
   readonly #log: Pick<OrderedLog<unknown>, 'slices'>
+  readonly #reader: EventReader
 
-  constructor(index: EventIndex, log: Pick<OrderedLog<unknown>, 'slices'>) {
+  constructor(index: EventIndex, log: Pick<OrderedLog<unknown>, 'slices'>, reader: EventReader) {
     this.#index = index
     this.#log = log
+    this.#reader = reader
   }
 
   /**
@@ -151,12 +153,13 @@ export class StreamList {
     // Only the beginning of each record is read, so large events cost no more than small ones.
     const heads =
       flushed.length === 0 ? [] : await this.#log.slices(flushed.map(({ slot, offset }) => ({ slot, offset, length: recordTimeBytes })))
+    const missing = flushed.filter((_, at) => heads[at] === undefined)
+    if (missing.length > 0 && (await this.#reader.repairMissing(missing))) return this.#toPage({ found, cursor })
     const headOf = new Map(flushed.map((event, at) => [event, heads[at]]))
     const streams: ListedStream<number>[] = []
     for (const event of found) {
       const { stream, revision, position, record = headOf.get(event) } = event
-      // A missing record has been reclaimed, which means that its event was hidden in the meantime. Leave that stream
-      // out.
+      // If a record is still missing, its event was hidden and reclaimed in the meantime. Leave that stream out.
       if (record !== undefined) streams.push({ stream, revision, position, recordedAt: timeOf(event, record) })
     }
     return { streams, ...(cursor !== undefined && { cursor }) }

@@ -88,7 +88,7 @@ export class BackupFolder {
       return false
     } catch (error) {
       if (!(error instanceof SnapshotError) && (error as NodeJS.ErrnoException).code !== 'EIO') throw error
-      await rm(this.#pathOf(digest), { force: true, recursive: true })
+      await rm(this.#pathOf(digest), { force: true })
       return true
     }
   }

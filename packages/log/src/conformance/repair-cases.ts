@@ -151,7 +151,7 @@ export function repairCases({ newDisk, opened }: StoreFixture): void {
       expect(plain(await (await opened(disk)).store.slices(asked))).toEqual([plain(bytes('given')), plain(bytes('given'))])
     })
 
-    it('a reclaimed piece that has lost kept parts counts as damaged, and is restored from a peer', async () => {
+    it.for(['readKept', 'slices'])('a piece that has lost kept parts is damaged, and %s restores it from a peer', async (method) => {
       const { disk, store: first } = await opened()
       const kept = [1, 3, 5].map((index) => ({ index, parts: [{ offset: 0, bytes: bytes('entry') }] }))
       await first.writeKept(1, { from: 1, to: 6 }, kept)
@@ -164,6 +164,8 @@ export function repairCases({ newDisk, opened }: StoreFixture): void {
       // A peer takes only the first batch, and may begin in the middle of the piece.
       for (const from of [2, 1, 2])
         await expect(repairing.undamaged.readKept(1, from, 4)[Symbol.asyncIterator]().next()).rejects.toMatchObject({ code: 'damaged' })
+      const lost = { epoch: 1, index: 3, offset: 0, length: 5 }
+      if (method === 'slices') expect(plain(await repairing.slices([lost], { mustExist: true }))).toEqual([plain(bytes('entry'))])
       expect(plain((await Array.fromAsync(repairing.readKept(1, 1, 6))).flat())).toEqual(plain(kept))
     })
 

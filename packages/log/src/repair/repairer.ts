@@ -57,11 +57,26 @@ export class Repairer {
     return piece?.keptBytes === undefined ? this.repairSlot(epoch, index, why) : this.repairPiece(epoch, piece, why)
   }
 
+  /** If the slice is in a reclaimed piece that has lost kept parts, repairs that piece. Throws if that is impossible. */
+  async repairLostParts({ epoch, index }: Slice): Promise<void> {
+    const piece = this.#pieceOf(epoch, index)
+    if (piece?.keptBytes === undefined) return
+    await this.#inTurn({ name: `the size of ${describeRange(epoch, piece)}` }, async () => {
+      try {
+        // A read of the first slot checks the size of the whole piece (`KeptSizeChecker`).
+        await readThrough(this.#options.store.readKept(epoch, piece.from, piece.from))
+      } catch (error) {
+        if (!isDamage(error)) throw error
+        await this.#replacePiece(epoch, piece, error)
+      }
+    })
+  }
+
   /**
    * Queues a repair, unless one is already queued for this part. A peer may ask for the damaged slot several times a
    * second, and each request triggers a repair. A repair that fails takes much longer, so duplicates would pile up.
    */
-  #inTurn({ name }: DamagedPart, run: () => Promise<void>): Promise<void> {
+  #inTurn({ name }: Pick<DamagedPart, 'name'>, run: () => Promise<void>): Promise<void> {
     const queued = this.#queued.get(name)
     if (queued !== undefined) return queued
     const repairing = this.#repairing.then(run).finally(() => this.#queued.delete(name))

@@ -151,7 +151,9 @@ export class RepairingLogStore implements LogStore {
     }
   }
 
-  async slices(requests: readonly Slice[]): Promise<(Bytes | undefined)[]> {
+  /** See `OrderedLog.slices` for `mustExist`. */
+  async slices(requests: readonly Slice[], { mustExist = false } = {}): Promise<(Bytes | undefined)[]> {
+    if (mustExist) for (const request of requests) await this.#repairer.repairLostParts(request)
     try {
       return await this.#store.slices(requests)
     } catch (error) {
