@@ -44,6 +44,8 @@ const readBatchBytesMax = 4 * 1024 * 1024
  * faster, although it returns the bytes as text.
  */
 const copiedBytesMin = 32 * 1024
+/** For that total, each slice counts as this much longer, because whole blocks are read. */
+const sliceExtraBytes = 256
 /** The number of recent pieces that have their own prepared statements. Older pieces have none. */
 const namedPieces = 32
 /** The maximum lifetime of a connection. Replacing a connection discards its prepared statements for old pieces. */
@@ -235,7 +237,7 @@ export class SlotReader {
 
   async #blocks(piece: KnownPiece, slices: readonly Slice[]): Promise<readonly BlocksRow[]> {
     const columns = (['index', 'offset', 'length'] as const).map((name) => list(slices.map((slice) => slice[name])))
-    if (slices.reduce((sum, { length }) => sum + length + blockBytes, 0) >= copiedBytesMin) {
+    if (slices.reduce((sum, { length }) => sum + length + sliceExtraBytes, 0) >= copiedBytesMin) {
       const literals = columns.map((column) => `'${column}'`)
       return this.#retried(() => readRows(this.pool, this.#blocksQuery(piece, literals)))
     }

@@ -78,16 +78,6 @@ describe.for(['empty', 'all zeros', 'cut in half', 'a folder'])('a file that is 
     await expectRefusal(path, 'ConfigError', () => readNodeConfig(path))
   })
 
-  test.runIf(how === 'a folder')('a lock is not mistaken for one that is in use', async () => {
-    await expectRefusal(written('access.json.lock', ''), 'ServerError', () => lockAccessFile(join(folder, 'access.json')))
-  })
-
-  test.skipIf(how === 'a folder')('a lock counts as left behind by a crash', () => {
-    const path = written('lock', '1234567 890\n')
-    damage(path)
-    expect(() => lockFolder(path).release()).not.toThrow()
-  })
-
   test.for(['authority.pem', 'authority-key.pem'])('%s, when a certificate is issued', async (name) => {
     const certificates = new CertificateFolder({ folder, cluster })
     await certificates.createAuthority(1)
@@ -153,4 +143,13 @@ describe.for(['empty', 'all zeros', 'cut in half', 'a folder'])('a file that is 
     const { err } = await runSynodHere(['restore', folder, '--new', '--config', written('node.json', '{}')], [])
     expect(err).toMatch(/node.json.restoring is damaged.*: remove /)
   })
+})
+
+test('a folder in place of a lock is not mistaken for a lock that is in use', async () => {
+  mkdirSync(join(folder, 'access.json.lock'))
+  await expect(lockAccessFile(join(folder, 'access.json'))).rejects.toThrow(/access.json.lock is a folder.*: remove it/)
+})
+
+test.for(['', '\0'.repeat(12), '123456'])('a lock with the content %j counts as left behind by a crash', (content) => {
+  expect(() => lockFolder(written('lock', content)).release()).not.toThrow()
 })
