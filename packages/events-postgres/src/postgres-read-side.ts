@@ -253,7 +253,8 @@ class PostgresReadSide implements ReadSide {
 
   async slotsAt(positions: readonly number[]): Promise<readonly SlotRow[]> {
     const { schema } = this.#settings
-    // An array forces lookups. With `in`, a plan that was made for an empty table would scan all slots on every call.
+    // `= any(array(…))` makes Postgres look up each row in the index. With `in`, a plan that was made for an empty
+    // table would scan all slots on every call.
     const rows = await this.#query(
       'synod_slots_at',
       `select slot, first_position, count, index from "${schema}".slots

@@ -27,6 +27,7 @@ export class RowChecker {
   readonly #options: CheckedOptions
   readonly #reads: ReadPool
   #boot = 0
+  /** A table has no timer while its count is queued or running. */
   readonly #timers = new Map<TableName, NodeJS.Timeout>()
   /** Background counts run one at a time. */
   #queue = Promise.resolve()
@@ -57,7 +58,7 @@ export class RowChecker {
 
   /** Counts all tables in the background, without waiting for the interval. */
   checkNow(): void {
-    for (const table of tableNames) this.#schedule(table, 0)
+    for (const table of this.#timers.keys()) this.#schedule(table, 0)
   }
 
   close(): void {
@@ -69,8 +70,11 @@ export class RowChecker {
   /** Schedules the next count of a table. The delay varies a little, so that the nodes do not all count at once. */
   #schedule(table: TableName, delayMs: number): void {
     const { rowCheckIntervalMs } = this.#options
-    if (this.#isClosed || rowCheckIntervalMs === 0) return
-    const enqueue = (): void => void (this.#queue = this.#queue.then(() => this.#checkInBackground(table)))
+    if (this.#isClosed) return
+    const enqueue = (): void => {
+      this.#timers.delete(table)
+      this.#queue = this.#queue.then(() => this.#checkInBackground(table))
+    }
     clearTimeout(this.#timers.get(table))
     this.#timers.set(table, setTimeout(enqueue, Math.min(delayMs, rowCheckIntervalMs) * (1 - Math.random() / 10)).unref())
   }

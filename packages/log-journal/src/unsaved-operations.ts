@@ -1,7 +1,7 @@
 /**
- * The operations that are in the journal, but not yet in the inner store. Only their combined effect is kept. So if a
- * slot is overwritten or truncated before it becomes part of a copy, it is never copied. Each effect is tagged with the
- * number of the record that caused it.
+ * The operations that are in the journal, but not yet in the inner store. Only their combined effect is kept. The
+ * effects are written to the inner store in batches (`Copy`). An entry that is overwritten or truncated before it is
+ * batched never reaches that store. Each effect is tagged with the number of the record that caused it.
  */
 import type { Bytes } from '@synod/codec'
 import type { Epoch, Index, StoredSlot, StoreOperation } from '@synod/log'

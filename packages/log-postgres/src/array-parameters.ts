@@ -5,13 +5,13 @@ export function list(numbers: readonly number[]): string {
   return `{${numbers.join(',')}}`
 }
 
-/** Concatenates the byte arrays. Also returns where each of them begins, counted from 1 as in `substring`. */
-export function pack(pieces: readonly Bytes[]): { readonly bytes: Buffer; readonly starts: number[] } {
+/** Concatenates the fields of all rows. Also returns where each row begins, counted from 1 as in `substring`. */
+export function pack(rows: readonly (readonly Bytes[])[]): { readonly bytes: Buffer; readonly starts: number[] } {
   let at = 1
-  const starts = pieces.map((piece) => {
+  const starts = rows.map((fields) => {
     const start = at
-    at += piece.length
+    for (const { length } of fields) at += length
     return start
   })
-  return { bytes: Buffer.concat(pieces, at - 1), starts }
+  return { bytes: Buffer.concat(rows.flat(), at - 1), starts }
 }

@@ -140,7 +140,7 @@ export async function insertParts(
   parts: readonly { readonly index: Index; readonly offset: number; readonly bytes: Bytes }[],
 ): Promise<void> {
   const checksums = parts.map(({ index, offset, bytes }) => blockChecksums(epoch, index, offset, bytes))
-  const packed = pack(parts.flatMap(({ bytes }, at) => [bytes, checksums[at]!]))
+  const packed = pack(parts.map(({ bytes }, at) => [bytes, checksums[at]!]))
   await client.query(
     `insert into ${table} (index, start, bytes, block_checksums)
       select t.index, t.start, substring($6::bytea from t.at for t.length), substring($6::bytea from t.at + t.length for t.sums)
@@ -148,7 +148,7 @@ export async function insertParts(
     [
       list(parts.map(({ index }) => index)),
       list(parts.map(({ offset }) => offset)),
-      list(packed.starts.filter((_, at) => at % 2 === 0)),
+      list(packed.starts),
       list(parts.map(({ bytes }) => bytes.length)),
       list(checksums.map(({ length }) => length)),
       packed.bytes,

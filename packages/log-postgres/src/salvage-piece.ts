@@ -2,9 +2,8 @@
  * Copies all readable rows of a piece into a new table. The old table is not repaired in place, because every update,
  * vacuum or backup would fail again at a damaged page.
  *
- * The rows are read block by block (a block is a page of the table) and not through the index, because the index itself
- * may be damaged. If a range of blocks cannot be read, it is split in half and each half is retried, down to individual
- * rows.
+ * The rows are read page by page and not through the index, because the index itself may be damaged. If a range of
+ * pages cannot be read, it is split in half and each half is retried, down to individual rows.
  */
 import { StoreError } from '@synod/log'
 import { dropUnlessLocked } from '@synod/postgres-schema'
@@ -13,8 +12,8 @@ import type { KnownPiece, PieceDirectory } from './piece-directory.ts'
 import { createSlotsTable, nextNumber, slotColumns } from './piece-tables.ts'
 import { isDamage } from './postgres-failure.ts'
 
-/** How many blocks to copy at once: 8 MiB of rows, plus the entries that are stored outside their rows. */
-const blocksAtOnce = 1024
+/** How many pages to copy at once: 8 MiB of rows, plus the entries that are stored outside their rows. */
+const pagesAtOnce = 1024
 
 /**
  * Copies the readable rows of a piece into a new table, in the caller's transaction. Resolves with the numeric id of
@@ -31,23 +30,23 @@ export async function salvagePiece(client: ClientBase, schema: string, { epoch, 
           select ${slotColumns} from ${table} where ${where} on conflict do nothing`,
       )
     })
-  const copyBlocks = async (from: number, to: number): Promise<void> => {
-    if (await copy(blocksFrom(from, to))) return
+  const copyPages = async (from: number, to: number): Promise<void> => {
+    if (await copy(pagesFrom(from, to))) return
     if (to - from > 1) {
       const middle = (from + to) >>> 1
-      await copyBlocks(from, middle)
-      await copyBlocks(middle, to)
+      await copyPages(from, middle)
+      await copyPages(middle, to)
       return
     }
     // Try the rows one by one. The page itself may be intact, because the damage may be in an entry that is stored
     // outside the page.
     for (const row of await rowsOf(client, table, from)) await copy(`ctid = '${row}'`)
   }
-  const { rows } = await client.query<{ blocks: string }>(
-    `select pg_relation_size('${table}') / current_setting('block_size')::bigint as blocks`,
+  const { rows } = await client.query<{ pages: string }>(
+    `select pg_relation_size('${table}') / current_setting('block_size')::bigint as pages`,
   )
-  const blocks = Number(rows[0]?.blocks)
-  for (let from = 0; from < blocks; from += blocksAtOnce) await copyBlocks(from, Math.min(from + blocksAtOnce, blocks))
+  const pages = Number(rows[0]?.pages)
+  for (let from = 0; from < pages; from += pagesAtOnce) await copyPages(from, Math.min(from + pagesAtOnce, pages))
   await client.query(`update "${schema}".pieces set slots = $3::bigint where epoch = $1::bigint and from_index = $2::bigint`, [
     epoch,
     first,
@@ -87,15 +86,15 @@ export async function unlessDamaged(client: ClientBase, run: () => Promise<void>
   }
 }
 
-async function rowsOf(client: ClientBase, table: string, block: number): Promise<readonly string[]> {
+async function rowsOf(client: ClientBase, table: string, page: number): Promise<readonly string[]> {
   let found: readonly string[] = []
   await unlessDamaged(client, async () => {
-    const { rows } = await client.query<{ row: string }>(`select ctid::text as row from ${table} where ${blocksFrom(block, block + 1)}`)
+    const { rows } = await client.query<{ row: string }>(`select ctid::text as row from ${table} where ${pagesFrom(page, page + 1)}`)
     found = rows.map(({ row }) => row)
   })
   return found
 }
 
-function blocksFrom(from: number, to: number): string {
+function pagesFrom(from: number, to: number): string {
   return `ctid >= '(${from},0)' and ctid < '(${to},0)'`
 }

@@ -44,7 +44,7 @@ const readBatchBytesMax = 4 * 1024 * 1024
  * faster, although it returns the bytes as text.
  */
 const copiedBytesMin = 32 * 1024
-/** For that total, each slice counts as this much longer, because whole blocks are read. */
+/** This is added to each slice's length when choosing COPY, to allow for the rest of its blocks. */
 const sliceExtraBytes = 256
 /** The number of recent pieces that have their own prepared statements. Older pieces have none. */
 const namedPieces = 32
@@ -161,9 +161,9 @@ export class SlotReader {
   #rows({ epoch, slots }: KnownPiece, which: string): Promise<readonly CopiedRow[]> {
     const { schema } = this.#settings
     // Adding up the sizes is cheap: Postgres knows the `octet_length` of an entry without reading the entry, even if it
-    // is stored outside its row.
-    const query = `select index, checksum, header, entry from (
-        select index, checksum, header, entry,
+    // is stored outside its row. The block checksums are selected only so that the slot is repaired if they are unreadable.
+    const query = `select index, checksum, header, entry, block_checksums from (
+        select *,
           sum(octet_length(header) + octet_length(entry)) over (order by index rows between unbounded preceding and 1 preceding) as before
         from (select * from "${schema}".slots_${slots} where epoch = ${epoch} and index ${which} order by index limit ${rowsMax}) first
       ) counted
@@ -323,7 +323,7 @@ export class SlotReader {
    */
   #checked(epoch: Epoch, [indexBytes, checksum, ...parts]: CopiedRow): StoredSlot {
     const index = Number(indexBytes!.readBigInt64BE())
-    const [header, entry] = parts.map((part) => new Uint8Array(part!)) as [Bytes, Bytes]
+    const [header, entry] = parts.slice(0, 2).map((part) => new Uint8Array(part!)) as [Bytes, Bytes]
     // @fault checksum-ignored
     if (slotChecksum(epoch, index, header, entry) !== checksum!.readInt32BE()) {
       throw new StoreError('damaged', `slot ${index} of epoch ${epoch} fails its checksum: repair it from a peer`)

@@ -149,8 +149,8 @@ function slotPart(schema: string, table: number, slots: readonly SlotRow[], para
   const indexes = parameter(list(slots.map(({ index }) => index)), 'bigint[]')
   const checksums = parameter(list(slots.map(({ epoch, index, header, entry }) => slotChecksum(epoch, index, header, entry))), 'integer[]')
   const blocks = slots.map(({ epoch, index, entry }) => blockChecksums(epoch, index, 0, entry))
-  const packed = pack(slots.flatMap(({ header, entry }, at) => [header, entry, blocks[at]!]))
-  const starts = parameter(list(packed.starts.filter((_, at) => at % 3 === 0)), 'integer[]')
+  const packed = pack(slots.map(({ header, entry }, at) => [header, entry, blocks[at]!]))
+  const starts = parameter(list(packed.starts), 'integer[]')
   const headers = parameter(list(slots.map(({ header }) => header.length)), 'integer[]')
   const entries = parameter(list(slots.map(({ entry }) => entry.length)), 'integer[]')
   const sums = parameter(list(blocks.map(({ length }) => length)), 'integer[]')
@@ -178,7 +178,7 @@ function headerPart(schema: string, table: number, { epoch, index, header, entry
 }
 
 function metaPart(schema: string, { meta }: Merged, parameter: Parameter, parts: string[]): void {
-  const packed = pack(meta.map(({ value }) => value))
+  const packed = pack(meta.map(({ value }) => [value]))
   const columns = [
     parameter(list(meta.map(({ epoch }) => epoch)), 'bigint[]'),
     parameter(

@@ -13,8 +13,12 @@ const slots = (...indexes: number[]): StoreOperation[] => indexes.map((index) =>
 const fromPeer = (index: number): StoredSlot => ({ index, header: new Uint8Array(0), entry: Buffer.from(`entry ${index}`) })
 const damage = { code: expect.stringMatching(/^(damaged|missing)$/) as string }
 
-/** Fills a store, zeroes the first page of one of its tables, and opens the store again. */
-async function zeroed(table: string, fill: (store: LogStore) => Promise<void>, pieceBytes = 1024 * 1024) {
+/** Fills a store, zeroes a page of one of its tables, and opens the store again. */
+async function zeroed(
+  table: string,
+  fill: (store: LogStore) => Promise<void>,
+  { pieceBytes = 1024 * 1024, page = 0 as number | string } = {},
+) {
   const database = await testDatabase()
   onTestFinished(() => database[Symbol.asyncDispose]() as Promise<void>)
   const open = async () => {
@@ -25,7 +29,7 @@ async function zeroed(table: string, fill: (store: LogStore) => Promise<void>, p
   const { store } = await open()
   await fill(store)
   await store.close()
-  await zeroPage(database.connectionString, table === 'toast' ? await toastTable(database.connectionString) : `synod_log.${table}`, 0)
+  await zeroPage(database.connectionString, table === 'toast' ? await toastTable(database.connectionString) : `synod_log.${table}`, page)
   return { ...(await open()), open, connectionString: database.connectionString }
 }
 
@@ -82,7 +86,7 @@ it('a lost kept part is not answered with the part that has taken its place', as
     await store.write([...slots(1, 2, 3), decided(3)])
     await reclaim(store, 1)
   }
-  const { store } = await zeroed('kept_4', fill, 50)
+  const { store } = await zeroed('kept_4', fill, { pieceBytes: 50 })
   await reclaim(store, 2)
   expect(await store.slices([{ epoch: 1, index: 1, offset: 0, length: 7 }])).toEqual([undefined])
   await expect(Array.fromAsync(store.readKept(1, 1, 2))).rejects.toThrow(/14 bytes were kept .* only 7 are left/)
@@ -113,8 +117,21 @@ it.each([
   ['piece_numbers', /replace this node/],
 ])('if %s is zeroed, the error says what helps', async (table, advice) => {
   const writeAgain = async (): Promise<void> => {
-    const { store } = await zeroed(table, (first) => first.write([slot(1), decided(1)]), 1)
+    const { store } = await zeroed(table, (first) => first.write([slot(1), decided(1)]), { pieceBytes: 1 })
     await store.write([slot(2), decided(2)])
   }
   await expect(writeAgain()).rejects.toMatchObject({ code: 'damaged', message: expect.stringMatching(advice) as string })
+})
+
+it('a slot whose block checksums are lost counts as damaged, so that it is repaired', async () => {
+  // The checksums of such a large entry are stored outside its row too. The last page of the TOAST table has nothing else.
+  const entry = Buffer.alloc(6_000_000, 'a')
+  const { store } = await zeroed('toast', (former) => former.write([slot(1, entry.toString()), decided(1)]), {
+    page: 'true order by chunk_id desc, chunk_seq desc',
+  })
+  const end = [{ epoch: 1, index: 1, offset: entry.length - 1, length: 1 }]
+  await expect(store.slices(end)).rejects.toMatchObject(damage)
+  await expect(contents(store).then(() => 'intact')).rejects.toMatchObject(damage)
+  await store.repair(1, [{ ...fromPeer(1), entry }])
+  expect(await store.slices(end)).toEqual([Uint8Array.of(97)])
 })

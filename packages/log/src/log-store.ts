@@ -115,7 +115,7 @@ export interface LogStore {
   read(epoch: Epoch, from: Index, to: Index): AsyncIterable<readonly StoredSlot[]>
   /**
    * Returns parts of entries in the requested order. A part that was reclaimed, even partly, is undefined. Throws a
-   * StoreError `missing` if a part does not exist.
+   * StoreError `missing` if a part does not exist, or `damaged` if it fails its checksum.
    */
   slices(requests: readonly Slice[]): Promise<(Bytes | undefined)[]>
   /**

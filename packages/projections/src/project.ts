@@ -206,9 +206,9 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
    * Called when the log has refused the saved checkpoint. Overwrites it with a checkpoint that no log accepts, so that
    * the refusal is permanent.
    *
-   * If the log has lost its last events, a different event takes the checkpoint's position. The node notices this by
-   * comparing fingerprints. But once that event is reclaimed, the node has nothing to compare, and would wrongly accept
-   * the old checkpoint.
+   * Otherwise, the old checkpoint could be accepted again later. After the log loses its last events, a new event
+   * reuses the checkpoint's position. The node detects this from that event's fingerprint, but only until the event is
+   * reclaimed.
    */
   async #markAsLost(lease: ProjectionLease<Db>, signal: AbortSignal): Promise<void> {
     const { position, checkpoint } = lease.start

@@ -154,8 +154,9 @@ export class SupervisedNode {
         this.#options.report(`${this.id}: ${ended.why}; it will not be restarted`)
         if (damagedRuns === damagedRunsMax)
           this.#options.report(
-            `${this.id} has damaged data (see docs/operating.md). If a majority of the nodes is ready, you can replace it: ` +
-              `stop this command, move ${this.#options.folder} away, start again, and run "synod members replace ${this.id}"`,
+            `${this.id} has damaged data. If the advice above does not help and a majority of the nodes is ready, replace it: ` +
+              `stop this command, move ${this.#options.folder} away, start again, and run "synod members replace ${this.id}". ` +
+              'Without a majority, restore a backup (docs/backups.md)',
           )
         return
       }

@@ -150,7 +150,7 @@ export class Supervisor {
     if (signal.aborted) return
     report(`starting Postgres for ${ids.join(', ')}`)
     const databases = this.#nodes.map((node) => node.database())
-    // One damaged database must not keep the other nodes from running. Its node reports the damage when it is run.
+    // After `data_folder_damaged`, the other nodes still start. The damaged node reports the error when it is run.
     const ignoreDamage = (error: ServerError): void => {
       if (error.code !== 'data_folder_damaged') throw error
     }

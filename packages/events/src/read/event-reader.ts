@@ -175,9 +175,9 @@ export class EventReader {
   }
 
   /**
-   * Handles events whose records the log did not return. Returns false if they are all hidden by now. Otherwise, asks the
-   * log for a repair and returns true, and the caller must read the records again. Throws if a visible event still has no
-   * record, because readers would see a gap.
+   * Handles events whose records the log did not return. Returns false if they are all hidden by now. Otherwise, has
+   * the log repair the first visible one and returns true. The caller must then read the records again. Throws if the
+   * record cannot be restored, because readers would see a gap.
    */
   async repairMissing(missing: Found[]): Promise<boolean> {
     const [gone] = await this.#visible(missing)

@@ -19,7 +19,7 @@ export interface SavedKeys {
 }
 
 export interface KeyStore {
-  /** Returns all saved contents by name, skipping any that are damaged. `onDamaged` gets the paths of those. */
+  /** Returns all intact contents by name. Calls `onDamaged` with the path of each damaged file. */
   load(onDamaged?: (path: string) => void): Promise<ReadonlyMap<string, SavedKeys>>
   /**
    * Saves the content durably and atomically, and destroys the previous content. Names consist of letters, digits and

@@ -178,8 +178,9 @@ export class Epochs {
     const decided = base + storedEpoch(recovered, configuration.epoch).decidedThrough
     // The store may contain a seal that is missing from its chain, and void entries after that seal.
     const stored = (await this.#sealStored(Math.max(saved, base) + 1, Math.min(decided, flushed))) ?? decided
-    // Also stop at the seal that gives this node its vote. That seal is newer than anything that the machine has
-    // flushed. So if the seal's slot is below `flushed`, the machine's state was built from another log.
+    // Stop at `flushed`, or earlier at the seal that gives this node its vote. That seal was decided after the
+    // machine's last flush, so its slot should be above `flushed`. If it is below, the machine's state was built from
+    // another log.
     const isDone = (slot: Slot): boolean => slot >= flushed || (this.#chain.current.base > base && this.#hasVote(this.#chain.current))
     if (isDone(stored)) return stored
     let filled = (this.#filled = stored)

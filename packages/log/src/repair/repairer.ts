@@ -64,7 +64,7 @@ export class Repairer {
     await this.#inTurn({ name: `the size of ${describeRange(epoch, piece)}` }, async () => {
       try {
         // A read of the first slot checks the size of the whole piece (`KeptSizeChecker`).
-        await readThrough(this.#options.store.readKept(epoch, piece.from, piece.from))
+        for (const slot of [piece.from, index]) await readThrough(this.#options.store.readKept(epoch, slot, slot))
       } catch (error) {
         if (!isDamage(error)) throw error
         await this.#replacePiece(epoch, piece, error)

@@ -79,7 +79,7 @@ async function readCheckpoint(file: string): Promise<z.infer<typeof content> | u
     text = await readFile(file, 'utf8')
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined
-    throw new InputError(`the checkpoint ${file} cannot be read (${(error as Error).message}): correct that, or choose another file`)
+    throw new InputError(`the checkpoint ${file} cannot be read (${(error as Error).message}): choose another file, or make it readable`)
   }
   try {
     return content.parse(JSON.parse(text))

@@ -8,8 +8,8 @@ const tracedMetadataBytesMax = 262_144
 
 /**
  * Wraps a store to add a span to the trace of each append. The span lasts from the append's arrival until a quorum has
- * the append on disk and this node has applied it. An append without a trace gets no span, so a node never starts a
- * trace of its own.
+ * the append on disk and this node has applied it. An append without a sampled trace gets no span, so a node never
+ * starts a trace of its own.
  */
 export function tracedStore(store: EventStore, tracer: Tracer, node: Pick<NodeLife, 'id' | 'status'>): EventStore {
   return {
