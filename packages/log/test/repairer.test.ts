@@ -1,4 +1,6 @@
-import { EpochChain, StoreError, type LogStore } from '@synod/log'
+import { Readable } from 'node:stream'
+import { setImmediate as turn } from 'node:timers/promises'
+import { EpochChain, LogError, StoreError, type LogStore } from '@synod/log'
 import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
 import { expect, test, vi } from 'vitest'
 import { DamageRecord } from '../src/repair/damage-record.ts'
@@ -49,16 +51,73 @@ test.for(['closed', 'fenced', 'disk_full'] as const)(
   },
 )
 
-test('a read of a damaged slice succeeds if another reader has repaired the slot in the meantime', async () => {
-  const store: LogStore = memoryLogStore(new MemoryDisk())
-  const recovered = await store.open('n1')
-  const repairing = new RepairingLogStore({ store, recovered, chain: EpochChain.begin(genesis.configuration), source: {} as SlotSource })
+/** Returns a store in which slots 1 and 2 are reclaimed, and slot 3 is whole. No peer has any of them. */
+async function withoutHelp() {
+  const disk = new MemoryDisk()
+  const store: LogStore = memoryLogStore(disk)
+  const source = {
+    fetch: vi.fn<SlotSource['fetch']>(async () => undefined),
+    kept: vi.fn<SlotSource['kept']>(async function* () {
+      yield await Promise.reject(new LogError('unavailable', 'no peer answers'))
+    }),
+  }
+  const warn = vi.fn<(message: string) => void>()
+  const chain = EpochChain.begin(genesis.configuration)
+  const repairing = new RepairingLogStore({ store, recovered: await store.open('n1'), chain, source: source as never, warn })
+  await repairing.writeKept(
+    1,
+    { from: 1, to: 2 },
+    [1, 2].map((index) => ({ index, parts: [{ offset: 0, bytes: Uint8Array.of(7) }] })),
+  )
   await repairing.write([
-    { op: 'slot', epoch: 1, index: 1, header: new Uint8Array(0), entry: Uint8Array.of(7) },
-    { op: 'decidedThrough', epoch: 1, index: 1 },
+    { op: 'slot', epoch: 1, index: 3, header: new Uint8Array(0), entry: Uint8Array.of(7) },
+    { op: 'decidedThrough', epoch: 1, index: 3 },
   ])
+  return { disk, store, source, warn, repairing }
+}
+
+const firstByteOf = (index: number) => [{ epoch: 1, index, offset: 0, length: 1 }]
+
+test('a read of a damaged slice succeeds if another reader has repaired the slot in the meantime', async () => {
+  const { store, repairing } = await withoutHelp()
   const damaged = new StoreError('damaged', 'a page is unreadable')
   vi.spyOn(store, 'slices').mockRejectedValueOnce(damaged).mockRejectedValueOnce(damaged)
-  expect(await repairing.slices([{ epoch: 1, index: 1, offset: 0, length: 1 }])).toEqual([Uint8Array.of(7)])
-  await expect(repairing.slices([{ epoch: 1, index: 1, offset: 0, length: 2 }])).rejects.toMatchObject({ code: 'missing' })
+  expect(await repairing.slices(firstByteOf(3))).toEqual([Uint8Array.of(7)])
+  await expect(repairing.slices([{ epoch: 1, index: 3, offset: 0, length: 2 }])).rejects.toMatchObject({ code: 'missing' })
+})
+
+test('after a repair has failed, a local read repeats it, but a request from a peer does not', async () => {
+  const { disk, source, repairing } = await withoutHelp()
+  disk.damage(1, 3)
+  for (let request = 0; request < 3; request++) {
+    expect(await Array.fromAsync(repairing.undamaged.read(1, 3, 3))).toEqual([])
+    await turn()
+  }
+  expect(source.fetch).toHaveBeenCalledTimes(1)
+  await expect(repairing.slices(firstByteOf(3))).rejects.toMatchObject({ code: 'damaged' })
+  expect(source.fetch).toHaveBeenCalledTimes(2)
+})
+
+test('a reclaim that misses a kept part starts the repair of its piece', async () => {
+  const { disk, store, source, repairing } = await withoutHelp()
+  disk.lose(1, 1)
+  vi.spyOn(store, 'reclaim').mockRejectedValueOnce(new StoreError('reclaimed', 'slot 1 was reclaimed'))
+  await expect(repairing.reclaim(1, store.pieces(1, 2)[0]!, Readable.from([]))).rejects.toBeInstanceOf(StoreError)
+  expect(source.kept).toHaveBeenCalled()
+})
+
+test('a missing part is checked itself, because its piece still has the right size if only its offset is damaged', async () => {
+  const { disk, store, repairing } = await withoutHelp()
+  disk.damage(1, 2)
+  vi.spyOn(store, 'slices').mockResolvedValue([undefined])
+  await expect(repairing.slices(firstByteOf(2), { mustExist: true })).rejects.toMatchObject({ code: 'damaged' })
+})
+
+test('the database is not blamed if no peer sends the kept parts', async () => {
+  const { disk, store, warn, repairing } = await withoutHelp()
+  disk.damage(1, 2)
+  const cause = new LogError('unavailable', 'no peer answers')
+  vi.spyOn(store, 'reclaim').mockRejectedValue(new StoreError('unavailable', 'Postgres cannot be used', { cause }))
+  await expect(repairing.slices(firstByteOf(2))).rejects.toMatchObject({ code: 'damaged' })
+  expect(warn.mock.calls).toEqual([[expect.stringMatching(/\(no peer answers\)$/)]])
 })

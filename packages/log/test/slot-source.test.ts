@@ -1,11 +1,12 @@
 import type { Bytes, NodeId } from '@synod/codec'
 import { EpochChain } from '@synod/log'
+import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
 import { pause } from '@synod/scheduler'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
 import { expect, it } from 'vitest'
 import { answerEntries } from '../src/epochs/decided-entries.ts'
 import { StoreError } from '../src/log-store.ts'
-import { SlotSource } from '../src/repair/slot-source.ts'
+import { answerKept, SlotSource } from '../src/repair/slot-source.ts'
 import { genesis } from './support/open-node.ts'
 
 /** How a question ends after `afterMs`: the peer sends the slot, says that it is reclaimed, or does not answer. */
@@ -77,4 +78,29 @@ it('a slot counts as reclaimed only if every voter says so', async () => {
   const { outcome, ms } = await search({ n2: reclaimed, n3: [{ afterMs: 1_500, act: 'timeout' }] })
   expect(outcome).toBeUndefined()
   expect(ms).toBeGreaterThanOrEqual(30_000)
+})
+
+it('a reclaimed piece is put together from peers that have each damaged another part of it', async () => {
+  const scheduler = new VirtualScheduler()
+  const chain = EpochChain.begin(genesis.configuration)
+  const piece = { from: 1, to: 40 }
+  const kept = Array.from({ length: 40 }, (_, at) => ({ index: at + 1, parts: [{ offset: 0, bytes: Uint8Array.of(at) }] }))
+  const damagedAt = async (...indexes: number[]) => {
+    const disk = new MemoryDisk()
+    const store = memoryLogStore(disk)
+    await store.open('n1')
+    await store.writeKept(1, piece, kept)
+    for (const index of indexes) disk.damage(1, index)
+    return store
+  }
+  const [n2, n3] = [await damagedAt(1, 25), await damagedAt(26, 40)]
+  const ask = (peer: NodeId, _topic: string, question: Bytes) => answerKept(peer === 'n2' ? n2 : n3, chain, 40, question)
+  const source = new SlotSource({ exchange: { ask }, peers: () => ['n2', 'n3'], scheduler })
+  let result: unknown
+  Array.fromAsync(source.kept(chain, 1, piece)).then(
+    (batches) => (result = batches.flat()),
+    (error: unknown) => (result = error),
+  )
+  await scheduler.runUntil(() => result !== undefined, 120_000)
+  expect(result).toMatchObject(kept)
 })

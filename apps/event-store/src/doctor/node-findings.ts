@@ -126,7 +126,8 @@ function damage({ id, checkup }: ObservedNode, site: Site): readonly Finding[] {
       name: 'damagedSlots',
       about: id,
       what: `A disk or memory fault has damaged the log of ${id}: ${damaged}.`,
-      meaning: 'The node fetches damaged slots from the others, and has returned no damaged data. But the disk will probably fail.',
+      meaning:
+        'The node fetches damaged slots from the others, and has returned no damaged data. But the disk will probably fail. If some slots could not be fetched, keep all disks, and see "If no peer has a copy" in docs/operating.md.',
       steps: [
         site.on(id, 'look for disk errors, and replace the disk soon:', 'journalctl --dmesg --priority err --lines 20', 'smartctl --scan'),
       ],

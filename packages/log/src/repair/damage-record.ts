@@ -24,6 +24,10 @@ export class DamageRecord {
     return `${damagedSlots} slots of its log were found damaged ${rest}: check its disk`
   }
 
+  isLost({ name }: DamagedPart): boolean {
+    return this.#lost.has(name)
+  }
+
   /** Records that the part could not be repaired. Returns false if that was already known. */
   onLost(part: DamagedPart): boolean {
     if (this.#lost.has(part.name)) return false

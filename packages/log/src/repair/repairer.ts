@@ -4,6 +4,7 @@
  */
 import type { EpochChain } from '../epochs/epoch-chain.ts'
 import { isDamage, isReclaimed, StoreError, type KeptSlot, type LogStore, type Piece, type Slice } from '../log-store.ts'
+import { LogError } from '../ordered-log.ts'
 import type { Epoch, Index, Slot } from '../slot.ts'
 import type { DamagedPart, DamageRecord } from './damage-record.ts'
 import type { FetchedSlots, SlotSource } from './slot-source.ts'
@@ -40,6 +41,15 @@ export class Repairer {
     return this.#inTurn(slotPart(epoch, index), () => this.#fetchSlot(epoch, index, why))
   }
 
+  /**
+   * Starts to repair a slot that a peer has asked for, unless an earlier repair of it has failed. Otherwise, nodes with
+   * the same damaged slot would restart each other's repairs forever.
+   */
+  repairForPeer(epoch: Epoch, index: Index, why: StoreError): void {
+    if (this.#options.damage.isLost(slotPart(epoch, index))) return
+    this.repairSlot(epoch, index, why).catch(() => {}) // the operator was warned
+  }
+
   /** Resolves when the kept parts of a reclaimed piece can be read again. Throws `why` if they cannot be repaired. */
   repairPiece(epoch: Epoch, piece: Piece, why: StoreError): Promise<void> {
     return this.#inTurn(keptPart(epoch, piece), async () => {
@@ -57,8 +67,8 @@ export class Repairer {
     return piece?.keptBytes === undefined ? this.repairSlot(epoch, index, why) : this.repairPiece(epoch, piece, why)
   }
 
-  /** If the slice is in a reclaimed piece that has lost kept parts, repairs that piece. Throws if that is impossible. */
-  async repairLostParts({ epoch, index }: Slice): Promise<void> {
+  /** If the slot is in a reclaimed piece that has lost kept parts, repairs that piece. Throws if that is impossible. */
+  async repairLostParts(epoch: Epoch, index: Index): Promise<void> {
     const piece = this.#pieceOf(epoch, index)
     if (piece?.keptBytes === undefined) return
     await this.#inTurn({ name: `the size of ${describeRange(epoch, piece)}` }, async () => {
@@ -127,10 +137,11 @@ export class Repairer {
     try {
       await store.reclaim(epoch, piece, this.#keptByPeers(epoch, piece))
     } catch (error) {
-      const { code } = error as StoreError
+      const { code, cause } = error as StoreError
       if (code === 'closed') throw error
       const reason = code === 'fenced' || code === 'disk_full' ? 'the store cannot write the copy from the peers' : undefined
-      this.#reportLost(keptPart(epoch, piece), error as Error, reason)
+      // The store may have wrapped the failure of the peers in an error about itself.
+      this.#reportLost(keptPart(epoch, piece), cause instanceof LogError ? cause : (error as Error), reason)
       throw why
     }
     damage.onPieceReplaced(epoch, piece)

@@ -54,7 +54,7 @@ export class RepairingLogStore implements LogStore {
     pieces: (epoch, through) => this.#store.pieces(epoch, through),
     read: (epoch, from, to) =>
       this.#read(epoch, from, to, (index, why) => {
-        this.#repairer.repairSlot(epoch, index, why).catch(() => {}) // the operator was warned
+        this.#repairer.repairForPeer(epoch, index, why)
         return Promise.resolve(false)
       }),
   }
@@ -153,7 +153,7 @@ export class RepairingLogStore implements LogStore {
 
   /** See `OrderedLog.slices` for `mustExist`. */
   async slices(requests: readonly Slice[], { mustExist = false } = {}): Promise<(Bytes | undefined)[]> {
-    if (mustExist) for (const request of requests) await this.#repairer.repairLostParts(request)
+    if (mustExist) for (const { epoch, index } of requests) await this.#repairer.repairLostParts(epoch, index)
     try {
       return await this.#store.slices(requests)
     } catch (error) {
@@ -186,6 +186,8 @@ export class RepairingLogStore implements LogStore {
       await this.#store.reclaim(epoch, piece, keep)
       this.#damage.forgetLost(epoch, piece)
     } catch (error) {
+      // A kept part that the disk has lost looks like a reclaimed one.
+      if (isReclaimed(error)) await this.#repairer.repairLostParts(epoch, piece.from)
       if (!isDamage(error)) throw error
       const { from, to, keptBytes } = piece
       try {

@@ -5,7 +5,7 @@
 import { bytesEqual, record, u53, type Bytes, type NodeId, decode, encode } from '@synod/codec'
 import { decodeEntriesAnswer, encodeEntriesQuestion, type EntriesAnswer } from '../epochs/decided-entries.ts'
 import { branchBytes, type EpochChain } from '../epochs/epoch-chain.ts'
-import type { KeptSlot, Piece } from '../log-store.ts'
+import { isDamage, type KeptSlot, type Piece } from '../log-store.ts'
 import type { DecidedEntry } from '../loglet.ts'
 import { LogError } from '../ordered-log.ts'
 import { fixed } from '../shapes.ts'
@@ -107,9 +107,34 @@ export async function answerKept(store: ReadableStore, chain: EpochChain, applie
   const asked = chain.of(epoch)
   if (asked !== undefined && bytesEqual(asked.branch, branch)) {
     const last = Math.min(to, Math.min(chain.endOf(epoch) ?? applied, applied) - asked.base)
-    for await (const page of logPages(store, epoch, last, Math.max(1, from))) return encodeLogPage(page)
+    const page = await intactPage(store, epoch, Math.max(1, from), last)
+    if (page !== undefined) return encodeLogPage(page)
   }
   throw new LogError('refused', `this node does not have slot ${from} of epoch ${epoch}`)
+}
+
+/**
+ * Returns a page that begins at `from` and ends before the first damaged slot. The node that asks can then get that slot
+ * from another peer. Returns undefined if the range is empty, or if its first slot is damaged.
+ */
+async function intactPage(store: ReadableStore, epoch: Epoch, from: Index, to: Index): Promise<LogPage | undefined> {
+  const pageThrough = async (last: Index): Promise<LogPage | undefined> => {
+    try {
+      for await (const page of logPages(store, epoch, last, from)) return page
+    } catch (error) {
+      if (!isDamage(error)) throw error
+    }
+    return undefined
+  }
+  let page = await pageThrough(to)
+  if (page !== undefined) return page
+  // The error does not say which slot is damaged, so double the number of slots until a read fails.
+  for (let count = 1; count <= to - from; count *= 2) {
+    const longer = await pageThrough(from + count - 1)
+    if (longer === undefined) break
+    page = longer
+  }
+  return page
 }
 
 /**

@@ -14,6 +14,7 @@ export interface DeadlineOptions {
   readonly waitsAgain?: () => boolean
 }
 
+const lateRead = 'no answer in time: try again, or ask another node'
 const unknownOutcome =
   'no answer in time, so the outcome is unknown: an append is safe to repeat with the same Idempotency-Key or the same event ids'
 
@@ -26,14 +27,14 @@ export async function withDeadline<T>(
   response: ServerResponse,
   milliseconds: number,
   run: (signal: AbortSignal) => Promise<T>,
-  { message = unknownOutcome, graceMilliseconds: grace = graceMilliseconds, ending, waitsAgain }: DeadlineOptions = {},
+  { message, graceMilliseconds: grace = graceMilliseconds, ending, waitsAgain }: DeadlineOptions = {},
 ): Promise<T> {
   const controller = new AbortController()
   const onClose = (): void => controller.abort(unavailable('the client has gone'))
   const tooLate = Promise.withResolvers<never>()
   const timers: NodeJS.Timeout[] = []
   const onDeadline = (): void => {
-    const late = unavailable(message)
+    const late = unavailable(message ?? (response.req.method === 'GET' ? lateRead : unknownOutcome))
     controller.abort(late)
     timers.push(setTimeout(() => tooLate.reject(late), grace))
   }
