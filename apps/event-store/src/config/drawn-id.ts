@@ -1,5 +1,8 @@
 import { randomBytes } from 'node:crypto'
 
+/** Matches the ids that `drawId` returns. */
+export const idPattern = /^[0-9a-f]{32}$/
+
 /** Generates a random id for a cluster, or for one incarnation of a store: 32 hexadecimal digits. */
 export function drawId(): string {
   return randomBytes(16).toString('hex')

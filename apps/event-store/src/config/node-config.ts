@@ -4,6 +4,7 @@
  */
 import { timerMsMax } from '@synod/scheduler'
 import { z } from 'zod'
+import { idPattern } from './drawn-id.ts'
 
 export const packageName = z.string().min(1).max(214)
 const missingId = 'is missing: run "synod init --new" on one node to create it, and copy it to the others'
@@ -21,7 +22,7 @@ const consensus = pluggable.extend({
 })
 const hex32 = z
   .string({ error: ({ input }) => (input === undefined ? missingId : undefined) })
-  .regex(/^[0-9a-f]{32}$/, 'must be 32 hexadecimal digits in lower case')
+  .regex(idPattern, 'must be 32 hexadecimal digits in lower case')
 export const nodeId = z.string().regex(/^[a-z0-9-]{1,64}$/, 'must be 1 to 64 characters of a-z, 0-9 and -')
 /** Trailing slashes are removed, because paths are appended to the URL. */
 export const baseUrl = z.url({ protocol: /^https?$/ }).overwrite((url) => url.replace(/(?<!\/)\/+$/, ''))
