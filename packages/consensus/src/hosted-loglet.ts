@@ -19,7 +19,6 @@ import {
   type StoreOperation,
 } from '@synod/log'
 import type { Bytes, NodeId } from '@synod/codec'
-import { CatchUp } from './catch-up.ts'
 import { tickMs } from './core-parts/core-settings.ts'
 import { copyOf } from './core-parts/plain-data.ts'
 import { Delivery } from './delivery.ts'
@@ -28,6 +27,7 @@ import { LetterCodec } from './letter-codec.ts'
 import { Outbox } from './outbox.ts'
 import { decodeBatch } from './message-batch.ts'
 import type { Effect, Input, Protocol, ProtocolDefinition, Token } from './protocol.ts'
+import { VoterCatchUp } from './voter-catch-up.ts'
 
 const stepDownMs = 1000
 const messageChannel = 1
@@ -43,7 +43,7 @@ export class HostedLoglet<M> implements Loglet {
   readonly #core: Protocol<M>
   readonly #outbox: Outbox
   readonly #delivery: Delivery
-  readonly #catchUp: CatchUp
+  readonly #catchUp: VoterCatchUp
   readonly #entries: EntryExchange
   readonly #letters: LetterCodec<M>
   readonly #offers = new Map<number, (as: 'offered' | 'refused' | 'abandoned') => void>()
@@ -85,14 +85,14 @@ export class HostedLoglet<M> implements Loglet {
     this.#letters = new LetterCodec(this.#core.codec, this.#entries)
     this.#outbox = new Outbox(options.scheduler, (to, body) => options.network.send(to, messageChannel, body))
     this.#delivery = new Delivery(options.store, options.configuration.epoch, options.recovered.decidedThrough)
-    this.#catchUp = new CatchUp({
-      peers: members.filter((node) => node !== options.self),
-      network: options.network,
-      scheduler: options.scheduler,
+    this.#catchUp = new VoterCatchUp({
+      ...options,
       entries: this.#entries,
       delivery: this.#delivery,
-      learn: (entry) => this.#step({ kind: 'learn', ...entry }),
-      lastToken: () => this.#lastToken,
+      learn: (entries) => {
+        for (const entry of entries) this.#step({ kind: 'learn', ...entry })
+        return this.#lastToken
+      },
     })
     options.network.on(messageChannel, (from, body) => this.#onMessages(from, body))
     // The first tick has to wait until the caller has finished its own constructor.
@@ -183,7 +183,6 @@ export class HostedLoglet<M> implements Loglet {
     if (this.#closed) return
     const { scheduler } = this.#options
     this.#step({ kind: 'tick', now: /* @fault timer-on-the-wall-clock */ scheduler.now() })
-    this.#catchUp.onTick()
     this.#entries.onTick()
     if (!this.#closed) this.#cancelTick = scheduler.at(scheduler.now() + tickMs, () => this.#tick())
   }
@@ -265,7 +264,7 @@ export class HostedLoglet<M> implements Loglet {
         for (const listener of this.#listeners) listener()
         return
       case 'fetch':
-        this.#catchUp.fetch(effect.from, effect.to, effect.peer)
+        this.#catchUp.want(effect, effect.peer)
         return
       case 'trace':
         this.#traced.set(effect.event, (this.#traced.get(effect.event) ?? 0) + 1)

@@ -1,4 +1,4 @@
-import { clusterIdentity, longestStore, PeerNetwork, type Configuration, type LogStore } from '@synod/log'
+import { clusterIdentity, entriesAnswerCodec, longestStore, PeerNetwork, type Configuration, type LogStore } from '@synod/log'
 import { MemoryDisk, memoryLogStore } from '@synod/log/memory'
 import { memoryNetwork } from '@synod/transport/memory'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
@@ -6,15 +6,26 @@ import { ByteReader, ByteWriter, type Bytes } from '@synod/codec'
 import { hostProtocol, majority, type Input, type Protocol } from '@synod/consensus'
 import { describe, expect, it } from 'vitest'
 
-const requestChannel = 2
-const replyChannel = 3
+/** The test writes and reads the frames of `LogExchange` itself, so that it can delay and repeat answers. */
+const requestChannel = 8
+const replyChannel = 9
+const entriesTopic = 1
 const text = (body: string): Bytes => new TextEncoder().encode(body)
+
+interface Request {
+  readonly peer: string
+  readonly id: number
+  readonly isProbe: boolean
+}
 
 /** A node whose core only fetches and learns entries, and two peers whose messages the test sends. */
 class Rig {
   readonly scheduler = new VirtualScheduler()
   readonly learned: { index: number; entry: string }[] = []
-  readonly heard: { peer: string; channel: number; body: Bytes; at: number }[] = []
+  /** The requests and probes that this node has sent. */
+  readonly sent: Request[] = []
+  /** The answers that this node has sent: the indexes of the entries, or the reason why it has sent none. */
+  readonly served: (readonly number[] | string)[] = []
   readonly failures: Error[] = []
   readonly peers = new Map<string, PeerNetwork>()
   reclaimedThrough = 0
@@ -44,8 +55,8 @@ class Rig {
     for (const peer of ['n2', 'n3']) {
       const link = open(peer)
       this.peers.set(peer, link)
-      for (const channel of [requestChannel, replyChannel])
-        link.on(channel, (_, body) => this.heard.push({ peer, channel, body, at: this.scheduler.now() }))
+      link.on(requestChannel, (_, body) => this.sent.push(readRequest(peer, new ByteReader(body))))
+      link.on(replyChannel, (_, body) => this.served.push(readAnswer(new ByteReader(body))))
     }
     const store: LogStore = memoryLogStore(new MemoryDisk({ pieceBytes: 5 }), {
       defer: (run) => void this.scheduler.at(this.scheduler.now() + 1, run),
@@ -96,14 +107,14 @@ class Rig {
   }
 
   ask(peer: string, from: number, to: number): void {
-    this.peers.get(peer)?.send('n1', requestChannel, new ByteWriter().u53(from).u53(to).finish())
+    this.peers.get(peer)?.send('n1', requestChannel, new ByteWriter().u53(1).u8(entriesTopic).u53(from).u53(to).finish())
   }
 
-  answer(peer: string, from: number, entries: readonly string[]): void {
-    const reply = new ByteWriter().u53(from).u32(entries.length)
-    for (const entry of entries) reply.bytes(text('h')).bytes(text(entry))
-    // The reply refers to no large entries.
-    this.peers.get(peer)?.send('n1', replyChannel, new ByteWriter().bytes(reply.finish()).u8(0).finish())
+  /** Answers a request, by default the last one that `peer` has received. */
+  answer(peer: string, from: number, entries: readonly string[], { id } = this.sent.findLast((sent) => sent.peer === peer)!): void {
+    const answer = entriesAnswerCodec.encode(entries.map((entry, at) => ({ index: from + at, header: text('h'), entry: text(entry) })))
+    // The last byte says that the answer refers to no large entries.
+    this.peers.get(peer)?.send('n1', replyChannel, new ByteWriter().u53(id).u8(1).bytes(answer).u8(0).finish())
   }
 
   /** The core asks for the entries at the first tick after `afterMs`. */
@@ -116,19 +127,22 @@ class Rig {
     }
   }
 
-  /** The replies with slots that this node has sent. */
-  get served(): { readonly from: number; readonly slots: number }[] {
-    return this.heard
-      .filter(({ channel }) => channel === replyChannel)
-      .map(({ body }) => {
-        const reader = new ByteReader(new ByteReader(body).bytes())
-        return { from: reader.u53(), slots: reader.u32() }
-      })
-  }
-
+  /** The peers that this node has sent requests and probes to. */
   get requests(): string[] {
-    return this.heard.filter(({ channel }) => channel === requestChannel).map(({ peer }) => peer)
+    return this.sent.map(({ peer }) => peer)
   }
+}
+
+function readRequest(peer: string, reader: ByteReader): Request {
+  const [id, , from, to] = [reader.u53(), reader.u8(), reader.u53(), reader.u53()]
+  return { peer, id, isProbe: to < from }
+}
+
+function readAnswer(reader: ByteReader): readonly number[] | string {
+  reader.u53()
+  if (reader.u8() === 0) return 'refused'
+  const answer = entriesAnswerCodec.decode(reader.bytes())
+  return typeof answer === 'string' ? answer : answer.map(({ index }) => index)
 }
 
 describe('catch-up', () => {
@@ -137,21 +151,21 @@ describe('catch-up', () => {
     await rig.open(5)
     rig.ask('n2', 2, 9)
     await rig.scheduler.run(100)
-    expect(rig.served).toEqual([{ from: 2, slots: 4 }])
+    expect(rig.served).toEqual([[2, 3, 4, 5]])
   })
 
-  it('gives no answer for reclaimed entries, and still returns the others', async () => {
+  it('says that entries are reclaimed, and still returns the others', async () => {
     const rig = new Rig()
     await rig.open(8, undefined, true)
     expect(rig.reclaimedThrough).toBeGreaterThan(0)
     expect(rig.reclaimedThrough).toBeLessThan(8)
     rig.ask('n2', 1, 8)
     await rig.scheduler.run(100)
-    expect(rig.served).toEqual([])
+    expect(rig.served).toEqual(['reclaimed'])
     expect(rig.failures).toEqual([])
     rig.ask('n2', rig.reclaimedThrough + 1, 8)
     await rig.scheduler.run(100)
-    expect(rig.served).toEqual([{ from: rig.reclaimedThrough + 1, slots: 8 - rig.reclaimedThrough }])
+    expect(rig.served).toEqual(['reclaimed', [1, 2, 3, 4, 5, 6, 7, 8].slice(rig.reclaimedThrough)])
   })
 
   it('returns nothing after a gap in its own store, because the indexes would be wrong', async () => {
@@ -159,7 +173,16 @@ describe('catch-up', () => {
     await rig.open(5, 3)
     rig.ask('n2', 1, 5)
     await rig.scheduler.run(100)
-    expect(rig.served).toEqual([])
+    expect(rig.served).toEqual(['refused'])
+    expect(rig.failures).toEqual([])
+  })
+
+  it('refuses a request for index 0', async () => {
+    const rig = new Rig()
+    await rig.open(5)
+    rig.ask('n2', 0, 5)
+    await rig.scheduler.run(100)
+    expect(rig.served).toEqual(['refused'])
     expect(rig.failures).toEqual([])
   })
 
@@ -168,7 +191,7 @@ describe('catch-up', () => {
     rig.fetch(1, 2, 'n2')
     await rig.open(0)
     await rig.scheduler.run(1500)
-    expect(rig.heard.filter(({ channel }) => channel === requestChannel)).toHaveLength(2)
+    expect(rig.requests).toEqual(['n2', 'n3'])
     rig.answer('n2', 1, ['a', 'b'])
     await rig.scheduler.run(100)
     expect(rig.learned).toEqual([
@@ -214,40 +237,45 @@ describe('catch-up', () => {
 
   it('asks a peer again only when a probe shows that its answer is not still on the link', async () => {
     const rig = new Rig()
-    const slotsAsked = (): number[] => rig.heard.filter(({ peer }) => peer === 'n2').map(({ body }) => new ByteReader(body).u53())
-    const askAgain = async (): Promise<number> => {
+    const sentToN2 = (): Request[] => rig.sent.filter(({ peer }) => peer === 'n2')
+    const askAgain = async (): Promise<Request> => {
       await rig.scheduler.run(3000)
+      const { length } = sentToN2()
       rig.fetch(1, 2, 'n2')
-      await rig.scheduler.run(50)
-      return slotsAsked().at(-1)!
+      await rig.scheduler.runUntil(() => sentToN2().length > length, 1000)
+      return sentToN2().at(-1)!
     }
-    const requestsAfterAnswerTo = async (probe: number): Promise<number> => {
-      rig.answer('n2', probe, [])
+    const requestsAfterAnswerTo = async (probe: Request): Promise<number> => {
+      rig.answer('n2', 1, [], probe)
       await rig.scheduler.run(1)
-      return slotsAsked().filter((slot) => slot === 1).length
+      return sentToN2().filter(({ isProbe }) => !isProbe).length
     }
     rig.fetch(1, 2, 'n2')
     await rig.open(0)
-    const first = await askAgain()
-    expect(first).not.toBe(1)
+    const [early, first] = [await askAgain(), await askAgain()]
+    expect([early.isProbe, first.isProbe]).toEqual([true, true])
     expect(await requestsAfterAnswerTo(first)).toBe(2)
     // A late answer to an earlier probe says nothing about the second request.
     const second = await askAgain()
-    expect(await requestsAfterAnswerTo(first)).toBe(2)
+    expect(await requestsAfterAnswerTo(early)).toBe(2)
     expect(await requestsAfterAnswerTo(second)).toBe(3)
-    rig.ask('n3', second, second)
+    rig.ask('n3', 1, 0)
     await rig.scheduler.run(10)
-    expect(rig.served).toEqual([{ from: second, slots: 0 }])
+    expect(rig.served).toEqual([[]])
   })
 
-  it('ignores answers to other questions, and repeated ones', async () => {
+  it('ignores answers that begin at another index, and repeated ones', async () => {
     const rig = new Rig()
     rig.fetch(1, 4, 'n2')
     await rig.open(0)
     await rig.scheduler.run(100)
     rig.answer('n2', 3, ['c'])
-    rig.answer('n2', 1, ['a'])
-    rig.answer('n2', 1, ['a'])
+    await rig.scheduler.run(10)
+    expect(rig.requests).toEqual(['n2', 'n3'])
+    rig.answer('n3', 1, ['a'])
+    rig.answer('n3', 1, ['a'])
+    await rig.scheduler.run(10)
+    rig.answer('n3', 1, ['a'])
     await rig.scheduler.run(100)
     expect(rig.learned).toEqual([{ index: 1, entry: 'a' }])
   })

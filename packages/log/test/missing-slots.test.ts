@@ -2,16 +2,15 @@ import type { NodeId } from '@synod/codec'
 import { pause } from '@synod/scheduler'
 import { VirtualScheduler } from '@synod/scheduler/virtual'
 import { expect, it } from 'vitest'
-import { answerEntries } from '../src/epochs/decided-entries.ts'
+import { answerEntries, entriesAnswerCodec } from '../src/epochs/decided-entries.ts'
 import { EpochChain } from '../src/epochs/epoch-chain.ts'
 import { watchMissingSlots } from '../src/snapshot/missing-slots.ts'
 import { LogError } from '../src/ordered-log.ts'
 import { genesis } from './support/open-node.ts'
 
 const chain = EpochChain.begin(genesis.configuration)
-/** Answers from peers, encoded as in decided-entries.ts. */
-const reclaimed = Uint8Array.of(1)
-const anEntry = Uint8Array.of(0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 0)
+const reclaimed = entriesAnswerCodec.encode('reclaimed')
+const anEntry = entriesAnswerCodec.encode([{ index: 6, header: new Uint8Array(0), entry: new Uint8Array(0) }])
 
 /**
  * Returns whether a node that has applied 5 of 100 slots notices that no peer can send the next one. In `answers`,

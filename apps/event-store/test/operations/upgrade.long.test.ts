@@ -10,10 +10,10 @@ import { SteadyClients } from './steady-clients.ts'
 import { main, root, ThreeMachines } from './three-machines.ts'
 
 /**
- * Upgrades are supported starting with the first commit on main that has this file. Before that commit, any format
- * could change.
+ * Upgrades are supported starting with the first commit on main that has this file. That commit made the last
+ * change of a format that does not follow decision 0062.
  */
-const formats = 'packages/log/src/formats.ts'
+const firstSupported = 'packages/log/src/epochs/catch-up.ts'
 const nextBuild = join(root, 'apps/event-store/test/fixtures/next-build.ts')
 
 test(
@@ -21,7 +21,7 @@ test(
   { timeout: 300_000 },
   async ({ signal }) => {
     await using stack = new AsyncDisposableStack()
-    const commit = await lastOfMain(formats)
+    const commit = await lastOfMain(firstSupported)
     const former = commit === undefined ? undefined : stack.adopt(await checkOutBuild(commit, signal), (build) => build.remove())
     const machines = stack.use(await ThreeMachines.prepare())
     const formerMain = join(former?.root ?? root, 'apps/event-store/src/main.ts')

@@ -1,9 +1,8 @@
 /**
- * Answers nodes that ask for decided entries of any epoch. A node asks if it has missed the end of the epoch, has no
- * vote yet, or has damaged slots. The answer contains only entries that the answering node has applied, never ones that
- * it has merely accepted.
+ * The messages in which nodes ask each other for decided entries. A node asks if it is catching up (catch-up.ts), or if
+ * it has damaged slots.
  */
-import { bytes, bytesEqual, list, messages, optional, record, u53, type Bytes, decode, encode } from '@synod/codec'
+import { bytes, bytesEqual, list, messages, optional, record, u53, type Bytes, type Codec, decode, encode } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
 import { branchBytes, rootBranch, type EpochChain } from './epoch-chain.ts'
 import { isReclaimed, type LogStore } from '../log-store.ts'
@@ -12,7 +11,11 @@ import { answerMs } from '../peers/log-exchange.ts'
 import { fixed } from '../shapes.ts'
 import type { Epoch, Index, Slot } from '../slot.ts'
 
-const chunkBytesMax = 2 * 1024 * 1024
+/**
+ * A chunk ends once it reaches this size, so its last entry may exceed the limit. Chunks are small, because heartbeats
+ * queue behind them on a slow link.
+ */
+const chunkBytesMax = 1024 * 1024
 /**
  * After this time, a node sends what it has read so far. A full chunk of small entries takes many reads, and a repair
  * may give up before a slow disk has finished them all.
@@ -42,28 +45,51 @@ export interface AskedEpoch {
   readonly nextBranch?: Bytes
 }
 
-const questionShape = record<AskedEpoch & { readonly from: Index }>({
+/** A range of entries of one epoch. Both ends are inclusive. */
+export interface IndexRange {
+  readonly from: Index
+  readonly to: Index
+}
+
+export const indexRangeShape = record<IndexRange>({ from: u53, to: u53 })
+
+const questionShape = record<AskedEpoch & IndexRange>({
   epoch: u53,
   branch: fixed(branchBytes),
   nextBranch: optional(fixed(branchBytes)),
   from: u53,
+  to: u53,
 })
 
 type Answer =
-  | { readonly kind: 'entries'; readonly entries: readonly Omit<DecidedEntry, 'index'>[] }
+  | { readonly kind: 'entries'; readonly from: Index; readonly entries: readonly Omit<DecidedEntry, 'index'>[] }
   | { readonly kind: 'reclaimed' }
   | { readonly kind: 'ended' }
 
 const answers = messages<Answer>('decided entries', {
-  entries: { entries: list(record<Omit<DecidedEntry, 'index'>>({ header: bytes, entry: bytes }), 8) },
+  entries: { from: u53, entries: list(record<Omit<DecidedEntry, 'index'>>({ header: bytes, entry: bytes }), 8) },
   reclaimed: {},
   ended: {},
 })
 
-export function encodeEntriesQuestion(asked: AskedEpoch, from: Index): Bytes {
-  return encode(questionShape, { ...asked, from })
+/** `decode` throws a MalformedError if the bytes are invalid. */
+export const entriesAnswerCodec: Codec<EntriesAnswer> = {
+  encode: (answer) =>
+    answers.encode(typeof answer === 'string' ? { kind: answer } : { kind: 'entries', from: answer[0]?.index ?? 0, entries: answer }),
+  decode(encoded) {
+    const answer = answers.decode(encoded)
+    return answer.kind === 'entries' ? answer.entries.map((entry, at) => ({ index: answer.from + at, ...entry })) : answer.kind
+  },
 }
 
+export function encodeEntriesQuestion(asked: AskedEpoch, from: Index, to: Index = Number.MAX_SAFE_INTEGER): Bytes {
+  return encode(questionShape, { ...asked, from, to })
+}
+
+/**
+ * Answers a question about any epoch, from any node. The answer contains only entries that this node has applied, never
+ * ones that it has merely accepted.
+ */
 export async function answerEntries(
   store: Pick<LogStore, 'read'>,
   chain: EpochChain,
@@ -71,36 +97,40 @@ export async function answerEntries(
   question: Bytes,
   scheduler: Scheduler,
 ): Promise<Bytes> {
-  const until = scheduler.now() + chunkMsMax
-  const { epoch, branch, nextBranch, from } = decode(questionShape, question)
-  const isOfBranch = bytesEqual(chain.of(epoch)?.branch ?? branch, branch)
-  const isWithNext = nextBranch === undefined || bytesEqual(chain.of(epoch + 1)?.branch ?? rootBranch, nextBranch)
-  const record = isOfBranch && isWithNext ? chain.of(epoch) : undefined
+  const { epoch, branch, nextBranch, from, to } = decode(questionShape, question)
+  const isSameBranch = bytesEqual(chain.of(epoch)?.branch ?? branch, branch)
+  const isSameNextBranch = nextBranch === undefined || bytesEqual(chain.of(epoch + 1)?.branch ?? rootBranch, nextBranch)
+  const record = isSameBranch && isSameNextBranch ? chain.of(epoch) : undefined
+  if (record === undefined) return entriesAnswerCodec.encode([])
   const end = chain.endOf(epoch)
-  if (record !== undefined && end !== undefined && from > end - record.base) return answers.encode({ kind: 'ended' })
-  const to = record === undefined ? 0 : Math.min(end ?? applied, applied) - record.base
-  const entries: Omit<DecidedEntry, 'index'>[] = []
+  if (end !== undefined && from > end - record.base) return entriesAnswerCodec.encode('ended')
+  const last = Math.min(to, Math.min(end ?? applied, applied) - record.base)
+  return entriesAnswerCodec.encode(from > last ? [] : await readChunk(store.read(epoch, from, last), from, scheduler))
+}
+
+/** Reads one chunk of entries, starting at `from`. The chunk ends early at a gap, or at a reclaimed entry. */
+export async function readChunk(
+  batches: AsyncIterable<readonly DecidedEntry[]>,
+  from: Index,
+  scheduler: Scheduler,
+): Promise<EntriesAnswer> {
+  const until = scheduler.now() + chunkMsMax
+  const entries: DecidedEntry[] = []
   let size = 0
   try {
-    reading: for await (const batch of from > to ? [] : store.read(epoch, from, to)) {
+    for await (const batch of batches) {
       for (const { index, header, entry } of batch) {
-        if (index !== from + entries.length) break reading
-        entries.push({ header, entry })
+        if (index !== from + entries.length) return entries
+        entries.push({ index, header, entry })
         size += header.length + entry.length + 8
-        if (size >= chunkBytesMax) break reading
+        if (size >= chunkBytesMax) return entries
       }
       if (scheduler.now() >= until) break
     }
   } catch (error) {
     if (!isReclaimed(error)) throw error
     // @fault reclaimed-slot-reported-empty
-    if (entries.length === 0) return answers.encode({ kind: 'reclaimed' })
+    if (entries.length === 0) return 'reclaimed'
   }
-  return answers.encode({ kind: 'entries', entries })
-}
-
-/** Throws a MalformedError if the bytes are invalid. */
-export function decodeEntriesAnswer(encoded: Bytes, from: Index): EntriesAnswer {
-  const answer = answers.decode(encoded)
-  return answer.kind === 'entries' ? answer.entries.map((entry, at) => ({ index: from + at, ...entry })) : answer.kind
+  return entries
 }

@@ -3,10 +3,11 @@
  * the peers have applied, stores them, and delivers them. It refuses offers and reads. A node follows an epoch in this
  * way if it has no vote yet, if it missed the end of the epoch, or if it cannot load the consensus package.
  */
-import { type NodeId, unlessMalformed } from '@synod/codec'
-import { pause, type Scheduler } from '@synod/scheduler'
-import { decodeEntriesAnswer, encodeEntriesQuestion, type AskedEpoch } from './decided-entries.ts'
-import { answerMs, SlowPeerError, type LogExchange } from '../peers/log-exchange.ts'
+import type { NodeId } from '@synod/codec'
+import type { Scheduler } from '@synod/scheduler'
+import { CatchUp } from './catch-up.ts'
+import { encodeEntriesQuestion, entriesAnswerCodec, type AskedEpoch } from './decided-entries.ts'
+import type { LogExchange } from '../peers/log-exchange.ts'
 import type { LogStore, StoreOperation } from '../log-store.ts'
 import type { DecidedEntry, Loglet, LogletStatus } from '../loglet.ts'
 import { LogError } from '../ordered-log.ts'
@@ -28,21 +29,33 @@ interface FollowedLogletOptions extends AskedEpoch {
   readonly source?: { readonly peer: NodeId; readonly onSilent: () => void }
 }
 
-/** How long to pause after a peer has sent no new entries or has not answered. */
-const pauseMs = 25
-const sourceSilentMs = 1500
+/** How long to pause if no peer has new entries. */
+const retryMs = 25
+const sourceSilenceMsMax = 1500
 
 export class FollowedLoglet implements Loglet {
   readonly #options: FollowedLogletOptions
-  readonly #closing = new AbortController()
+  readonly #catchUp: CatchUp
   #decidedHigh: Index = 0
-  #fetched = 0
-  #peer = 0
-  #sourceHeardAt: number
 
   constructor(options: FollowedLogletOptions) {
+    const { exchange, peers, scheduler, source, onGivenUp } = options
     this.#options = options
-    this.#sourceHeardAt = options.scheduler.now()
+    this.#catchUp = new CatchUp({
+      peers,
+      scheduler,
+      retryMs,
+      ask: async (peer, { from, to }, patience) =>
+        entriesAnswerCodec.decode(await exchange.ask(peer, 'entries', encodeEntriesQuestion(options, from, to), patience)),
+      onRefusal: (why, from) => {
+        if (why === 'ended') onGivenUp()
+        // A reclaimed entry is decided. missing-slots.ts finds out whether all peers have reclaimed it.
+        else this.#decidedHigh = Math.max(this.#decidedHigh, from)
+      },
+      onMiss: (peer, silenceMs) => {
+        if (peer === source?.peer && silenceMs >= sourceSilenceMsMax) source.onSilent()
+      },
+    })
   }
 
   offer(): Promise<'refused'> {
@@ -54,16 +67,10 @@ export class FollowedLoglet implements Loglet {
   }
 
   async *decided(from: Index): AsyncIterable<readonly DecidedEntry[]> {
-    for (let next = from; !this.#closing.signal.aborted;) {
-      const entries = await this.#fetch(next)
-      if (entries.length === 0) {
-        await pause(this.#options.scheduler, pauseMs, this.#closing.signal)
-        continue
-      }
+    this.#catchUp.want({ from, to: Number.MAX_SAFE_INTEGER })
+    for await (const entries of this.#catchUp.chunks()) {
       await this.#store(entries)
-      next += entries.length
-      this.#decidedHigh = next - 1
-      this.#fetched += entries.length
+      this.#decidedHigh = entries.at(-1)!.index
       yield entries
     }
   }
@@ -79,44 +86,12 @@ export class FollowedLoglet implements Loglet {
   }
 
   counters(): Readonly<Record<string, number>> {
-    return { entriesFetched: this.#fetched }
+    return this.#catchUp.counters()
   }
 
   close(): Promise<void> {
-    this.#closing.abort()
+    this.#catchUp.close()
     return Promise.resolve()
-  }
-
-  /**
-   * Fetches entries from the current peer. If the peer has no new entries or does not answer, returns an empty list,
-   * and the next call tries the next peer.
-   */
-  async #fetch(from: Index): Promise<readonly DecidedEntry[]> {
-    const { exchange, peers, onGivenUp } = this.#options
-    const known = peers()
-    const peer = known[this.#peer % known.length]
-    if (peer === undefined) return []
-    const question = encodeEntriesQuestion(this.#options, from)
-    const answer = await exchange.ask(peer, 'entries', question, answerMs).catch((error: Error) => error)
-    // A peer that is still reading from its disk does not count as silent. The exchange remembers that the peer is
-    // slow, and waits longer for its next answer. Treating the peer as silent would restart this node, and the exchange
-    // would begin with the short timeout again.
-    this.#checkSource(peer, answer instanceof Uint8Array || answer instanceof SlowPeerError)
-    const entries = answer instanceof Uint8Array ? unlessMalformed(() => decodeEntriesAnswer(answer, from)) : undefined
-    if (entries !== undefined && typeof entries !== 'string' && entries.length > 0) return entries
-    if (entries === 'ended' && !this.#closing.signal.aborted) onGivenUp()
-    this.#peer++
-    // The entry is decided, but this peer has reclaimed it. missing-slots.ts finds out whether all peers have reclaimed
-    // it.
-    if (entries === 'reclaimed') this.#decidedHigh = Math.max(this.#decidedHigh, from)
-    return []
-  }
-
-  #checkSource(peer: NodeId, isHeard: boolean): void {
-    const { source, scheduler } = this.#options
-    if (this.#closing.signal.aborted || peer !== source?.peer) return
-    if (isHeard) this.#sourceHeardAt = scheduler.now()
-    else if (scheduler.now() - this.#sourceHeardAt >= sourceSilentMs) source.onSilent()
   }
 
   async #store(entries: readonly DecidedEntry[]): Promise<void> {

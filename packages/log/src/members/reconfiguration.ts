@@ -10,7 +10,7 @@ import { bytesEqual, record, u53, unlessMalformed, type Bytes, type NodeId, type
 import { pause } from '@synod/scheduler'
 import { withProtocol, type Change, type WantedProtocol } from './change.ts'
 import { configurationShape, votersMax, type Configuration, type Genesis, type Voter } from './configuration.ts'
-import { decodeEntriesAnswer, encodeEntriesQuestion } from '../epochs/decided-entries.ts'
+import { encodeEntriesQuestion, entriesAnswerCodec } from '../epochs/decided-entries.ts'
 import { encodeEntry } from '../entries/entry-codec.ts'
 import { commonFormats, firstFormats, formatsShape, formatsText, isKnown, type Formats } from '../formats.ts'
 import { ForcedEnd, type ForcedEndOptions } from '../forced-end/forced-end.ts'
@@ -321,7 +321,7 @@ export class Reconfiguration {
     // Return false if there is no answer, instead of reporting that the node is down. A node that has diverged answers
     // `join`, but not this question.
     const answer = await exchange.ask(node, 'entries', question, answerMs).catch(() => undefined)
-    return answer !== undefined && unlessMalformed(() => decodeEntriesAnswer(answer, from)) === 'ended' && agreesOnHistory(node)
+    return answer !== undefined && unlessMalformed(() => entriesAnswerCodec.decode(answer)) === 'ended' && agreesOnHistory(node)
   }
 }
 

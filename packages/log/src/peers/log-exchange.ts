@@ -48,7 +48,14 @@ export type Topic = keyof typeof topics
  */
 type Answerer = (from: NodeId, body: Bytes) => Promise<Bytes | undefined> | Bytes | undefined
 
-interface Question {
+/** How long to wait for an answer, if the asker can use a late answer too. */
+export interface Patience {
+  readonly forMs: number
+  /** Called when the question would otherwise be rejected. The question then stays open for another `answerMsMax`. */
+  readonly onOverdue: (error: LogError) => void
+}
+
+interface Question extends Partial<Patience> {
   readonly id: number
   readonly peer: NodeId
   /** The peer and the topic, as a key of `#slowWork`. */
@@ -89,10 +96,6 @@ const firstWorkMs = 4000
  */
 const recoveryMs = 5 * 60_000
 
-const questionChannel = 1
-const answerChannel = 2
-const hintChannel = 3
-const noticeChannel = 4
 /**
  * The maximum number of questions that are answered at the same time. Further questions are dropped, and the askers
  * have to ask again.
@@ -103,6 +106,7 @@ const whyBytesMax = 4096
 export class LogExchange {
   readonly #network: PeerNetwork
   readonly #scheduler: Scheduler
+  readonly #channels: Readonly<Record<'question' | 'answer' | 'hint' | 'notice', number>>
   readonly #answerers = new Map<number, Answerer>()
   readonly #questions = new Map<number, Question>()
   /** When the latest part of a large message arrived from each peer. */
@@ -120,17 +124,19 @@ export class LogExchange {
 
   /**
    * Question ids start at a number derived from this process's nonce. That way, a late answer that was meant for an
-   * earlier process of this node does not match any question.
+   * earlier process of this node does not match any question. The exchange uses four channels of the network, starting
+   * with `firstChannel`.
    */
-  constructor(network: PeerNetwork, scheduler: Scheduler, nonce: number) {
+  constructor(network: PeerNetwork, scheduler: Scheduler, nonce: number, firstChannel = 1) {
+    this.#channels = { question: firstChannel, answer: firstChannel + 1, hint: firstChannel + 2, notice: firstChannel + 3 }
     this.#network = network
     this.#scheduler = scheduler
     this.#asked = (nonce % 2 ** 31) * 2 ** 22
     network.onPart = (from) => this.#partAt.set(from, scheduler.now())
-    network.on(questionChannel, (from, body) => this.#onQuestion(from, body))
-    network.on(answerChannel, (_, body) => this.#onAnswer(body))
-    network.on(hintChannel, (from, body) => this.onHint(from, body))
-    network.on(noticeChannel, (_, body) => this.#onNotice(body))
+    network.on(this.#channels.question, (from, body) => this.#onQuestion(from, body))
+    network.on(this.#channels.answer, (_, body) => this.#onAnswer(body))
+    network.on(this.#channels.hint, (from, body) => this.onHint(from, body))
+    network.on(this.#channels.notice, (_, body) => this.#onNotice(body))
   }
 
   answer(topic: Topic, answerer: Answerer): void {
@@ -139,20 +145,21 @@ export class LogExchange {
 
   /**
    * Sends a question to a peer, and resolves with the answer. Rejects with a LogError: `unavailable` if the peer is
-   * silent for `forMs` or works for too long (SlowPeerError), `refused` with the reason that the peer gives, or
+   * silent for `patience` milliseconds or works for too long (SlowPeerError), `refused` with the reason that the peer gives, or
    * `closed`.
    */
-  ask(peer: NodeId, topic: Topic, body: Bytes, forMs: number): Promise<Bytes> {
+  ask(peer: NodeId, topic: Topic, body: Bytes, patience: number | Patience): Promise<Bytes> {
     if (this.#closed) return Promise.reject(LogError.closed())
     const id = ++this.#asked
     const askedAt = this.#scheduler.now()
     const work = `${peer} ${topic}`
     const workMs = this.#slowWork.get(work)?.workMs ?? firstWorkMs
-    const question: Question = { id, peer, work, askedAt, forMs, workMs, answer: Promise.withResolvers(), noticeAt: askedAt }
+    const waiting = typeof patience === 'number' ? { forMs: patience } : patience
+    const question: Question = { id, peer, work, askedAt, ...waiting, workMs, answer: Promise.withResolvers(), noticeAt: askedAt }
     this.#questions.set(id, question)
     this.#startTimeout(question, askedAt)
     try {
-      this.#network.send(peer, questionChannel, new ByteWriter(body.length + 16).u53(id).u8(topics[topic]).raw(body).finish())
+      this.#network.send(peer, this.#channels.question, new ByteWriter(body.length + 16).u53(id).u8(topics[topic]).raw(body).finish())
     } catch (error) {
       this.#end(question, error as Error)
     }
@@ -161,7 +168,7 @@ export class LogExchange {
 
   /** Sends a message that expects no answer. */
   hint(peer: NodeId, body: Bytes): void {
-    this.#network.send(peer, hintChannel, body)
+    this.#network.send(peer, this.#channels.hint, body)
   }
 
   close(): void {
@@ -190,11 +197,15 @@ export class LogExchange {
   }
 
   #giveUp(question: Question): void {
-    const { peer, work, askedAt, forMs, workMs, noticeAt } = question
+    const { peer, work, askedAt, forMs, workMs, noticeAt, onOverdue } = question
     const isStillWorking = noticeAt > askedAt + workMs
-    if (!isStillWorking) return this.#end(question, new LogError('unavailable', `${peer} did not answer within ${forMs} ms`))
-    this.#slowWork.set(work, { workMs: Math.min(workMs * 2, answerMsMax), slowAt: noticeAt })
-    this.#end(question, new SlowPeerError('unavailable', `${peer} is still working on its answer after ${workMs} ms: try again`))
+    if (isStillWorking) this.#slowWork.set(work, { workMs: Math.min(workMs * 2, answerMsMax), slowAt: noticeAt })
+    const error = isStillWorking
+      ? new SlowPeerError('unavailable', `${peer} is still working on its answer after ${workMs} ms: try again`)
+      : new LogError('unavailable', `${peer} did not answer within ${forMs} ms`)
+    if (onOverdue === undefined) return this.#end(question, error)
+    question.cancelTimeout = this.#scheduler.at(this.#scheduler.now() + answerMsMax, () => this.#end(question, error))
+    onOverdue(error)
   }
 
   #end({ id, answer, cancelTimeout }: Question, outcome: Bytes | Error): void {
@@ -218,7 +229,7 @@ export class LogExchange {
     const answer = new ByteWriter().u53(id)
     const stopNotices = repeat(this.#scheduler, noticeMs, () => {
       if (this.#closed) return Promise.resolve(undefined)
-      this.#network.send(to, noticeChannel, encode(u53, id))
+      this.#network.send(to, this.#channels.notice, encode(u53, id))
       return Promise.resolve(noticeMs)
     })
     try {
@@ -231,7 +242,7 @@ export class LogExchange {
     } finally {
       stopNotices()
     }
-    if (!this.#closed) this.#network.send(to, answerChannel, answer.finish())
+    if (!this.#closed) this.#network.send(to, this.#channels.answer, answer.finish())
   }
 
   #onAnswer(bytes: Bytes): void {

@@ -3,7 +3,7 @@
  * fetches the parts that they have kept.
  */
 import { bytesEqual, record, u53, type Bytes, type NodeId, decode, encode } from '@synod/codec'
-import { decodeEntriesAnswer, encodeEntriesQuestion, type EntriesAnswer } from '../epochs/decided-entries.ts'
+import { encodeEntriesQuestion, entriesAnswerCodec, type EntriesAnswer } from '../epochs/decided-entries.ts'
 import { branchBytes, type EpochChain } from '../epochs/epoch-chain.ts'
 import { isDamage, type KeptSlot, type Piece } from '../log-store.ts'
 import type { DecidedEntry } from '../loglet.ts'
@@ -62,8 +62,8 @@ export class SlotSource {
     const nextBranch = chain.of(epoch + 1)?.branch
     const question = encodeEntriesQuestion({ epoch, branch: asked.branch, ...(nextBranch !== undefined && { nextBranch }) }, from)
     const decode = (answer: Bytes): EntriesAnswer | undefined => {
-      const slots = decodeEntriesAnswer(answer, from)
-      return typeof slots !== 'string' && slots.length === 0 ? undefined : slots
+      const slots = entriesAnswerCodec.decode(answer)
+      return typeof slots !== 'string' && slots[0]?.index !== from ? undefined : slots
     }
     const found = await this.#search({ chain, topic: 'entries', question, decode, isOver })
     if (found === undefined) return undefined

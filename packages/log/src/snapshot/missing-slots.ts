@@ -1,6 +1,6 @@
 import { type Bytes, type NodeId, unlessMalformed } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
-import { decodeEntriesAnswer, encodeEntriesQuestion } from '../epochs/decided-entries.ts'
+import { encodeEntriesQuestion, entriesAnswerCodec } from '../epochs/decided-entries.ts'
 import type { EpochChain } from '../epochs/epoch-chain.ts'
 import { answerMs, type LogExchange } from '../peers/log-exchange.ts'
 import type { Slot } from '../slot.ts'
@@ -55,11 +55,10 @@ export function watchMissingSlots({ scheduler, exchange, peers, chain, progress,
     const answers = await Promise.all(
       peers().map(async (peer) => {
         // The peer's last answer may still be in transit on a slow link, and further copies would fill that link. So a
-        // silent peer has to answer a probe first. The probe asks about epoch 0, which has no entries, so the answer is
-        // empty.
-        if (silent.has(peer) && (await ask(peer, encodeEntriesQuestion({ epoch: 0, branch }, 1))) === undefined) return undefined
-        const answer = await ask(peer, encodeEntriesQuestion({ epoch, branch }, index))
-        return answer && unlessMalformed(() => decodeEntriesAnswer(answer, index))
+        // silent peer has to answer a probe first. The probe asks for an empty range, as in catch-up.ts.
+        if (silent.has(peer) && (await ask(peer, encodeEntriesQuestion({ epoch, branch }, 1, 0))) === undefined) return undefined
+        const answer = await ask(peer, encodeEntriesQuestion({ epoch, branch }, index, index))
+        return answer && unlessMalformed(() => entriesAnswerCodec.decode(answer))
       }),
     )
     const isAvailable = answers.some((answer) => answer !== undefined && typeof answer !== 'string' && answer.length > 0)

@@ -1,0 +1,111 @@
+/**
+ * Connects a core to the log's `CatchUp`, and answers the requests of the other voters. The requests use the network of
+ * the epoch, so only its voters can send and answer them. A voter sends every entry that is decided and durable in its
+ * store, even if its state machine has not applied the entry yet. It never sends an entry that it has merely accepted.
+ */
+import { type Bytes, decode, encode, MalformedError, type NodeId } from '@synod/codec'
+import {
+  CatchUp,
+  entriesAnswerCodec,
+  indexRangeShape,
+  LogExchange,
+  readChunk,
+  type DecidedEntry,
+  type EntriesAnswer,
+  type IndexRange,
+  type LogletOptions,
+} from '@synod/log'
+import type { Delivery } from './delivery.ts'
+import type { EntryExchange } from './entry-exchange.ts'
+import { LetterCodec } from './letter-codec.ts'
+import { decodeBatch, encodeBatch } from './message-batch.ts'
+import type { Token } from './protocol.ts'
+
+interface VoterCatchUpOptions extends Pick<LogletOptions, 'network' | 'scheduler' | 'seed'> {
+  readonly entries: EntryExchange
+  readonly delivery: Delivery
+  /** Passes the entries to the core. Returns the token of the core's last `persist` effect. */
+  readonly learn: (entries: readonly DecidedEntry[]) => Token
+}
+
+/** The channels below this one carry the core's messages and large entries. */
+const firstChannel = 8
+
+export class VoterCatchUp {
+  readonly #options: VoterCatchUpOptions
+  readonly #exchange: LogExchange
+  readonly #catchUp: CatchUp
+  /** A voter often has a large entry already, so an answer contains only its hash, as any other message would. */
+  readonly #answers: LetterCodec<EntriesAnswer>
+  readonly #counters = { fetchesServed: 0, fetchesFailed: 0 }
+  #durable: Token = 0
+  #onDurable: () => void = () => {}
+
+  constructor(options: VoterCatchUpOptions) {
+    const { network, scheduler, seed } = options
+    this.#options = options
+    this.#answers = new LetterCodec(entriesAnswerCodec, options.entries)
+    this.#exchange = new LogExchange(network, scheduler, seed, firstChannel)
+    this.#exchange.answer('entries', (peer, question) => this.#answer(peer, decode(indexRangeShape, question)))
+    this.#catchUp = new CatchUp({
+      peers: () => network.peers,
+      scheduler,
+      ask: async (peer, range, patience) =>
+        this.#decodeAnswer(peer, await this.#exchange.ask(peer, 'entries', encode(indexRangeShape, range), patience)),
+    })
+    void this.#learnChunks()
+  }
+
+  want(range: IndexRange, source: NodeId | undefined): void {
+    this.#catchUp.want(range, source)
+  }
+
+  onHeard(peer: NodeId): void {
+    this.#catchUp.onHeard(peer)
+  }
+
+  onDurable(token: Token): void {
+    this.#durable = token
+    this.#onDurable()
+  }
+
+  counters(): Readonly<Record<string, number>> {
+    return { ...this.#catchUp.counters(), ...this.#counters }
+  }
+
+  close(): void {
+    this.#catchUp.close()
+    this.#exchange.close()
+  }
+
+  /** Fetches a chunk while the store is writing the previous one, but never gets further ahead of the store. */
+  async #learnChunks(): Promise<void> {
+    let previous: Token = 0
+    for await (const entries of this.#catchUp.chunks()) {
+      const token = this.#options.learn(entries)
+      while (this.#durable < previous) await new Promise<void>((resolve) => (this.#onDurable = resolve))
+      previous = token
+    }
+  }
+
+  async #answer(peer: NodeId, range: IndexRange): Promise<Bytes> {
+    const { delivery, scheduler } = this.#options
+    if (range.from === 0) throw new MalformedError('indexes begin at 1')
+    this.onHeard(peer)
+    try {
+      const answer = await readChunk(delivery.batches(range.from, range.to), range.from, scheduler)
+      if (range.from <= range.to) this.#counters.fetchesServed++
+      return Buffer.concat(encodeBatch([this.#answers.encode(answer)]))
+    } catch (error) {
+      this.#counters.fetchesFailed++
+      throw error
+    }
+  }
+
+  /** Resolves when the answer's large entries have arrived, which may be never. */
+  #decodeAnswer(peer: NodeId, answer: Bytes): Promise<EntriesAnswer> {
+    const [letter] = decodeBatch(answer) ?? []
+    if (letter === undefined) throw new MalformedError('the answer is not a batch with a message')
+    return new Promise((resolve) => this.#answers.decode(peer, letter, resolve))
+  }
+}

@@ -1,0 +1,185 @@
+/**
+ * Fetches the decided entries that this node has missed. Voters and learners both catch up in this way. They differ
+ * only in whom they ask, and in what they do with the entries.
+ *
+ * The node asks one peer for one chunk at a time, and asks for the next chunk when the reader is ready for it. So a
+ * node that is far behind catches up at the speed of its disk, and needs little memory. If a peer has no entries or
+ * does not answer in time, the node asks the next peer. A late answer is still used.
+ *
+ * A chunk that seems lost may still be in transit on a slow link, and further copies would fill that link. So if a peer
+ * has not answered the last request, this node sends it a probe: a request for an empty range. A link delivers frames
+ * in order, so the answer to the probe arrives after any chunk that the peer has already sent. Only then does this node
+ * ask the peer for entries again.
+ */
+import type { NodeId } from '@synod/codec'
+import { pause, type Scheduler } from '@synod/scheduler'
+import type { DecidedEntry } from '../loglet.ts'
+import { LogError } from '../ordered-log.ts'
+import { answerMs, SlowPeerError, type Patience } from '../peers/log-exchange.ts'
+import type { Index } from '../slot.ts'
+import type { EntriesAnswer, IndexRange } from './decided-entries.ts'
+
+interface CatchUpOptions {
+  readonly peers: () => readonly NodeId[]
+  readonly scheduler: Scheduler
+  /** Sends one request, as `LogExchange.ask` does, and decodes the answer. */
+  readonly ask: (peer: NodeId, range: IndexRange, patience: Patience) => Promise<EntriesAnswer>
+  /** How long to pause after all peers have been asked in vain. If absent, they are asked again at the next `want`. */
+  readonly retryMs?: number
+  /** Called if a peer says why it cannot send the entry at `from`. */
+  readonly onRefusal?: (why: 'reclaimed' | 'ended', from: Index) => void
+  /** Called if a peer was asked in vain, with the time since this node last heard from it. */
+  readonly onMiss?: (peer: NodeId, silenceMs: number) => void
+}
+
+/** A request to one peer, or a round of requests to all peers. Its identity tells it apart from later ones. */
+interface Attempt {
+  readonly startedAt: number
+}
+
+/** A peer that has been silent for `silentMs` may be dead, so it gets `silentAnswerMs` instead of `answerMs` to answer. */
+const silentMs = 2000
+const silentAnswerMs = 300
+const probeMs = 100
+const probeRange: IndexRange = { from: 1, to: 0 }
+
+export class CatchUp {
+  readonly #options: CatchUpOptions
+  readonly #startedAt: number
+  readonly #closing = new AbortController()
+  readonly #counters = { fetchesSent: 0, entriesFetched: 0 }
+  readonly #heardAt = new Map<NodeId, number>()
+  /** The last request to each peer that has not answered it yet. */
+  readonly #unanswered = new Map<NodeId, Attempt>()
+  #wanted: IndexRange = probeRange
+  /** The peer to ask first: the one that `want` has named, or the one that has sent the last chunk. */
+  #source: NodeId | undefined
+  /** Present while the peers are being asked. */
+  #round: Attempt | undefined
+  /** Present while the reader of `chunks` is waiting. */
+  #deliver: ((entries: readonly DecidedEntry[]) => void) | undefined
+
+  constructor(options: CatchUpOptions) {
+    this.#options = options
+    this.#startedAt = options.scheduler.now()
+  }
+
+  /**
+   * Sets the range that `chunks` yields, and asks `source` first. If the peers have just been asked for an entry in
+   * this range, they are not asked again.
+   */
+  want({ from, to }: IndexRange, source?: NodeId): void {
+    const wanted = this.#wanted
+    const isRecent = this.#round !== undefined && this.#options.scheduler.now() - this.#round.startedAt < answerMs
+    if (isRecent && wanted.from >= from && wanted.from <= to) {
+      this.#wanted = { from: wanted.from, to: Math.max(wanted.to, to) }
+      return
+    }
+    this.#wanted = { from, to }
+    this.#source = source
+    void this.#askPeers()
+  }
+
+  /** Yields the wanted entries until `close` is called. There may be only one reader at a time. */
+  async *chunks(): AsyncIterable<readonly DecidedEntry[]> {
+    while (!this.#closing.signal.aborted) {
+      const entries = await new Promise<readonly DecidedEntry[]>((resolve) => {
+        this.#deliver = resolve
+        void this.#askPeers()
+      })
+      if (!this.#closing.signal.aborted) yield entries
+    }
+  }
+
+  /** Notes that a peer is alive. Silent peers are asked last. */
+  onHeard(peer: NodeId): void {
+    this.#heardAt.set(peer, this.#options.scheduler.now())
+  }
+
+  counters(): Readonly<Record<string, number>> {
+    return this.#counters
+  }
+
+  close(): void {
+    this.#closing.abort()
+    this.#endRound([])
+  }
+
+  /** Asks one peer after another, until a chunk arrives or a newer round replaces this one. */
+  async #askPeers(): Promise<void> {
+    const { scheduler, retryMs, onMiss } = this.#options
+    this.#round = undefined
+    if (this.#deliver === undefined || this.#wanted.to < this.#wanted.from) return
+    const round = (this.#round = { startedAt: scheduler.now() })
+    for (const peer of this.#peersInOrder()) {
+      await this.#ask(peer, round)
+      if (this.#round !== round) return
+      onMiss?.(peer, scheduler.now() - (this.#heardAt.get(peer) ?? this.#startedAt))
+    }
+    if (retryMs !== undefined) await pause(scheduler, retryMs, this.#closing.signal)
+    if (this.#round !== round) return
+    this.#round = undefined
+    if (retryMs !== undefined) void this.#askPeers()
+  }
+
+  /** The source comes first, and then the peers that were heard most recently. Peers that owe an answer come last. */
+  #peersInOrder(): readonly NodeId[] {
+    const owesSince = (peer: NodeId): number => this.#unanswered.get(peer)?.startedAt ?? -Infinity
+    const heardAt = (peer: NodeId): number => (peer === this.#source ? Infinity : (this.#heardAt.get(peer) ?? -Infinity))
+    return this.#options.peers().toSorted((one, other) => owesSince(one) - owesSince(other) || heardAt(other) - heardAt(one) || 0)
+  }
+
+  /** Asks a peer for the next chunk. Resolves when the peer has answered, or when its answer is overdue. */
+  async #ask(peer: NodeId, round: Attempt): Promise<void> {
+    const { scheduler } = this.#options
+    const forMs = scheduler.now() - (this.#heardAt.get(peer) ?? -Infinity) > silentMs ? silentAnswerMs : answerMs
+    for (let probes = forMs / probeMs; this.#unanswered.has(peer); probes--) {
+      if (probes === 0) return
+      await this.#send(peer, probeRange, probeMs)
+      if (this.#round !== round) return
+    }
+    this.#unanswered.set(peer, { startedAt: scheduler.now() })
+    this.#counters.fetchesSent++
+    await this.#send(peer, this.#wanted, forMs)
+  }
+
+  /** Sends a request or a probe. Resolves when the peer has answered, or when its answer is overdue. */
+  #send(peer: NodeId, range: IndexRange, forMs: number): Promise<void> {
+    const request = this.#unanswered.get(peer)
+    const { promise, resolve } = Promise.withResolvers<void>()
+    const onOverdue = (error: LogError): void => {
+      // A peer that is still reading from its disk is not silent.
+      if (error instanceof SlowPeerError) this.onHeard(peer)
+      resolve()
+    }
+    const onAnswer = (answer: EntriesAnswer): void => {
+      this.onHeard(peer)
+      // A late answer to an earlier request or probe says nothing about a newer request.
+      if (this.#unanswered.get(peer) === request) this.#unanswered.delete(peer)
+      if (range !== probeRange) this.#onAnswer(peer, range.from, answer)
+    }
+    // A peer refuses the request if it cannot read its store. Any other error means that no usable answer has arrived.
+    const onError = (error: unknown): void => {
+      if (error instanceof LogError && error.code === 'refused') onAnswer([])
+    }
+    void this.#options.ask(peer, range, { forMs, onOverdue }).then(onAnswer, onError).finally(resolve)
+    return promise
+  }
+
+  #onAnswer(peer: NodeId, from: Index, answer: EntriesAnswer): void {
+    const wanted = this.#wanted
+    if (this.#deliver === undefined) return
+    if (typeof answer === 'string') return from === wanted.from ? this.#options.onRefusal?.(answer, from) : undefined
+    const [first] = answer
+    if (first === undefined || /* @fault answer-to-another-question */ first.index !== wanted.from) return
+    this.#wanted = { from: wanted.from + answer.length, to: wanted.to }
+    this.#source = peer
+    this.#counters.entriesFetched += answer.length
+    this.#endRound(answer)
+  }
+
+  #endRound(entries: readonly DecidedEntry[]): void {
+    this.#deliver?.(entries)
+    this.#deliver = this.#round = undefined
+  }
+}

@@ -1,0 +1,93 @@
+import { VirtualScheduler } from '@synod/scheduler/virtual'
+import { Faults, memoryNetwork } from '@synod/transport/memory'
+import { memoryLogStore } from '@synod/log/memory'
+import { pause } from '@synod/scheduler'
+import { expect, it } from 'vitest'
+import { answerEntries } from '../src/epochs/decided-entries.ts'
+import { EpochChain } from '../src/epochs/epoch-chain.ts'
+import { FollowedLoglet } from '../src/epochs/followed-loglet.ts'
+import { openLogPeers } from '../src/peers/log-peers.ts'
+import { genesis } from './support/open-node.ts'
+
+const chain = EpochChain.begin(genesis.configuration)
+
+/**
+ * Opens a learner, n1, whose peers n2 and n3 have each applied three slots. They send one slot per answer, and need
+ * `readMs` to read it. n2 is the source, which has proved that the epoch has ended.
+ */
+async function openLearner(readMs = 0) {
+  const scheduler = new VirtualScheduler()
+  const faults = new Faults()
+  const network = memoryNetwork({ scheduler, faults })
+  const peers = ['n1', 'n2', 'n3']
+  const seen = { reads: [] as string[], delivered: [] as number[], silences: 0 }
+  const [exchange] = peers.map((self) => {
+    const options = { self, transport: network.transport(self, peers), scheduler, nonce: 1, peers }
+    const opened = openLogPeers(options as unknown as Parameters<typeof openLogPeers>[0], new Uint8Array(16), 'ab'.repeat(16), 1)
+    async function* read(_epoch: number, index: number) {
+      seen.reads.push(`${self} ${index}`)
+      await pause(scheduler, readMs)
+      yield [{ index, header: new Uint8Array(0), entry: Uint8Array.of(index) }]
+    }
+    opened.exchange.answer('entries', (_, question) => answerEntries({ read }, chain, 3, question, scheduler))
+    return opened.exchange
+  })
+  const store = memoryLogStore()
+  await store.open('n1')
+  const loglet = new FollowedLoglet({
+    epoch: 1,
+    branch: chain.current.branch,
+    store,
+    exchange: exchange!,
+    peers: () => ['n2', 'n3'],
+    scheduler,
+    why: 'n1 has no vote',
+    onGivenUp: () => {},
+    source: { peer: 'n2', onSilent: () => void seen.silences++ },
+  })
+  /** Reads the decided entries in the background, and takes `applyMs` for each batch. */
+  const follow = async (applyMs = 0): Promise<void> => {
+    for await (const batch of loglet.decided(1)) {
+      seen.delivered.push(...batch.map(({ index }) => index))
+      await pause(scheduler, applyMs)
+    }
+  }
+  return { scheduler, faults, loglet, seen, follow }
+}
+
+it('a learner catches up even if a round trip takes longer than the timeout', async () => {
+  const { scheduler, faults, seen, follow } = await openLearner()
+  faults.set({}, { delayMsMin: 1500, delayMsMax: 1500 })
+  void follow()
+  await scheduler.run(20_000)
+  expect(seen.delivered).toEqual([1, 2, 3])
+})
+
+it('a learner asks for the next chunk only when its reader is ready for it', async () => {
+  const { scheduler, seen, follow } = await openLearner()
+  void follow(5000)
+  await scheduler.run(4000)
+  expect(seen.reads).toEqual(['n2 1'])
+  await scheduler.run(4000)
+  expect(seen.reads).toEqual(['n2 1', 'n2 2'])
+})
+
+it('a learner waits for a peer with a slow disk, and does not take it for silent', async () => {
+  const { scheduler, seen, follow } = await openLearner(3000)
+  void follow()
+  await scheduler.run(20_000)
+  expect(seen).toEqual({ reads: ['n2 1', 'n2 2', 'n2 3'], delivered: [1, 2, 3], silences: 0 })
+})
+
+it('a learner reports a source that has stopped answering, and ends its delivery at close', async () => {
+  const { scheduler, faults, loglet, seen, follow } = await openLearner()
+  const followed = follow()
+  await scheduler.run(5000)
+  faults.set({ to: 'n2' }, { cut: true })
+  await scheduler.run(1000)
+  expect(seen.silences).toBe(0)
+  expect(await scheduler.runUntil(() => seen.silences > 0, 2000)).toBe(true)
+  await loglet.close()
+  await scheduler.run(2000)
+  await followed
+})
