@@ -7,8 +7,8 @@ import { createPrivateKey, type X509Certificate } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { createSecureContext } from 'node:tls'
 import type { NodeId } from '@synod/codec'
-import { SeldomWarning, type Certificates, type Credentials } from '@synod/transport'
-import { nameDoubt } from '@synod/transport/tls'
+import { WarningThrottle, type Certificates, type Credentials } from '@synod/transport'
+import { nameProblem } from '@synod/transport/tls'
 import { CertificateError } from './certificate-error.ts'
 import { nodeName } from './names.ts'
 import { parseCertificates } from './parse-certificates.ts'
@@ -24,13 +24,13 @@ export interface CertificateFilesOptions {
   readonly warn: (message: string) => void
 }
 
-interface Usable extends Certificates {
+interface ValidCertificates extends Certificates {
   readonly expiresAt: Date
 }
 
 /** The files are read at most this often. */
 const readMilliseconds = 1_000
-const makeNew = 'make a new one with "synod certificates node"'
+const renewalAdvice = 'make a new one with "synod certificates node"'
 /**
  * Maps a system error code to advice for the operator. Other codes are left out, because they may have nothing to do
  * with the file. For example, the process may have too many open files.
@@ -44,15 +44,15 @@ const advice: Readonly<Record<string, string>> = {
 export class CertificateFiles implements Credentials {
   readonly isRequired: boolean
   readonly #with: CertificateFilesOptions
-  readonly #seldom: SeldomWarning
-  #current: Usable
+  readonly #throttle: WarningThrottle
+  #current: ValidCertificates
   #readAt = performance.now()
 
   /** Throws a CertificateError if the files cannot be used. */
   constructor(options: CertificateFilesOptions) {
     this.isRequired = options.isRequired
     this.#with = options
-    this.#seldom = new SeldomWarning(options.warn)
+    this.#throttle = new WarningThrottle(options.warn)
     this.#current = this.#check(this.#read())
   }
 
@@ -79,7 +79,7 @@ export class CertificateFiles implements Credentials {
       if (found.ca !== ca || found.cert !== cert || found.key !== key) this.#current = this.#check(found)
     } catch (error) {
       if (!(error instanceof CertificateError)) throw error
-      this.#seldom.say(`${error.message}. Until this is fixed, the previous certificate stays in use`)
+      this.#throttle.warn(`${error.message}. Until this is fixed, the previous certificate stays in use`)
     }
   }
 
@@ -89,20 +89,21 @@ export class CertificateFiles implements Credentials {
     return { ca: ca!, cert: cert!, key: secret! }
   }
 
-  #check({ ca, cert, key }: Certificates): Usable {
+  #check({ ca, cert, key }: Certificates): ValidCertificates {
     const { authority, certificate, key: keyFile, node } = this.#with
     const authorities = parse(authority, ca)
     const [own, ...chain] = parse(certificate, cert)
     if (!own!.checkPrivateKey(orExplain(keyFile, () => createPrivateKey(key))))
       throw new CertificateError(`${keyFile} is not the key of ${certificate}: copy both again`)
-    const doubt = nameDoubt(own!.subjectAltName, this.nameOf(node))
-    if (doubt !== undefined) throw new CertificateError(`${certificate} does not belong to ${node}: ${doubt}. To correct it, ${makeNew}`)
+    const doubt = nameProblem(own!.subjectAltName, this.nameOf(node))
+    if (doubt !== undefined)
+      throw new CertificateError(`${certificate} does not belong to ${node}: ${doubt}. To correct it, ${renewalAdvice}`)
     const path = pathToAuthority(own!, chain, authorities)
     if (path === undefined)
       throw new CertificateError(`${certificate} was not issued by the authority in ${authority}: copy both from the same folder`)
     const expiresAt = new Date(Math.min(...path.map(({ validTo }) => Date.parse(validTo))))
     if (expiresAt.getTime() < Date.now())
-      throw new CertificateError(`${certificate}, or its authority, expired on ${expiresAt.toISOString()}: ${makeNew}`)
+      throw new CertificateError(`${certificate}, or its authority, expired on ${expiresAt.toISOString()}: ${renewalAdvice}`)
     // TLS may still be unable to use the files, for example because a chain ends in the middle of a certificate. If so,
     // fail now instead of at the first connection.
     orExplain(certificate, () => createSecureContext({ ca, cert, key }))

@@ -1,6 +1,6 @@
 export { CertificateError } from './certificate-error.ts'
 export { CertificateFiles, type CertificateFilesOptions } from './certificate-files.ts'
 export { CertificateFolder } from './certificate-folder.ts'
-export { clientIn } from './names.ts'
+export { clientNameIn } from './names.ts'
 export { isTrusted } from './is-trusted.ts'
 export { parseCertificates } from './parse-certificates.ts'

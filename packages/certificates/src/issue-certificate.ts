@@ -15,13 +15,13 @@ import {
 import { authorityName } from './names.ts'
 
 /** A certificate and its private key, both as PEM. */
-export interface Issued {
+export interface IssuedCertificate {
   readonly certificate: string
   readonly key: string
 }
 
 export interface CertificateRequest {
-  readonly authority: Issued
+  readonly authority: IssuedCertificate
   /**
    * The certificate's common name (CN), which is meant for people to read. X.509 allows up to 64 characters, but this
    * limit is not checked here.
@@ -45,7 +45,7 @@ interface Contents extends Pick<CertificateRequest, 'title' | 'name' | 'hosts'> 
 const algorithm = { name: 'ECDSA', namedCurve: 'P-256' }
 const dayMilliseconds = 86_400_000
 /** Certificates are backdated by an hour, because the clocks of the nodes may differ. */
-const earlierMilliseconds = 3_600_000
+const backdateMilliseconds = 3_600_000
 /** The X.509 identifiers for the common name, two extensions, and three kinds of alternative name. */
 const commonName = '2.5.4.3'
 const alternativeNames = '2.5.29.17'
@@ -55,7 +55,7 @@ const uri = 6
 const ipAddress = 7
 
 /** Creates the authority of a cluster, with a self-signed certificate. */
-export async function createAuthority(cluster: string, days: number): Promise<Issued> {
+export async function createAuthority(cluster: string, days: number): Promise<IssuedCertificate> {
   const keys = await createKeys()
   // The random suffix gives each authority of a cluster a different title (common name). Without it, a node that trusts
   // two authorities would confuse them.
@@ -71,7 +71,7 @@ export async function createAuthority(cluster: string, days: number): Promise<Is
   })
 }
 
-export async function issueCertificate({ authority, title, name, hosts, days }: CertificateRequest): Promise<Issued> {
+export async function issueCertificate({ authority, title, name, hosts, days }: CertificateRequest): Promise<IssuedCertificate> {
   const issuer = new X509Certificate(authority.certificate)
   const key = createPrivateKey(authority.key).export({ type: 'pkcs8', format: 'der' })
   return issue(await createKeys(), {
@@ -85,7 +85,10 @@ export async function issueCertificate({ authority, title, name, hosts, days }: 
   })
 }
 
-async function issue(keys: webcrypto.CryptoKeyPair, { title, name, hosts, issuer, signer, isAuthority, until }: Contents): Promise<Issued> {
+async function issue(
+  keys: webcrypto.CryptoKeyPair,
+  { title, name, hosts, issuer, signer, isAuthority, until }: Contents,
+): Promise<IssuedCertificate> {
   const certificate = new Certificate({
     version: 2, // means X.509 v3
     serialNumber: new Integer({ valueHex: serialNumber() }),
@@ -103,7 +106,7 @@ async function issue(keys: webcrypto.CryptoKeyPair, { title, name, hosts, issuer
       }),
     ],
   })
-  certificate.notBefore = timeOf(new Date(Date.now() - earlierMilliseconds))
+  certificate.notBefore = timeOf(new Date(Date.now() - backdateMilliseconds))
   certificate.notAfter = timeOf(until)
   await certificate.subjectPublicKeyInfo.importKey(keys.publicKey)
   await certificate.sign(signer, 'SHA-256')

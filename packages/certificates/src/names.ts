@@ -7,8 +7,8 @@ export function authorityName(cluster: string): string {
 }
 
 export function clientName(cluster: string, client: string): string {
-  // Encode apostrophes too. Node.js puts quotes around a name that contains one, and `clientIn` would then not find the
-  // name.
+  // Encode apostrophes too. Node.js puts quotes around a name that contains one, and `clientNameIn` would then not find
+  // the name.
   return `${authorityName(cluster)}/client/${encodeURIComponent(client).replaceAll("'", '%27')}`
 }
 
@@ -16,7 +16,7 @@ export function clientName(cluster: string, client: string): string {
  * Returns the name of the client that a certificate was issued to. `alternativeNames` is the certificate's list of
  * subject alternative names, as Node.js formats it.
  */
-export function clientIn(alternativeNames: string | undefined, cluster: string): string | undefined {
+export function clientNameIn(alternativeNames: string | undefined, cluster: string): string | undefined {
   const start = `URI:${clientName(cluster, '')}`
   const name = (alternativeNames ?? '').split(', ').find((one) => one.startsWith(start))
   return name === undefined ? undefined : decodeURIComponent(name.slice(start.length))

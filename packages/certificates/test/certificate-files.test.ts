@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto'
 import { chmodSync, mkdtempSync, readFileSync, renameSync, rmSync, symlinkSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { CertificateError, CertificateFiles, CertificateFolder, clientIn } from '@synod/certificates'
+import { CertificateError, CertificateFiles, CertificateFolder, clientNameIn } from '@synod/certificates'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { issueCertificate } from '../src/issue-certificate.ts'
 
@@ -121,13 +121,13 @@ test('a certificate is valid for the hosts of its node', async () => {
 
 test.each(['orders', "Ann's shop", 'a, "b" \\ é/%41 (c)*!~'])('the certificate of the client %j names that client', async (client) => {
   const { subjectAltName } = new X509Certificate(readFileSync(await certificates.issueToClient(client, 1)))
-  expect(clientIn(subjectAltName, cluster)).toBe(client)
+  expect(clientNameIn(subjectAltName, cluster)).toBe(client)
 })
 
 test('clients with long names get their own files, although a file name has at most 255 bytes', async () => {
   const clients = ['я'.repeat(64), `${'я'.repeat(63)}ю`, '𠀀'.repeat(64), 'я'.repeat(40)]
   const paths = await Promise.all(clients.map((client) => certificates.issueToClient(client, 1)))
-  expect(paths.map((path) => clientIn(new X509Certificate(readFileSync(path)).subjectAltName, cluster))).toEqual(clients)
+  expect(paths.map((path) => clientNameIn(new X509Certificate(readFileSync(path)).subjectAltName, cluster))).toEqual(clients)
 })
 
 test('a certificate can be valid after 2049', async () => {

@@ -1,15 +1,15 @@
 import { X509Certificate } from 'node:crypto'
 import { isTrusted } from '@synod/certificates'
 import { afterEach, beforeAll, expect, test, vi } from 'vitest'
-import { createAuthority, issueCertificate, type Issued } from '../src/issue-certificate.ts'
+import { createAuthority, issueCertificate, type IssuedCertificate } from '../src/issue-certificate.ts'
 
-const read = ({ certificate }: Issued): X509Certificate => new X509Certificate(certificate)
-const issue = (authority: Issued, title: string): Promise<Issued> =>
+const read = ({ certificate }: IssuedCertificate): X509Certificate => new X509Certificate(certificate)
+const issue = (authority: IssuedCertificate, title: string): Promise<IssuedCertificate> =>
   issueCertificate({ authority, title, name: `synod://c/node/${title}`, hosts: [], days: 5 })
 
-let root: Issued
-let between: Issued
-let own: Issued
+let root: IssuedCertificate
+let between: IssuedCertificate
+let own: IssuedCertificate
 beforeAll(async () => {
   root = await createAuthority('c', 10)
   between = await issue(root, 'between')

@@ -1,9 +1,9 @@
 import type { NodeId } from '@synod/codec'
 
 /**
- * The maximum number of instances (`life` in message.ts) to remember for each peer. The oldest one is forgotten first.
+ * The maximum number of instances to remember for each peer. The oldest one is forgotten first.
  */
-const livesMax = 4
+const instancesMax = 4
 
 /**
  * Recognises messages that a peer sent before its latest connection to a server. Such messages can arrive late: when a
@@ -16,16 +16,16 @@ export class FreshLinks {
    * Returns false for a message from an earlier connection. Call this only for known peers, because the method keeps
    * state for every sender that it sees.
    */
-  isFresh(from: NodeId, life: number, link: number): boolean {
-    let lives = this.#links.get(from)
-    if (lives === undefined) this.#links.set(from, (lives = new Map()))
-    const latest = lives.get(life)
+  isFresh(from: NodeId, instance: number, link: number): boolean {
+    let instances = this.#links.get(from)
+    if (instances === undefined) this.#links.set(from, (instances = new Map()))
+    const latest = instances.get(instance)
     if (latest !== undefined && link < latest) return false
-    if (latest === undefined && lives.size >= livesMax) {
-      const [oldest] = lives.keys()
-      lives.delete(oldest!)
+    if (latest === undefined && instances.size >= instancesMax) {
+      const [oldest] = instances.keys()
+      instances.delete(oldest!)
     }
-    lives.set(life, link)
+    instances.set(instance, link)
     return true
   }
 }

@@ -7,7 +7,7 @@ import { randomBytes } from 'node:crypto'
 import { connect, type TLSSocket } from 'node:tls'
 import type { NodeId } from '@synod/codec'
 import type { Credentials } from '@synod/transport'
-import { explainTlsError, tlsClientOptions, TlsServer, type Doubt } from '@synod/transport/tls'
+import { explainTlsError, tlsClientOptions, TlsServer, type IdentityCheck } from '@synod/transport/tls'
 import type { Handshake, Message } from './message.ts'
 import { MessageStream } from './message-stream.ts'
 import { Session, sessionBytes } from './session.ts'
@@ -27,11 +27,11 @@ export interface HandshakesOptions {
   readonly answerTo: string
   readonly send: (to: NodeId, subject: string, part: Handshake) => void
   /** Called when a handshake that this node has begun succeeds. */
-  readonly onBegun: (session: Session) => void
+  readonly onInitiated: (session: Session) => void
   /** Called when a handshake begun by a peer succeeds. `first` is the peer's first message. */
   readonly onAccepted: (session: Session, first: HandshakeMessage) => void
   /** Called when this node refuses the peer's certificate in a handshake that this node has begun. */
-  readonly onDistrusted: (peer: NodeId, why: string) => void
+  readonly onPeerRejected: (peer: NodeId, why: string) => void
   readonly warn: (message: string) => void
 }
 
@@ -40,16 +40,16 @@ interface Pending {
   readonly timer: NodeJS.Timeout
 }
 
-interface Begun extends Pending {
+interface Initiated extends Pending {
   readonly id: string
   readonly subject: string
   /** Whether the handshake is complete for this node. This node's last handshake message may not have been sent yet. */
   isDone: boolean
   /**
-   * The id of the first process that answered (`life` in message.ts). Later answers from any other process that listens
-   * on the same subject are ignored.
+   * The id of the first process that answered (`instance` in message.ts). Later answers from any other process that
+   * listens on the same subject are ignored.
    */
-  life?: number
+  instance?: number
 }
 
 interface Accepted extends Pending {
@@ -59,14 +59,14 @@ interface Accepted extends Pending {
 export class Handshakes {
   readonly #with: HandshakesOptions
   readonly #server: TlsServer
-  readonly #begun = new Map<NodeId, Begun>()
+  readonly #initiated = new Map<NodeId, Initiated>()
   readonly #accepted = new Map<string, Accepted>()
 
   constructor(options: HandshakesOptions) {
     this.#with = options
     this.#server = new TlsServer({
       credentials: options.credentials,
-      onSecure: (socket, doubt) => this.#onAccepted(socket, doubt),
+      onSecure: (socket, checkIdentity) => this.#onAccepted(socket, checkIdentity),
       onFailed: () => {}, // the other node logs the reason
     })
   }
@@ -77,41 +77,41 @@ export class Handshakes {
    * that the peer is known to be listening now, so its silence shows that it has missed the first message.
    */
   begin(peer: NodeId, subject: string, isThere = false): void {
-    const former = this.#begun.get(peer)
-    if (former?.isDone === false && (former.life !== undefined || (!isThere && former.subject === subject))) return
-    if (former !== undefined) this.#end(this.#begun, peer)
-    const { credentials, answerTo, send, onBegun, onDistrusted, warn } = this.#with
+    const former = this.#initiated.get(peer)
+    if (former?.isDone === false && (former.instance !== undefined || (!isThere && former.subject === subject))) return
+    if (former !== undefined) this.#end(this.#initiated, peer)
+    const { credentials, answerTo, send, onInitiated, onPeerRejected, warn } = this.#with
     const id = randomBytes(sessionBytes).toString('hex')
     const stream = new MessageStream((part) => send(peer, subject, { id, answerTo, part }))
-    const begun: Begun = { id, subject, stream, isDone: false, timer: setTimeout(() => this.#end(this.#begun, peer), handshakeMs) }
-    this.#begun.set(peer, begun)
+    const begun: Initiated = { id, subject, stream, isDone: false, timer: setTimeout(() => this.#end(this.#initiated, peer), handshakeMs) }
+    this.#initiated.set(peer, begun)
     // The TLS server name (SNI) carries the id, so that the other node can match the finished connection to its
     // handshake.
     const socket = connect({ socket: stream, ...tlsClientOptions(credentials, peer), servername: id })
     socket.on('error', (error) => {
       const why = explainTlsError(error, peer)
       if (why === undefined) return
-      onDistrusted(peer, why)
+      onPeerRejected(peer, why)
       warn(`tried to reach ${peer} at ${subject}: ${why}`)
     })
     socket.once('secureConnect', () => {
       begun.isDone = true
-      onBegun(new Session({ id, peer, socket, isOwn: true }))
+      onInitiated(new Session({ id, peer, socket, isInitiator: true }))
     })
   }
 
   receive(message: HandshakeMessage): void {
-    const { id, from, answerTo, part, life } = message
-    const begun = this.#begun.get(from)
+    const { id, from, answerTo, part, instance } = message
+    const begun = this.#initiated.get(from)
     if (begun?.id === id) {
-      begun.life ??= life
-      if (begun.life === life) begun.stream.push(part)
+      begun.instance ??= instance
+      if (begun.instance === instance) begun.stream.push(part)
     } else if (answerTo !== '') (this.#accepted.get(id) ?? this.#accept(message)).stream.push(part)
   }
 
   /** Ends all handshakes that are in progress. Called when their messages can no longer be delivered. */
   abandon(): void {
-    for (const peer of this.#begun.keys()) this.#end(this.#begun, peer)
+    for (const peer of this.#initiated.keys()) this.#end(this.#initiated, peer)
     for (const id of this.#accepted.keys()) this.#end(this.#accepted, id)
   }
 
@@ -126,14 +126,14 @@ export class Handshakes {
     return accepted
   }
 
-  #onAccepted(socket: TLSSocket, doubt: Doubt): void {
+  #onAccepted(socket: TLSSocket, checkIdentity: IdentityCheck): void {
     socket.on('error', () => {})
     const id = String(socket.servername)
     const accepted = this.#accepted.get(id)
     if (accepted === undefined) return void socket.destroy()
     const { from } = accepted.first
-    const why = doubt(from)
-    if (why === undefined) this.#with.onAccepted(new Session({ id, peer: from, socket, isOwn: false }), accepted.first)
+    const why = checkIdentity(from)
+    if (why === undefined) this.#with.onAccepted(new Session({ id, peer: from, socket, isInitiator: false }), accepted.first)
     else this.#with.warn(`refused ${from}: ${why}. Give ${from} its own certificate, with "synod certificates node"`)
     this.#end(this.#accepted, id)
   }

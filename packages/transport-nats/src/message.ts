@@ -4,7 +4,7 @@
  * are the values of `kind` in the head.
  *
  *   head           "SYNn" · version u8 · kind u8 · [length u8, id] of the sender · [length u8, id] of the receiver ·
- *                  life u53 · link u32
+ *                  instance u53 · link u32
  *   frames (0)     head · (length u32, frame)…      frames from one turn, at most 4,096
  *   hello (1)      head · [length u8, subject]      asks the peer to answer on this subject
  *   answer (2)     head · verdict u8 · [length u8, id] of the node that the hello or handshake was for
@@ -12,7 +12,7 @@
  *   handshake (4)  head · session id (8 bytes) · [length u8, subject] · [length u32, part] of a TLS handshake
  *                  (handshakes.ts). The subject is the one to answer on, and is empty in an answer
  *
- * `life` is a random number that identifies a running instance of the sender, and `link` counts the sender's
+ * `instance` is a random number that identifies a running instance of the sender, and `link` counts the sender's
  * connections to a server. A frame is stale if it arrives after a frame from a later connection. Without certificates,
  * anybody who may publish on the subject can claim to be any node.
  */
@@ -43,7 +43,7 @@ export type Verdict = (typeof verdicts)[number]
 export interface Head {
   readonly from: NodeId
   readonly to: NodeId
-  readonly life: number
+  readonly instance: number
   readonly link: number
 }
 
@@ -109,7 +109,7 @@ export function decodeMessage(bytes: Bytes): Message {
   if (reader.u8() !== version) return { kind: 'otherVersion' }
   const kind = kinds[reader.u8()]
   if (kind === undefined) throw new MalformedError('an unknown kind of message')
-  const head = { from: readId(reader), to: readId(reader), life: reader.u53(), link: reader.u32() }
+  const head = { from: readId(reader), to: readId(reader), instance: reader.u53(), link: reader.u32() }
   const message = readBody(kind, head, reader)
   reader.end()
   return message
@@ -149,9 +149,9 @@ function readFrames(reader: ByteReader): Bytes[] {
   return frames
 }
 
-function headOf(kind: (typeof kinds)[number], { from, to, life, link }: Head): ByteWriter {
+function headOf(kind: (typeof kinds)[number], { from, to, instance, link }: Head): ByteWriter {
   const writer = new ByteWriter().u32(magic).u8(version).u8(kinds.indexOf(kind))
-  return text(text(writer, from), to).u53(life).u32(link)
+  return text(text(writer, from), to).u53(instance).u32(link)
 }
 
 /** Node ids and subjects are ASCII, so each character is one byte. */

@@ -10,7 +10,7 @@
  */
 import { randomBytes } from 'node:crypto'
 import { type Bytes, MalformedError, type NodeId } from '@synod/codec'
-import { checkNodeId, LinkedTransport, SeldomWarning, TransportError, type Credentials, type LinkState } from '@synod/transport'
+import { checkNodeId, LinkedTransport, WarningThrottle, TransportError, type Credentials, type LinkState } from '@synod/transport'
 import type { TransportFactory, TransportOptions } from '@synod/transport'
 import { parseAddress, type Address } from './address.ts'
 import { countersFromZero, peerCountersFromZero, type PeerCounters } from './counters.ts'
@@ -63,8 +63,8 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
   /** Like `confirmBytesMax`, but lower if the queue is small, so that the queue keeps room for the largest frame. */
   readonly #confirmBytes: number
   /** Identifies this instance of the node. */
-  readonly #life = randomBytes(6).readUIntBE(0, 6)
-  readonly #seldom: SeldomWarning
+  readonly #instance = randomBytes(6).readUIntBE(0, 6)
+  readonly #throttle: WarningThrottle
   readonly #fresh = new FreshLinks()
   readonly #isProofRequired: boolean
   readonly #handshakes: Handshakes | undefined
@@ -77,13 +77,13 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
     this.#subject = own.subject
     this.#options = options
     this.#confirmBytes = Math.min(confirmBytesMax, (options.queueBytesMax - options.frameBytesMax) / 2)
-    this.#seldom = new SeldomWarning(given.warn)
+    this.#throttle = new WarningThrottle(given.warn)
     this.server = new ServerConnection({
       self: this.self,
       address: own,
       options,
       counters: this.counts,
-      seldom: this.#seldom,
+      throttle: this.#throttle,
       onUp: () => this.#onServerUp(),
       onDown: () => this.#onServerDown(),
       onMessage: (message) => this.#onMessage(message),
@@ -114,7 +114,7 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
       peer,
       subjects,
       answerTo: this.#subject,
-      life: this.#life,
+      instance: this.#instance,
       options: this.#options,
       counters,
       server: this.server,
@@ -175,16 +175,16 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
       credentials,
       answerTo: this.#subject,
       send: (to, subject, part) => this.server.publish(subject, encodeHandshake(this.#headTo(to), part)),
-      onBegun: (session) => this.#sessions.add(session),
-      onAccepted: (session, { from, to, answerTo, life }) => {
+      onInitiated: (session) => this.#sessions.add(session),
+      onAccepted: (session, { from, to, answerTo, instance }) => {
         this.#sessions.add(session)
         this.#answer({ from, to, answerTo }, 'welcome', session)
         const link = this.links.get(from)
-        link?.onListening(life, answerTo)
-        link?.onHandshake(life)
+        link?.onListening(instance, answerTo)
+        link?.onHandshake(instance)
       },
-      onDistrusted: (peer, why) => this.links.get(peer)?.onRefusal(why),
-      warn: (message) => this.#seldom.say(`${this.self} ${message}`),
+      onPeerRejected: (peer, why) => this.links.get(peer)?.onRefusal(why),
+      warn: (message) => this.#throttle.warn(`${this.self} ${message}`),
     })
   }
 
@@ -202,12 +202,12 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
     // come from a node that is not a peer.
     if (message.kind === 'answer' && message.verdict !== 'welcome') return this.#onRefusal(message, message.verdict)
     if (link === undefined) return this.#onStranger(message)
-    if (isQuestion(message) && !link.hasSubject(message.answerTo)) return this.#onCopy(message)
+    if (isQuestion(message) && !link.hasSubject(message.answerTo)) return this.#onImpostor(message)
     if (message.kind === 'frames') this.#onFrames(message, link, received.length)
     else if (message.kind === 'hello') this.#onHello(message, link, session)
-    else if (message.kind === 'answer') link.onAnswer(message.life, session)
+    else if (message.kind === 'answer') link.onAnswer(message.instance, session)
     else if (message.kind === 'handshake') this.#handshakes?.receive(message)
-    else link.onBye(message.life)
+    else link.onBye(message.instance)
   }
 
   /**
@@ -221,7 +221,7 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
   #onUnproven({ from }: KnownMessage): void {
     this.counts.messagesUnproven++
     const what = `${this.self} gets messages on ${this.#subject} that do not prove that ${from} has sent them`
-    this.#seldom.say('unproven', `${what}: turn on tls in the config of ${from}, or find out who else publishes there`)
+    this.#throttle.warn('unproven', `${what}: turn on tls in the config of ${from}, or find out who else publishes there`)
   }
 
   #decode(bytes: Bytes): KnownMessage | undefined {
@@ -229,7 +229,7 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
       const message = decodeMessage(bytes)
       if (message.kind !== 'otherVersion') return message
       this.counts.messagesOfOtherVersion++
-      this.#seldom.say(
+      this.#throttle.warn(
         'version',
         `${this.self} got a message with a different version on ${this.#subject}: upgrade the older of the two nodes`,
       )
@@ -237,15 +237,15 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
       if (!(error instanceof MalformedError)) throw error
       this.counts.messagesMalformed++
       const what = `${this.self} got a message on ${this.#subject} that is not from a node (${error.message})`
-      this.#seldom.say('malformed', `${what}: another program publishes there, so give the cluster subjects of its own`)
+      this.#throttle.warn('malformed', `${what}: another program publishes there, so give the cluster subjects of its own`)
     }
     return undefined
   }
 
-  #onFrames({ from, life, link: number, frames }: Incoming<'frames'>, link: PeerLink, bytes: number): void {
+  #onFrames({ from, instance, link: number, frames }: Incoming<'frames'>, link: PeerLink, bytes: number): void {
     link.counters.messagesReceived++
     link.counters.bytesReceived += bytes
-    if (!this.#fresh.isFresh(from, life, number)) link.counters.droppedStale += frames.length
+    if (!this.#fresh.isFresh(from, instance, number)) link.counters.droppedStale += frames.length
     else for (const frame of frames) if (!this.deliver(from, frame)) return
   }
 
@@ -255,21 +255,21 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
    */
   #onHello(hello: Incoming<'hello'>, link: PeerLink, session: Session | undefined): void {
     this.#answer(hello, 'welcome', session)
-    link.onListening(hello.life, hello.answerTo)
+    link.onListening(hello.instance, hello.answerTo)
     if (!link.isUp) link.hello()
   }
 
   #onMisaddressed(message: KnownMessage): void {
     this.counts.messagesMisaddressed++
     const what = `${this.self} gets messages for ${message.to} on ${this.#subject}`
-    this.#seldom.say('misaddressed', `${what}: correct the address of ${message.to} in the config of ${message.from}`)
+    this.#throttle.warn('misaddressed', `${what}: correct the address of ${message.to} in the config of ${message.from}`)
     if (isQuestion(message)) this.#answer(message, 'wrongAddress')
   }
 
   #onStranger(message: KnownMessage): void {
     this.counts.messagesFromStrangers++
     const what = `${this.self} gets messages from ${message.from}, which is not a peer`
-    this.#seldom.say('stranger', `${what}: add it to the config of ${this.self}, or correct the config of ${message.from}`)
+    this.#throttle.warn('stranger', `${what}: add it to the config of ${this.self}, or correct the config of ${message.from}`)
     if (isQuestion(message)) this.#answer(message, 'notAPeer')
   }
 
@@ -277,11 +277,11 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
    * Refuses a process that has a peer's name, but does not listen on the peer's subject. It may be running on a copy of
    * the peer's data, and so may have the peer's certificate. It sends no frames as long as it is not welcomed.
    */
-  #onCopy(question: Question): void {
+  #onImpostor(question: Question): void {
     const { from, answerTo } = question
     this.counts.messagesFromStrangers++
     const what = `${this.self} ignores a process on ${answerTo} that claims to be ${from}`
-    this.#seldom.say('copy', `${what}: stop it if it is a copy, or correct the address of ${from} in the config of ${this.self}`)
+    this.#throttle.warn('copy', `${what}: stop it if it is a copy, or correct the address of ${from} in the config of ${this.self}`)
     this.#answer(question, 'notYou')
   }
 
@@ -292,7 +292,7 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
   }
 
   #headTo(to: NodeId): Head {
-    return { from: this.self, to, life: this.#life, link: this.server.number }
+    return { from: this.self, to, instance: this.#instance, link: this.server.number }
   }
 
   #onRefusal({ from, wanted }: Incoming<'answer'>, verdict: Exclude<Verdict, 'welcome'>): void {
@@ -306,7 +306,7 @@ class NatsTransport extends LinkedTransport<string, PeerLink, PeerCounters> {
     }[verdict]
     link.counters.linksMisdirected++
     link.onRefusal(why)
-    this.#seldom.say(`refused by ${wanted}`, `${self} tried to reach ${wanted}: ${why}`)
+    this.#throttle.warn(`refused by ${wanted}`, `${self} tried to reach ${wanted}: ${why}`)
   }
 }
 

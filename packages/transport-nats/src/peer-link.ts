@@ -30,7 +30,7 @@ export interface PeerLinkOptions {
   readonly subjects: readonly string[]
   /** This node's own subject. */
   readonly answerTo: string
-  readonly life: number
+  readonly instance: number
   readonly options: NatsOptions
   readonly counters: PeerCounters
   readonly server: ServerConnection
@@ -57,7 +57,7 @@ export class PeerLink implements Link<string> {
   #up = false
   /** Seals the messages to the peer. Undefined until the peer has proven who it is. */
   #session: Session | undefined
-  /** The instance of the peer that answered last (`life` in message.ts). */
+  /** The instance of the peer that answered last (`instance` in message.ts). */
   #answeredBy = 0
   #answered = false
   #probesMissed = 0
@@ -167,9 +167,9 @@ export class PeerLink implements Link<string> {
    * Called when an instance of the peer has named the subject on which it listens. Answers carry no subject, so a
    * late answer can bring the link up on the wrong one. This method corrects that.
    */
-  onListening(life: number, subject: string): void {
+  onListening(instance: number, subject: string): void {
     const turn = this.#subjects.indexOf(subject)
-    if (turn >= 0 && (!this.#up || life === this.#answeredBy)) this.#turn = turn
+    if (turn >= 0 && (!this.#up || instance === this.#answeredBy)) this.#turn = turn
   }
 
   onRefusal(why: string): void {
@@ -180,8 +180,8 @@ export class PeerLink implements Link<string> {
    * Called when a handshake that the peer began has succeeded. If the link is down, or the peer is a new process, this
    * node begins its own handshake.
    */
-  onHandshake(life: number): void {
-    if (this.#up && life === this.#answeredBy) return
+  onHandshake(instance: number): void {
+    if (this.#up && instance === this.#answeredBy) return
     this.#down()
     this.#with.handshakes?.begin(this.#with.peer, this.subject, true)
   }
@@ -192,8 +192,8 @@ export class PeerLink implements Link<string> {
   }
 
   #head(): Head {
-    const { self, peer, life, server } = this.#with
-    return { from: self, to: peer, life, link: server.number }
+    const { self, peer, instance, server } = this.#with
+    return { from: self, to: peer, instance, link: server.number }
   }
 
   /**
@@ -215,12 +215,12 @@ export class PeerLink implements Link<string> {
    * Handles the peer's answer to a hello or a handshake. If the answer was sealed (encrypted and authenticated),
    * `session` is the session that sealed it.
    */
-  onAnswer(life: number, session: Session | undefined): void {
+  onAnswer(instance: number, session: Session | undefined): void {
     // Ignore an unsealed answer once the peer has proven who it is. The real peer would have sealed its answer, so this
     // one could be from anyone.
     if (session === undefined && this.#session !== undefined) return
     this.#session = session
-    this.#answeredBy = life
+    this.#answeredBy = instance
     this.#answered = true
     this.#probesMissed = 0
     if (this.#up) return
@@ -234,8 +234,8 @@ export class PeerLink implements Link<string> {
    * Takes the link down when the peer says `bye`. Then sends a hello immediately, because another instance of the peer
    * may already be running.
    */
-  onBye(life: number): void {
-    if (!this.#up || life !== this.#answeredBy) return
+  onBye(instance: number): void {
+    if (!this.#up || instance !== this.#answeredBy) return
     this.#down()
     this.hello()
   }

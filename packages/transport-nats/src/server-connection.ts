@@ -4,7 +4,7 @@
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import { PersistentConnection } from '@synod/nats-dial'
-import type { SeldomWarning } from '@synod/transport'
+import type { WarningThrottle } from '@synod/transport'
 import { errors, type Msg, type NatsConnection } from '@nats-io/transport-node'
 import type { Address } from './address.ts'
 import type { Counters } from './counters.ts'
@@ -16,7 +16,7 @@ import type { NatsOptions } from './nats-options.ts'
  */
 const payloadBytesMin = 8 * 1024
 /** The default `max_payload` of a NATS server. */
-const payloadBytesUsual = 1024 * 1024
+const payloadBytesDefault = 1024 * 1024
 /** The largest message that nats.js can read. */
 const payloadBytesMax = 64 * 1024 * 1024
 
@@ -25,7 +25,7 @@ export interface ServerConnectionOptions {
   readonly address: Address
   readonly options: NatsOptions
   readonly counters: Counters
-  readonly seldom: SeldomWarning
+  readonly throttle: WarningThrottle
   readonly onUp: () => void
   readonly onDown: () => void
   readonly onMessage: (message: Bytes) => void
@@ -34,11 +34,11 @@ export interface ServerConnectionOptions {
 export class ServerConnection {
   readonly #with: ServerConnectionOptions
   readonly #connection: PersistentConnection
-  #payloadBytes = payloadBytesUsual
+  #payloadBytes = payloadBytesDefault
   #openings = 0
 
   constructor(options: ServerConnectionOptions) {
-    const { self, address, counters, seldom } = options
+    const { self, address, counters, throttle } = options
     this.#with = options
     this.#connection = new PersistentConnection({
       name: `synod ${self}`,
@@ -53,7 +53,7 @@ export class ServerConnection {
       onSilent: () => counters.connectionsSilent++,
       onServerError: ({ message }, connection) => {
         counters.serverErrors++
-        seldom.say('server', `${self}: NATS at ${connection.getServer()} reports: ${message}`)
+        throttle.warn('server', `${self}: NATS at ${connection.getServer()} reports: ${message}`)
       },
     })
   }
@@ -102,11 +102,11 @@ export class ServerConnection {
   }
 
   #onOpen(connection: NatsConnection): boolean {
-    const { counters, seldom, self, address, onUp } = this.#with
+    const { counters, throttle, self, address, onUp } = this.#with
     const payloadBytes = payloadBytesOf(connection)
     if (payloadBytes < payloadBytesMin) {
       const server = `NATS at ${connection.getServer()}`
-      seldom.say('payload', `${self}: ${server} only accepts messages of up to ${payloadBytes} bytes: raise its max_payload`)
+      throttle.warn('payload', `${self}: ${server} only accepts messages of up to ${payloadBytes} bytes: raise its max_payload`)
       return false
     }
     this.#payloadBytes = payloadBytes
@@ -118,9 +118,9 @@ export class ServerConnection {
   }
 
   #onMessage(connection: NatsConnection, error: Error | null, message: Msg): void {
-    const { seldom, self, address, onMessage } = this.#with
+    const { throttle, self, address, onMessage } = this.#with
     if (error !== null) {
-      seldom.say('subscribe', `${self} may not subscribe to ${address.subject} (${error.message}): grant that on the NATS server`)
+      throttle.warn('subscribe', `${self} may not subscribe to ${address.subject} (${error.message}): grant that on the NATS server`)
       void connection.close()
       return
     }
@@ -137,16 +137,16 @@ export class ServerConnection {
   }
 
   #onFailed(error: unknown): void {
-    const { counters, seldom, self, address } = this.#with
+    const { counters, throttle, self, address } = this.#with
     counters.dialsFailed++
     const servers = address.servers.join(', ')
     const reason = error instanceof Error ? error.message : String(error)
     if (error instanceof errors.AuthorizationError)
-      seldom.say('dial', `NATS at ${servers} refuses the credentials of ${self}: correct user, password or token in transport.options`)
-    else seldom.say('dial', `${self} cannot connect to NATS at ${servers} (${reason}), and keeps trying`)
+      throttle.warn('dial', `NATS at ${servers} refuses the credentials of ${self}: correct user, password or token in transport.options`)
+    else throttle.warn('dial', `${self} cannot connect to NATS at ${servers} (${reason}), and keeps trying`)
   }
 }
 
 function payloadBytesOf(connection: NatsConnection): number {
-  return Math.min(connection.info?.max_payload ?? payloadBytesUsual, payloadBytesMax)
+  return Math.min(connection.info?.max_payload ?? payloadBytesDefault, payloadBytesMax)
 }

@@ -37,26 +37,26 @@ export interface SessionOptions {
   /** The TLS connection of the handshake. Only the constructor uses it. */
   readonly socket: TLSSocket
   /** True if this node initiated the handshake, and false if the peer did. */
-  readonly isOwn: boolean
+  readonly isInitiator: boolean
 }
 
 export class Session {
   readonly id: string
   readonly peer: NodeId
-  readonly isOwn: boolean
+  readonly isInitiator: boolean
   readonly #sealKey: KeyObject
   readonly #openKey: KeyObject
   #sealed = 0
   #opened = 0
 
-  constructor({ id, peer, socket, isOwn }: SessionOptions) {
+  constructor({ id, peer, socket, isInitiator }: SessionOptions) {
     this.id = id
     this.peer = peer
-    this.isOwn = isOwn
+    this.isInitiator = isInitiator
     const bytes = socket.exportKeyingMaterial(2 * keyBytes, keyLabel, Buffer.from(id))
     const [ofClient, ofServer] = [bytes.subarray(0, keyBytes), bytes.subarray(keyBytes)].map((key) => createSecretKey(key))
-    this.#sealKey = isOwn ? ofClient! : ofServer!
-    this.#openKey = isOwn ? ofServer! : ofClient!
+    this.#sealKey = isInitiator ? ofClient! : ofServer!
+    this.#openKey = isInitiator ? ofServer! : ofClient!
   }
 
   seal(message: Bytes): Bytes {

@@ -23,7 +23,7 @@ export class Sessions {
    */
   add(session: Session): void {
     if (this.#byId.has(session.id)) return
-    const others = [...this.#byId.values()].filter(({ peer, isOwn }) => peer === session.peer && isOwn === session.isOwn)
+    const others = [...this.#byId.values()].filter(({ peer, isInitiator }) => peer === session.peer && isInitiator === session.isInitiator)
     if (others.length >= sessionsMax) this.#byId.delete(others[0]!.id)
     this.#byId.set(session.id, session)
   }

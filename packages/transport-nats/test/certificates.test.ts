@@ -45,7 +45,7 @@ function open(self: string, credentials?: Credentials): Promise<Transport> {
   return nodes.openEcho(self, { warn: (message) => warned.push(message), ...(credentials && { credentials }) })
 }
 
-const head = { from: 'n1', to: 'n2', life: 1, link: 1 }
+const head = { from: 'n1', to: 'n2', instance: 1, link: 1 }
 const secret = new TextEncoder().encode('a frame with a secret')
 
 test('without certificates, anyone can publish in the name of a member', async () => {
@@ -138,7 +138,7 @@ test('a member cannot replace the session of two other members', async () => {
   for (const id of ids) {
     const answered = Promise.withResolvers<void>()
     const stream = new MessageStream((part) =>
-      stranger.publish(subject, encodeHandshake({ from: 'n3', to: 'n2', life: 3, link: 1 }, { id, answerTo, part })),
+      stranger.publish(subject, encodeHandshake({ from: 'n3', to: 'n2', instance: 3, link: 1 }, { id, answerTo, part })),
     )
     const answers = stranger.subscribe(answerTo, {
       callback(_, { data }) {
@@ -232,9 +232,9 @@ test('an unanswered handshake does not hold up the next subject of the peer', as
     credentials: certificates.of('n1'),
     answerTo: 'own',
     send: (_to, subject) => subjects.push(subject),
-    onBegun: () => {},
+    onInitiated: () => {},
     onAccepted: () => {},
-    onDistrusted: () => {},
+    onPeerRejected: () => {},
     warn: (message) => warned.push(message),
   })
   onTestFinished(() => handshakes.abandon())
@@ -247,7 +247,7 @@ test('an unanswered handshake does not hold up the next subject of the peer', as
 
 test('a message that was changed on its way is refused, and does not block the real one', () => {
   const socket = { exportKeyingMaterial: (bytes: number) => Buffer.alloc(bytes, 7) } as unknown as TLSSocket
-  const session = (isOwn: boolean) => new Session({ id: '00'.repeat(8), peer: 'n1', socket, isOwn })
+  const session = (isInitiator: boolean) => new Session({ id: '00'.repeat(8), peer: 'n1', socket, isInitiator })
   const sealed = session(true).seal(secret)
   const receiver = session(false)
   for (const [at, byte] of sealed.entries()) expect(receiver.open(sealed.with(at, byte ^ 1))).toBeUndefined()

@@ -28,14 +28,14 @@ describe('a server that fails and comes back', () => {
     await nodes.openEcho('n3')
     await echoed(n1, 'n3')
     await counted(n1, { linksOpened: 2 })
-    for (let life = 1; life <= 3; life++) {
+    for (let instance = 1; instance <= 3; instance++) {
       await server.kill()
-      await counted(n1, { connectionsClosed: life })
+      await counted(n1, { connectionsClosed: instance })
       const droppedBefore = n1.counters().droppedUnreachable!
       for (let number = 0; number < 1000; number++) n1.send('n2', Uint8Array.of(0, number))
       expect(n1.counters().droppedUnreachable! - droppedBefore).toBe(1000)
       expect(n1.peerCounters?.().get('n2')).toMatchObject({ linked: 0, queueBytes: 0 })
-      await counted(n1, { dialsFailed: life * 2 })
+      await counted(n1, { dialsFailed: instance * 2 })
       const stale: number[] = []
       n2.onFrame((_, frame) => {
         if (frame[0] === 0) stale.push(frame[1]!)

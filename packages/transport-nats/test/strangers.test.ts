@@ -36,7 +36,7 @@ beforeEach(async () => {
 })
 afterEach(() => nodes.close())
 
-const head = { from: 'n1', to: 'n2', life: 1, link: 1 }
+const head = { from: 'n1', to: 'n2', instance: 1, link: 1 }
 
 describe('a stranger that publishes on the subject of a node', () => {
   test('20,000 invalid messages are counted and reported once, and the link continues', async () => {
@@ -85,10 +85,10 @@ describe('a stranger that publishes on the subject of a node', () => {
   })
 
   test('a forged goodbye or answer in the name of a connected peer does no lasting harm', async () => {
-    for (let life = 0; life < 100; life++) {
+    for (let instance = 0; instance < 100; instance++) {
       stranger.publish(subject, encodeAnswer({ ...head, from: 'n7' }, 'notAPeer', 'n1'))
-      stranger.publish(subject, encodeAnswer({ ...head, life }, 'welcome', 'n2'))
-      stranger.publish(subject, encodeBye({ ...head, life }))
+      stranger.publish(subject, encodeAnswer({ ...head, instance }, 'welcome', 'n2'))
+      stranger.publish(subject, encodeBye({ ...head, instance }))
     }
     await counted(n2, { linksMisdirected: 100, linksClosed: 1 })
     // The frame comes back on the link from n2 to n1.
@@ -100,8 +100,8 @@ describe('a frame of an earlier connection', () => {
   test('is outdated if it arrives after one of a later connection, separately for each process of the peer', async () => {
     const heard: number[] = []
     n2.onFrame((_, frame) => heard.push(frame[0]!))
-    const publish = (life: number, link: number, number: number): void =>
-      stranger.publish(subject, encodeFrames({ ...head, life, link }, [Uint8Array.of(number)]))
+    const publish = (instance: number, link: number, number: number): void =>
+      stranger.publish(subject, encodeFrames({ ...head, instance, link }, [Uint8Array.of(number)]))
     publish(10, 1, 1)
     publish(10, 2, 2)
     publish(10, 1, 3)

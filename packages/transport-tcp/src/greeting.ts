@@ -54,7 +54,7 @@ export interface Answer {
 }
 
 /** A greeting, and its length in bytes. All bytes after the greeting are ordinary traffic of the link. */
-export interface Greeted<T> {
+export interface DecodedGreeting<T> {
   readonly greeting: T
   readonly bytes: number
 }
@@ -85,7 +85,7 @@ export function encodeAnswer({ verdict, self, frameBytesMax }: Answer): Bytes {
  * has a different version. In that case, the rest of the greeting is not read. Throws a MalformedError if the greeting
  * is invalid. A wrong byte among the first four is reported without waiting for the rest.
  */
-export function decodeHello(bytes: Bytes): Greeted<Hello | { readonly known: false }> | undefined {
+export function decodeHello(bytes: Bytes): DecodedGreeting<Hello | { readonly known: false }> | undefined {
   const kind = bytes[3] === (magics.question & 0xff) ? 'question' : 'hello'
   return decode(bytes, magics[kind], (rest) => {
     if (rest.u8() !== version) return { known: false }
@@ -99,7 +99,7 @@ export function decodeHello(bytes: Bytes): Greeted<Hello | { readonly known: fal
 }
 
 /** Works like `decodeHello`, except that an answer with a different version counts as malformed. */
-export function decodeAnswer(bytes: Bytes): Greeted<Answer> | undefined {
+export function decodeAnswer(bytes: Bytes): DecodedGreeting<Answer> | undefined {
   return decode(bytes, magics.answer, (rest) => {
     const theirs = rest.u8()
     if (theirs !== version) throw new MalformedError(`the answer has version ${theirs}, but this node only knows version ${version}`)
@@ -111,7 +111,7 @@ export function decodeAnswer(bytes: Bytes): Greeted<Answer> | undefined {
   })
 }
 
-function decode<T>(bytes: Bytes, magic: number, read: (rest: ByteReader) => T): Greeted<T> | undefined {
+function decode<T>(bytes: Bytes, magic: number, read: (rest: ByteReader) => T): DecodedGreeting<T> | undefined {
   for (let at = 0; at < Math.min(4, bytes.length); at++)
     if (bytes[at] !== ((magic >>> (24 - 8 * at)) & 0xff)) throw new MalformedError('this is not the greeting of a Synod node')
   const length = prefixBytes + (bytes[4] ?? greetingBytesMax)

@@ -7,7 +7,7 @@
  */
 import type { Socket } from 'node:net'
 import { type Bytes, MalformedError, type NodeId } from '@synod/codec'
-import type { Doubt } from '@synod/transport/tls'
+import type { IdentityCheck } from '@synod/transport/tls'
 import type { Counters, PeerCounters } from './counters.ts'
 import { FrameParser } from './frame-parser.ts'
 import { decodeHello, encodeAnswer, isSameCluster, type Hello, type Verdict } from './greeting.ts'
@@ -17,7 +17,7 @@ import type { TcpOptions } from './tcp-options.ts'
 /**
  * While frames are arriving, this node sends a sign of life at least this often, even if the peer does not ask for one.
  */
-const signMsMin = 100
+const signOfLifeMsMin = 100
 /**
  * The peer sends probes at its own `pingMs` interval. It is considered dead when this many probes in a row have failed
  * to arrive.
@@ -29,7 +29,7 @@ export interface IncomingConnectionOptions {
   readonly self: NodeId
   /** The identity of this node's cluster. Empty until the node has joined a cluster. */
   readonly cluster: Bytes
-  readonly doubt: Doubt
+  readonly checkIdentity: IdentityCheck
   readonly isPeer: (node: NodeId) => boolean
   /** Whether this node's greetings to the peer contain this token. */
   readonly isOwnToken: (peer: NodeId, token: number) => boolean
@@ -58,7 +58,7 @@ export class IncomingConnection {
   #ticksSilentMax = Number.POSITIVE_INFINITY
   #ticksSilent = 0
   #pinged = false
-  #signedAt = 0
+  #signOfLifeAt = 0
 
   constructor(socket: Socket, options: IncomingConnectionOptions) {
     this.#with = options
@@ -102,7 +102,7 @@ export class IncomingConnection {
       if (this.#parser === undefined) return
       if (this.#peerCounters !== undefined) this.#peerCounters.bytesReceived += chunk.length
       this.#parser.push(chunk)
-      this.#sign()
+      this.#sendSignOfLife()
     } catch (error) {
       if (!(error instanceof MalformedError)) throw error
       if (this.#parser === undefined) counters.strangersMalformed++
@@ -129,7 +129,7 @@ export class IncomingConnection {
       if (this.#socket.destroyed) return
       // @fault greeting-unconfirmed
       if (confirmed === 'welcome') this.#welcome(hello, bytes.subarray(greeted.bytes))
-      else this.#refuseCopy(hello.from, confirmed)
+      else this.#refuseImpostor(hello.from, confirmed)
     })
   }
 
@@ -152,7 +152,7 @@ export class IncomingConnection {
   }
 
   #verdict({ kind, from, to, cluster, token }: Hello): Verdict {
-    const { self, doubt, isPeer, isOwnToken } = this.#with
+    const { self, checkIdentity, isPeer, isOwnToken } = this.#with
     if (to !== self) {
       this.#warn(`by ${from}, which wanted to reach ${to}: correct the address of ${to} in the config of ${from}`)
       return 'wrongAddress'
@@ -161,7 +161,7 @@ export class IncomingConnection {
       this.#warn(`by ${from}, which belongs to another cluster: correct the address of ${self} in its config`)
       return 'otherCluster'
     }
-    const why = doubt(from)
+    const why = checkIdentity(from)
     // @fault certificate-unread
     if (why !== undefined) {
       this.#warn(`by ${from}: ${why}. Give ${from} its own certificate, with "synod certificates node"`)
@@ -174,7 +174,7 @@ export class IncomingConnection {
     return kind === 'hello' || isOwnToken(from, token) ? 'welcome' : 'notYou'
   }
 
-  #refuseCopy(from: NodeId, verdict: Verdict): void {
+  #refuseImpostor(from: NodeId, verdict: Verdict): void {
     if (verdict === 'notYou')
       this.#warn(
         `by a process that claims to be ${from}, but the real ${from} denies it: stop that process, which may be running on a copy of ${from}'s database`,
@@ -205,12 +205,12 @@ export class IncomingConnection {
     this.#with.warn(`${this.#with.self} refused a connection from ${this.#socket.remoteAddress} ${by}`)
   }
 
-  #sign(): void {
+  #sendSignOfLife(): void {
     const now = performance.now()
-    const due = this.#pinged || now - this.#signedAt >= Math.min(signMsMin, this.#with.options.pingMs / 2)
+    const due = this.#pinged || now - this.#signOfLifeAt >= Math.min(signOfLifeMsMin, this.#with.options.pingMs / 2)
     if (!due || this.#socket.writableLength > 0 || this.#socket.destroyed) return
     this.#pinged = false
-    this.#signedAt = now
+    this.#signOfLifeAt = now
     this.#socket.write(Uint8Array.of(signOfLife))
   }
 }

@@ -7,16 +7,16 @@
  */
 import { createServer, type Server, type Socket } from 'node:net'
 import { type Credentials, TransportError } from '@synod/transport'
-import type { Doubt } from '@synod/transport/tls'
+import type { IdentityCheck } from '@synod/transport/tls'
 import type { NodeId } from '@synod/codec'
 import type { Address } from './address.ts'
 import { keepAliveMs } from './dial.ts'
-import { Entrance } from './entrance.ts'
+import { TlsAcceptor } from './tls-acceptor.ts'
 import { IncomingConnection, type IncomingConnectionOptions } from './incoming-connection.ts'
 
 const linksPerPeerMax = 4
 
-export interface IncomingOptions extends Omit<IncomingConnectionOptions, 'doubt' | 'onGreeted' | 'onWelcome' | 'onClose'> {
+export interface IncomingOptions extends Omit<IncomingConnectionOptions, 'checkIdentity' | 'onGreeted' | 'onWelcome' | 'onClose'> {
   readonly address: Address
   readonly credentials: Credentials | undefined
   readonly onLink: (from: NodeId) => void
@@ -31,7 +31,7 @@ interface Stranger {
 export class Incoming {
   readonly #with: IncomingOptions
   readonly #server: Server
-  readonly #entrance: Entrance
+  readonly #acceptor: TlsAcceptor
   /** Connections without a greeting, by `originOf`. */
   readonly #strangers = new Map<string, Stranger>()
   /** Connections whose greeting has not been confirmed yet, by the node named in the greeting. */
@@ -40,9 +40,9 @@ export class Incoming {
 
   private constructor(options: IncomingOptions) {
     this.#with = options
-    this.#entrance = new Entrance({
+    this.#acceptor = new TlsAcceptor({
       credentials: options.credentials,
-      onEntered: (socket, doubt) => this.#receive(socket, doubt),
+      onReady: (socket, checkIdentity) => this.#receive(socket, checkIdentity),
       onRefused: (why) => {
         // Do not count or report a handshake that failed because `close` cut it off.
         if (!this.#server.listening) return
@@ -117,18 +117,18 @@ export class Incoming {
       // from the same port, which has the same key.
       if (this.#strangers.get(origin)?.socket === socket) this.#strangers.delete(origin)
     })
-    this.#entrance.enter(socket)
+    this.#acceptor.accept(socket)
   }
 
   /**
    * Starts to read from a new connection. With TLS, `socket` wraps the socket that was accepted, so it is a different
    * object, but `originOf` returns the same key for both.
    */
-  #receive(socket: Socket, doubt: Doubt): void {
+  #receive(socket: Socket, checkIdentity: IdentityCheck): void {
     const origin = originOf(socket)
     const connection = new IncomingConnection(socket, {
       ...this.#with,
-      doubt,
+      checkIdentity,
       onGreeted: (from, greeted) => {
         this.#forgetStranger(origin)
         this.#admit(this.#greeted, from, greeted)

@@ -157,7 +157,7 @@ export class OutgoingLink implements Link<Address> {
    * Skips the rest of the wait before the next attempt to connect. Called when the peer has just connected to this
    * node.
    */
-  hurry(): void {
+  reconnectNow(): void {
     if (this.#retry === undefined) return
     clearTimeout(this.#retry)
     this.#dial()
@@ -281,7 +281,7 @@ export class OutgoingLink implements Link<Address> {
       this.#with.counters.linksOpened++
       this.#with.onState('up')
       if (answer.frameBytesMax < options.frameBytesMax)
-        this.#say(`it only accepts frames of up to ${answer.frameBytesMax} bytes: set the same frameBytesMax on all nodes`)
+        this.#warn(`it only accepts frames of up to ${answer.frameBytesMax} bytes: set the same frameBytesMax on all nodes`)
       return true
     }
     const why = {
@@ -304,11 +304,11 @@ export class OutgoingLink implements Link<Address> {
   #refuse(why: string): void {
     this.#with.counters.dialsRejected++
     this.#refusal = why
-    this.#say(why)
+    this.#warn(why)
     this.#socket?.destroy()
   }
 
-  #say(what: string): void {
+  #warn(what: string): void {
     const { self, peer, warn } = this.#with
     warn(`${self} connected to ${this.#address.text} to reach ${peer}: ${what}`)
   }

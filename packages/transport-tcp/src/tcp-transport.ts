@@ -13,7 +13,7 @@
  * is dropped, because it would be outdated by the time the connection is back.
  */
 import type { Bytes, NodeId } from '@synod/codec'
-import { checkNodeId, LinkedTransport, SeldomWarning, TransportError, type Credentials, type LinkState } from '@synod/transport'
+import { checkNodeId, LinkedTransport, WarningThrottle, TransportError, type Credentials, type LinkState } from '@synod/transport'
 import type { TransportFactory, TransportOptions } from '@synod/transport'
 import { parseAddress, type Address } from './address.ts'
 import { callBack } from './call-back.ts'
@@ -49,8 +49,8 @@ class TcpTransport extends LinkedTransport<Address, OutgoingLink, PeerCounters> 
    * Warnings about the links to peers are rate-limited separately from warnings about incoming connections, which
    * anyone can open. This way, a flood of warnings caused by strangers cannot suppress a warning about a peer.
    */
-  readonly #peerWarning: SeldomWarning
-  readonly #strangerWarning: SeldomWarning
+  readonly #peerWarning: WarningThrottle
+  readonly #strangerWarning: WarningThrottle
   readonly #closing = new AbortController()
   #incoming: Incoming | undefined
 
@@ -60,8 +60,8 @@ class TcpTransport extends LinkedTransport<Address, OutgoingLink, PeerCounters> 
     this.#cluster = given.cluster ?? new Uint8Array(0)
     this.#credentials = given.credentials
     this.#options = options
-    this.#peerWarning = new SeldomWarning(given.warn)
-    this.#strangerWarning = new SeldomWarning(given.warn)
+    this.#peerWarning = new WarningThrottle(given.warn)
+    this.#strangerWarning = new WarningThrottle(given.warn)
   }
 
   /**
@@ -77,14 +77,14 @@ class TcpTransport extends LinkedTransport<Address, OutgoingLink, PeerCounters> 
       address: { ...own, host },
       options: this.#options,
       counters: this.counts,
-      warn: (message) => this.#strangerWarning.say(message),
+      warn: (message) => this.#strangerWarning.warn(message),
       cluster: this.#cluster,
       credentials: this.#credentials,
       isPeer: (node) => this.links.has(node),
       isOwnToken: (peer, token) => this.links.get(peer)?.token === token,
       callBack: (greeted) => this.#callBack(greeted),
       countersOf: (node) => this.countersOf(node),
-      onLink: (from) => this.links.get(from)?.hurry(),
+      onLink: (from) => this.links.get(from)?.reconnectNow(),
       onFrame: (from, frame) => this.deliver(from, frame),
     })
     this.start(places)
@@ -114,7 +114,7 @@ class TcpTransport extends LinkedTransport<Address, OutgoingLink, PeerCounters> 
       options: this.#options,
       counters: this.counts,
       peerCounters,
-      warn: (message) => this.#peerWarning.say(message),
+      warn: (message) => this.#peerWarning.warn(message),
       onState,
     })
   }

@@ -1,7 +1,7 @@
 export { checkNodeId } from './check-node-id.ts'
 export { invalidOption, parseLinkOptions, type LinkOptions } from './link-options.ts'
 export { LinkedTransport, type Link } from './linked-transport.ts'
-export { SeldomWarning } from './seldom-warning.ts'
+export { WarningThrottle } from './warning-throttle.ts'
 export {
   TransportError,
   type Certificates,

@@ -167,7 +167,7 @@ describe('faults', () => {
     )
   })
 
-  test('can cut one direction, including frames under way, and mend it again', () => {
+  test('can cut one direction, including frames under way, and reconnect it', () => {
     const { scheduler, faults, heard, n1, n2 } = cluster()
     faults.set({}, { delayMsMin: 10 })
     n1.send('n2', Uint8Array.of(1))
@@ -177,7 +177,7 @@ describe('faults', () => {
     scheduler.runUntil(20)
     expect(heard.map(({ number }) => number)).toEqual([2])
     expect(n1.counters()).toMatchObject({ droppedByCut: 2 })
-    faults.mend('n1', 'n2')
+    faults.reconnect('n1', 'n2')
     n1.send('n2', Uint8Array.of(4))
     scheduler.runUntil(40)
     expect(heard.map(({ number }) => number)).toEqual([2, 4])
@@ -192,7 +192,7 @@ describe('faults', () => {
     const all = reach(faults)
     expect(all).toHaveLength(6)
     expect(reach(faults.isolate('n2'))).toEqual(['n1>n3', 'n3>n1'])
-    expect(reach(faults.mend('n2', 'n1'))).toEqual(['n1>n3', 'n2>n1', 'n3>n1'])
+    expect(reach(faults.reconnect('n2', 'n1'))).toEqual(['n1>n3', 'n2>n1', 'n3>n1'])
     expect(reach(faults.heal())).toEqual(all)
     expect(reach(faults.partition(['n1'], ['n2', 'n3']))).toEqual(['n2>n3', 'n3>n2'])
     expect(faults.heal().active).toBe(false)

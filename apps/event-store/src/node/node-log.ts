@@ -4,7 +4,7 @@
  * that are logged at `info` are those that need the `operate` right.
  */
 import type { Formats } from '@synod/log'
-import { SeldomWarning } from '@synod/transport'
+import { WarningThrottle } from '@synod/transport'
 import type { Asked } from './access/audit.ts'
 import type { BackedUp } from './back-up.ts'
 import { destination, pino, stdTimeFunctions, type DestinationStream, type Logger } from 'pino'
@@ -133,7 +133,7 @@ const quietMilliseconds = 10_000
 /** Logs store transactions that took over a second, with at most one line every ten seconds. */
 export class SlowCommits {
   readonly #log: Pick<NodeLog, 'event'>
-  readonly #seldom = new SeldomWarning(undefined, quietMilliseconds)
+  readonly #throttle = new WarningThrottle(undefined, quietMilliseconds)
   #longest = 0
 
   constructor(log: Pick<NodeLog, 'event'>) {
@@ -143,7 +143,7 @@ export class SlowCommits {
   committed({ milliseconds }: { readonly milliseconds: number }): void {
     if (milliseconds < slowMilliseconds) return
     this.#longest = Math.max(this.#longest, milliseconds)
-    const untold = this.#seldom.untold('storeSlow')
+    const untold = this.#throttle.tryEmit('storeSlow')
     if (untold === undefined) return
     const longest = Math.round(this.#longest)
     this.#log.event('storeSlow', { milliseconds: longest, commits: untold + 1 }, `the store took ${longest} ms to make a write durable`)

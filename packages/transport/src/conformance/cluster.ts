@@ -44,7 +44,7 @@ export class Cluster {
   }
 
   /** Opens the transport of a member that knows only these peers. */
-  async openKnowing(self: NodeId, peers: readonly NodeId[], onLink: TransportOptions['onLink'] = () => {}): Promise<Transport> {
+  async openWithPeers(self: NodeId, peers: readonly NodeId[], onLink: TransportOptions['onLink'] = () => {}): Promise<Transport> {
     const addresses = new Map([self, ...peers].map((node) => [node, this.addressOf(node)]))
     return this.#openWith({ self, addresses, options: this.#world.options, onLink })
   }

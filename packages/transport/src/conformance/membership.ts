@@ -16,8 +16,8 @@ export function membershipCases(subject: TransportConformance): void {
 
     test('a node is only reachable, in both directions, after it has been connected', async () => {
       cluster = await Cluster.create(subject, ['n1', 'n2', 'n3'])
-      const [n1, n2] = [await cluster.openKnowing('n1', ['n2']), await cluster.openKnowing('n2', ['n1'])]
-      const n3 = await cluster.openKnowing('n3', [])
+      const [n1, n2] = [await cluster.openWithPeers('n1', ['n2']), await cluster.openWithPeers('n2', ['n1'])]
+      const n3 = await cluster.openWithPeers('n3', [])
       const [inbox1, inbox2, inbox3] = [new Inbox(n1), new Inbox(n2), new Inbox(n3)]
       expect(() => n1.send('n3', numberedFrame(1, 10))).toThrow(unknownPeer)
       n3.connect('n1', [cluster.addressOf('n1')])
@@ -110,7 +110,7 @@ export function membershipCases(subject: TransportConformance): void {
     test('onLink, if the transport calls it, reports when a peer becomes reachable and unreachable', async () => {
       cluster = await Cluster.create(subject, ['n1', 'n2', 'n3'])
       const told: string[] = []
-      const n1 = await cluster.openKnowing('n1', ['n3'], (peer, state) => told.push(`${peer} ${state}`))
+      const n1 = await cluster.openWithPeers('n1', ['n3'], (peer, state) => told.push(`${peer} ${state}`))
       const n2 = await cluster.open('n2')
       const inbox2 = new Inbox(n2)
       const leave = [() => n1.disconnect('n2'), () => n1.connect('n2', [cluster.spareAddress]), () => n1.disconnect('n2')]
@@ -125,7 +125,7 @@ export function membershipCases(subject: TransportConformance): void {
 
     test('connect and disconnect do nothing after closing', async () => {
       cluster = await Cluster.create(subject, ['n1', 'n2'])
-      const n1 = await cluster.openKnowing('n1', [])
+      const n1 = await cluster.openWithPeers('n1', [])
       const closed = n1.close()
       n1.connect('n2', [cluster.addressOf('n2')])
       n1.disconnect('n2')

@@ -67,7 +67,7 @@ export class Faults {
   readonly #rules = new Map<string, { readonly on: LinkSelector; readonly faults: Partial<LinkFaults> }>()
   readonly #merged = new Map<string, LinkFaults>()
   readonly #dice = new Map<string, () => number>()
-  #kindsMatter = false
+  #hasKindRules = false
 
   constructor(options: FaultsOptions = {}) {
     this.#seed = String(options.seed ?? 1)
@@ -93,7 +93,7 @@ export class Faults {
   }
 
   /** Undoes `cut` in one direction. The new rule also overrides an earlier, broader cut. */
-  mend(from?: NodeId, to?: NodeId): this {
+  reconnect(from?: NodeId, to?: NodeId): this {
     return this.set(selector(from, to), { cut: false })
   }
 
@@ -145,7 +145,7 @@ export class Faults {
   }
 
   #of(from: NodeId, to: NodeId, frame: Bytes): LinkFaults {
-    const kind = this.#kindsMatter ? this.#kindOf?.(frame) : undefined
+    const kind = this.#hasKindRules ? this.#kindOf?.(frame) : undefined
     const key = keyOf(from, to, kind)
     const known = this.#merged.get(key)
     if (known !== undefined) return known
@@ -167,7 +167,7 @@ export class Faults {
 
   #changed(): this {
     this.#merged.clear()
-    this.#kindsMatter = [...this.#rules.values()].some(({ on }) => on.kind !== undefined)
+    this.#hasKindRules = [...this.#rules.values()].some(({ on }) => on.kind !== undefined)
     return this
   }
 }

@@ -11,7 +11,7 @@ import { type Scheduler, systemScheduler } from '@synod/scheduler'
 import { TransportError, type Transport, type TransportFactory, type TransportOptions } from '../transport.ts'
 import { Faults } from './faults.ts'
 import { faultyTransport } from './faulty-transport.ts'
-import { MemoryTransport, type Parcel } from './memory-transport.ts'
+import { MemoryTransport, type QueuedFrame } from './memory-transport.ts'
 
 export interface MemoryNetworkOptions {
   /** Defaults to the system's clock and timers. */
@@ -41,7 +41,7 @@ export function memoryNetwork(options: MemoryNetworkOptions = {}): MemoryNetwork
   const scheduler = options.scheduler ?? systemScheduler
   const faults = options.faults ?? new Faults({ seed: options.seed ?? 1 })
   const places = new Map<string, MemoryTransport>()
-  let onTheWay: Parcel[] = []
+  let onTheWay: QueuedFrame[] = []
 
   /**
    * Delivers the frames that are in transit. Frames sent during this call are delivered in the next turn. If a listener
@@ -52,11 +52,11 @@ export function memoryNetwork(options: MemoryNetworkOptions = {}): MemoryNetwork
     onTheWay = []
     let delivered = 0
     try {
-      for (const parcel of parcels) {
+      for (const queuedFrame of parcels) {
         delivered++
-        parcel.from.arrived(
-          parcel,
-          parcel.addresses.flatMap((address) => places.get(address) ?? []),
+        queuedFrame.from.arrived(
+          queuedFrame,
+          queuedFrame.addresses.flatMap((address) => places.get(address) ?? []),
         )
       }
     } finally {
@@ -78,8 +78,8 @@ export function memoryNetwork(options: MemoryNetworkOptions = {}): MemoryNetwork
       addresses,
       frameBytesMax: options.frameBytesMax ?? 4 * 1024 * 1024,
       queueBytesMax: options.queueBytesMax ?? 32 * 1024 * 1024,
-      post(parcel) {
-        if (onTheWay.push(parcel) === 1) scheduler.defer(deliver)
+      post(queuedFrame) {
+        if (onTheWay.push(queuedFrame) === 1) scheduler.defer(deliver)
       },
       leave: () => places.delete(address),
     })

@@ -2,7 +2,7 @@ import { plainBytes, type Bytes, type NodeId } from '@synod/codec'
 import { TransportError, type Transport } from '../transport.ts'
 
 /** A frame in transit. `bytes` counts towards the queue limit of its link. */
-export interface Parcel {
+export interface QueuedFrame {
   readonly from: MemoryTransport
   readonly to: NodeId
   /** The possible addresses of the receiver. */
@@ -16,18 +16,18 @@ interface MemoryTransportOptions {
   readonly addresses: ReadonlyMap<NodeId, string>
   readonly frameBytesMax: number
   readonly queueBytesMax: number
-  readonly post: (parcel: Parcel) => void
+  readonly post: (queuedFrame: QueuedFrame) => void
   readonly leave: () => void
 }
 
-const parcelOverheadBytes = 64
+const frameOverheadBytes = 64
 
 /** The transport of one node on an in-memory network. */
 export class MemoryTransport implements Transport {
   readonly frameBytesMax: number
   readonly #options: MemoryTransportOptions
   /** The addresses of each peer. */
-  readonly #places: Map<NodeId, readonly string[]>
+  readonly #addresses: Map<NodeId, readonly string[]>
   readonly #queuedBytes = new Map<NodeId, number>()
   readonly #counts = {
     framesSent: 0,
@@ -43,8 +43,8 @@ export class MemoryTransport implements Transport {
 
   constructor(options: MemoryTransportOptions) {
     this.#options = options
-    this.#places = new Map([...options.addresses].map(([node, address]) => [node, [address]]))
-    this.#places.delete(options.self)
+    this.#addresses = new Map([...options.addresses].map(([node, address]) => [node, [address]]))
+    this.#addresses.delete(options.self)
     this.frameBytesMax = options.frameBytesMax
   }
 
@@ -53,20 +53,20 @@ export class MemoryTransport implements Transport {
   }
 
   connect(peer: NodeId, addresses: readonly string[]): void {
-    if (!this.#closed && peer !== this.self) this.#places.set(peer, addresses)
+    if (!this.#closed && peer !== this.self) this.#addresses.set(peer, addresses)
   }
 
   disconnect(peer: NodeId): void {
-    if (!this.#closed) this.#places.delete(peer)
+    if (!this.#closed) this.#addresses.delete(peer)
   }
 
   send(to: NodeId, frame: Bytes): void {
     if (this.#closed) return
     const { self, queueBytesMax, post } = this.#options
-    const addresses = this.#places.get(to)
+    const addresses = this.#addresses.get(to)
     if (addresses === undefined) throw TransportError.unknownPeer(self, to)
     if (frame.length > this.frameBytesMax) throw TransportError.frameTooLarge(to, frame.length, this.frameBytesMax)
-    const bytes = frame.length + parcelOverheadBytes
+    const bytes = frame.length + frameOverheadBytes
     const queued = (this.#queuedBytes.get(to) ?? 0) + bytes
     if (queued > queueBytesMax) {
       this.#counts.droppedQueueFull++
@@ -92,19 +92,19 @@ export class MemoryTransport implements Transport {
   }
 
   /**
-   * The network calls this on the sender's transport when a parcel arrives. `found` contains the transports that listen
-   * at the parcel's addresses.
+   * The network calls this on the sender's transport when a frame arrives. `found` contains the transports that listen
+   * at the frame's addresses.
    */
-  arrived(parcel: Parcel, found: readonly MemoryTransport[]): void {
-    this.#queuedBytes.set(parcel.to, (this.#queuedBytes.get(parcel.to) ?? 0) - parcel.bytes)
-    const there = found.find(({ self }) => self === parcel.to)
+  arrived(queuedFrame: QueuedFrame, found: readonly MemoryTransport[]): void {
+    this.#queuedBytes.set(queuedFrame.to, (this.#queuedBytes.get(queuedFrame.to) ?? 0) - queuedFrame.bytes)
+    const there = found.find(({ self }) => self === queuedFrame.to)
     if (found.length === 0) this.#counts.droppedUnreachable++
     else if (there === undefined) this.#counts.droppedWrongAddress++
-    else there.#receive(this.self, parcel.frame)
+    else there.#receive(this.self, queuedFrame.frame)
   }
 
   #receive(from: NodeId, frame: Bytes): void {
-    if (!this.#places.has(from)) {
+    if (!this.#addresses.has(from)) {
       this.#counts.droppedFromStranger++
       return
     }

@@ -1,3 +1,3 @@
-export { explainTlsError, nameDoubt } from './doubts.ts'
+export { explainTlsError, nameProblem } from './certificate-problems.ts'
 export { tlsClientOptions } from './tls-client-options.ts'
-export { renewing, TlsServer, type Doubt } from './tls-server.ts'
+export { renewing, TlsServer, type IdentityCheck } from './tls-server.ts'

@@ -3,18 +3,18 @@ import type { Duplex } from 'node:stream'
 import { createServer, type SecureContextOptions, type Server, type TLSSocket } from 'node:tls'
 import type { NodeId } from '@synod/codec'
 import type { Certificates, Credentials } from '../transport.ts'
-import { issuerDoubt, nameDoubt } from './doubts.ts'
+import { issuerProblem, nameProblem } from './certificate-problems.ts'
 
 /**
  * Checks that a connection has proven that it comes from the node `from`. Returns undefined if it has, and otherwise
  * the reason why the check failed.
  */
-export type Doubt = (from: NodeId) => string | undefined
+export type IdentityCheck = (from: NodeId) => string | undefined
 
 export interface TlsServerOptions {
   readonly credentials: Credentials
   /** Called after a handshake. The other side may have shown any certificate, or none. */
-  readonly onSecure: (socket: TLSSocket, doubt: Doubt) => void
+  readonly onSecure: (socket: TLSSocket, checkIdentity: IdentityCheck) => void
   /** Called with the reason when a handshake has failed. */
   readonly onFailed: (why: string) => void
 }
@@ -31,7 +31,7 @@ export class TlsServer {
     // are no session tickets, because a client could use one to resume a connection without another check of its
     // certificate.
     const options = { minVersion, requestCert: true, rejectUnauthorized: false, secureOptions: constants.SSL_OP_NO_TICKET } as const
-    this.#server = createServer(options, (socket) => onSecure(socket, doubtOf(socket, credentials)))
+    this.#server = createServer(options, (socket) => onSecure(socket, identityCheckOf(socket, credentials)))
     this.#server.on('tlsClientError', ({ code, message }: NodeJS.ErrnoException) => onFailed(code ?? message))
     this.#renew = renewing(this.#server, credentials, options)
   }
@@ -61,9 +61,9 @@ export function renewing(
   return renew
 }
 
-function doubtOf(socket: TLSSocket, credentials: Credentials): Doubt {
+function identityCheckOf(socket: TLSSocket, credentials: Credentials): IdentityCheck {
   return (from) =>
     socket.authorized
-      ? nameDoubt(socket.getPeerCertificate().subjectaltname, credentials.nameOf(from))
-      : issuerDoubt(String(socket.authorizationError))
+      ? nameProblem(socket.getPeerCertificate().subjectaltname, credentials.nameOf(from))
+      : issuerProblem(String(socket.authorizationError))
 }

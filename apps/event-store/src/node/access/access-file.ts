@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs'
 import type { IncomingMessage } from 'node:http'
 import { dirname } from 'node:path'
 import { principalBytesMax } from '@synod/log'
-import { SeldomWarning } from '@synod/transport'
+import { WarningThrottle } from '@synod/transport'
 import { z } from 'zod'
 import { ConfigError } from '../../config/config-error.ts'
 import { unauthenticated } from '../http/http-error.ts'
@@ -84,7 +84,7 @@ const ofNodes = rightsShape.parse({})
 
 export class AccessFile implements Access {
   readonly #with: AccessFileOptions
-  readonly #seldom: SeldomWarning
+  readonly #throttle: WarningThrottle
   readonly #reading: NodeJS.Timeout
   #text: string
   #names: ReadonlyMap<string, Known> = new Map()
@@ -96,7 +96,7 @@ export class AccessFile implements Access {
   /** @throws ConfigError if the file cannot be used */
   constructor(options: AccessFileOptions) {
     this.#with = options
-    this.#seldom = new SeldomWarning(options.warn)
+    this.#throttle = new WarningThrottle(options.warn)
     this.#text = read(options.path)
     this.#take(parse(options.path, this.#text))
     this.#reading = setInterval(() => this.#renew(), readMilliseconds).unref()
@@ -168,7 +168,7 @@ export class AccessFile implements Access {
       for (const [name, { caller }] of before) if (this.#names.get(name)?.caller !== caller) caller.end()
     } catch (error) {
       if (!(error instanceof ConfigError)) throw error
-      this.#seldom.say(`${error.message}. The previous rights stay in force until this is fixed`)
+      this.#throttle.warn(`${error.message}. The previous rights stay in force until this is fixed`)
     }
   }
 

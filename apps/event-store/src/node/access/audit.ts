@@ -1,4 +1,4 @@
-import { SeldomWarning } from '@synod/transport'
+import { WarningThrottle } from '@synod/transport'
 import { counted } from '../../counted.ts'
 import type { NodeLog } from '../node-log.ts'
 
@@ -15,7 +15,7 @@ const quietMilliseconds = 10_000
 /** Logs which requests were denied, and who asked to change the cluster. */
 export class Audit {
   readonly #log: NodeLog
-  readonly #seldom = new SeldomWarning(undefined, quietMilliseconds)
+  readonly #throttle = new WarningThrottle(undefined, quietMilliseconds)
   /** The number of denials that the next `deniedOthers` line will report. */
   #others = 0
 
@@ -30,9 +30,9 @@ export class Audit {
    */
   denied(asked: Asked, why: string): void {
     const who = `${asked.name} ${asked.address}`
-    const untold = this.#seldom.untold(who)
+    const untold = this.#throttle.tryEmit(who)
     if (untold === undefined) {
-      if (!this.#seldom.counts(who)) this.#countOther()
+      if (!this.#throttle.counts(who)) this.#countOther()
       return
     }
     const { name, address, what } = asked

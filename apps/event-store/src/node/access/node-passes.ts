@@ -8,7 +8,7 @@ import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto'
 import { isTrusted, parseCertificates } from '@synod/certificates'
 import { isNodeId, type NodeId } from '@synod/codec'
 import type { Credentials } from '@synod/transport'
-import { nameDoubt } from '@synod/transport/tls'
+import { nameProblem } from '@synod/transport/tls'
 
 const validSeconds = 60
 /**
@@ -56,7 +56,7 @@ export class NodePasses {
         clockTolerance: clockSecondsMax,
       })
       const { iss = '' } = payload
-      return isNodeId(iss) && /* @fault pass-of-any-node */ nameDoubt(own.subjectAltName, this.#credentials.nameOf(iss)) === undefined
+      return isNodeId(iss) && /* @fault pass-of-any-node */ nameProblem(own.subjectAltName, this.#credentials.nameOf(iss)) === undefined
         ? iss
         : undefined
     } catch (error) {

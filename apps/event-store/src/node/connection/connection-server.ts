@@ -6,7 +6,7 @@ import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
 import type { FastifyBaseLogger } from 'fastify'
 import { connectionPath, frameBytesMax, subprotocol, unauthenticatedCode, type NodeMessage } from '@synod/client-protocol'
-import { SeldomWarning } from '@synod/transport'
+import { WarningThrottle } from '@synod/transport'
 import { WebSocketServer, type WebSocket } from 'ws'
 import type { HttpLimits } from '../../config/node-config.ts'
 import { openAccess, type Access } from '../access/access.ts'
@@ -56,7 +56,7 @@ export class ConnectionServer {
   readonly #shared: SharedParts
   readonly #budget: SendBudget
   /** Rate-limits warnings, so that misbehaving clients cannot flood the log. */
-  readonly #seldom = new SeldomWarning(undefined, 10_000)
+  readonly #throttle = new WarningThrottle(undefined, 10_000)
   readonly #connections = new Set<Connection>()
   readonly #ended: Record<EndKind, number> = {
     malformed: 0,
@@ -213,7 +213,7 @@ export class ConnectionServer {
   }
 
   #warn(kind: EndKind | 'unforeseen', message: string, details?: { readonly err: unknown }): void {
-    const untold = this.#seldom.untold(kind)
+    const untold = this.#throttle.tryEmit(kind)
     if (untold !== undefined) this.#options.logger.warn({ event: 'clientConnection', kind, untold, ...details }, message)
   }
 

@@ -5,7 +5,7 @@ import type { NodeId } from '@synod/codec'
  * Checks that a certificate names `expected`. Returns undefined if it does, and otherwise a description of the problem.
  * `alternativeNames` is the certificate's `subjectaltname` in Node.js.
  */
-export function nameDoubt(alternativeNames: string | undefined, expected: string): string | undefined {
+export function nameProblem(alternativeNames: string | undefined, expected: string): string | undefined {
   const names = (alternativeNames ?? '').split(', ').flatMap((name) => (name.startsWith('URI:') ? [name.slice('URI:'.length)] : []))
   return names.includes(expected) ? undefined : `its certificate names ${names.join(', ') || 'nobody'} instead of ${expected}`
 }
@@ -14,7 +14,7 @@ export function nameDoubt(alternativeNames: string | undefined, expected: string
  * Returns the message for a certificate that has expired or has the wrong issuer. `code` is the reason why `node:tls`
  * refused the certificate.
  */
-export function issuerDoubt(code: string): string {
+export function issuerProblem(code: string): string {
   return `its certificate has expired, or is not from the authority of this cluster (${code})`
 }
 
@@ -25,5 +25,5 @@ export function issuerDoubt(code: string): string {
 export function explainTlsError({ code, message, syscall }: NodeJS.ErrnoException, peer: NodeId): string | undefined {
   if (code === undefined) return `${message}. Correct the address of ${peer}, or give ${peer} its own certificate`
   if (syscall !== undefined || code === 'ECONNRESET' || code.startsWith('ERR_SSL_')) return undefined
-  return `${issuerDoubt(code)}. Make a new one with "synod certificates node"`
+  return `${issuerProblem(code)}. Make a new one with "synod certificates node"`
 }

@@ -4,10 +4,10 @@ const reasonsMax = 100
  * Rate-limits warnings, so that strangers cannot flood the log. In each period of `quietMs` (by default a minute),
  * passes on one message for each reason, and at most a hundred messages in total.
  */
-export class SeldomWarning {
+export class WarningThrottle {
   readonly #warn: (message: string) => void
   readonly #quietMs: number
-  readonly #reasons = new Map<string, { warnedAt: number; untold: number }>()
+  readonly #reasons = new Map<string, { warnedAt: number; suppressed: number }>()
 
   constructor(warn: (message: string) => void = () => {}, quietMs = 60_000) {
     this.#warn = warn
@@ -15,8 +15,8 @@ export class SeldomWarning {
   }
 
   /** Passes on a message, unless it has to be suppressed. `message` defaults to `reason`. */
-  say(reason: string, message = reason): void {
-    if (this.untold(reason) !== undefined) this.#warn(message)
+  warn(reason: string, message = reason): void {
+    if (this.tryEmit(reason) !== undefined) this.#warn(message)
   }
 
   /**
@@ -31,18 +31,18 @@ export class SeldomWarning {
    * For callers that write the message themselves. Returns undefined if this message must be suppressed. Otherwise,
    * returns how many messages with this reason were suppressed since the last one that was written.
    */
-  untold(reason: string): number | undefined {
+  tryEmit(reason: string): number | undefined {
     const now = performance.now()
     const isQuiet = (warnedAt: number): boolean => now - warnedAt < this.#quietMs
     const known = this.#reasons.get(reason)
     if (known !== undefined && isQuiet(known.warnedAt)) {
-      known.untold++
+      known.suppressed++
       return undefined
     }
     if (this.#reasons.size >= reasonsMax)
       for (const [other, { warnedAt }] of this.#reasons) if (!isQuiet(warnedAt)) this.#reasons.delete(other)
     if (this.#reasons.size >= reasonsMax) return undefined
-    this.#reasons.set(reason, { warnedAt: now, untold: 0 })
-    return known?.untold ?? 0
+    this.#reasons.set(reason, { warnedAt: now, suppressed: 0 })
+    return known?.suppressed ?? 0
   }
 }

@@ -5,35 +5,35 @@
  */
 import type { Socket } from 'node:net'
 import type { Credentials } from '@synod/transport'
-import { TlsServer, type Doubt } from '@synod/transport/tls'
+import { TlsServer, type IdentityCheck } from '@synod/transport/tls'
 
-export interface EntranceOptions {
+export interface TlsAcceptorOptions {
   readonly credentials: Credentials | undefined
   /** Called when the socket is ready, and the greeting can be read from it. */
-  readonly onEntered: (socket: Socket, doubt: Doubt) => void
+  readonly onReady: (socket: Socket, checkIdentity: IdentityCheck) => void
   /** Called with the reason, which continues the sentence "refused a connection …". */
   readonly onRefused: (why: string) => void
 }
 
 /** The first byte of a TLS connection. */
 const handshake = 0x16
-const noDoubt: Doubt = () => undefined
+const noIdentityCheck: IdentityCheck = () => undefined
 
-export class Entrance {
-  readonly #with: EntranceOptions
+export class TlsAcceptor {
+  readonly #with: TlsAcceptorOptions
   readonly #tls: TlsServer | undefined
 
-  constructor(options: EntranceOptions) {
-    const { credentials, onEntered, onRefused } = options
+  constructor(options: TlsAcceptorOptions) {
+    const { credentials, onReady, onRefused } = options
     this.#with = options
     if (credentials === undefined) return
     const onFailed = (why: string): void => onRefused(`because the other side ended the TLS handshake (${why}). Its own log says why`)
-    this.#tls = new TlsServer({ credentials, onSecure: onEntered, onFailed })
+    this.#tls = new TlsServer({ credentials, onSecure: onReady, onFailed })
   }
 
-  enter(socket: Socket): void {
-    const { credentials, onEntered, onRefused } = this.#with
-    if (this.#tls === undefined) return onEntered(socket, noDoubt)
+  accept(socket: Socket): void {
+    const { credentials, onReady, onRefused } = this.#with
+    if (this.#tls === undefined) return onReady(socket, noIdentityCheck)
     socket.once('data', (first: Buffer) => {
       // Put the bytes back for the code that reads the connection next.
       socket.pause()
@@ -43,7 +43,7 @@ export class Entrance {
         onRefused(`from ${socket.remoteAddress} without TLS: turn on tls in the config of that node`)
         socket.destroy()
       } else {
-        onEntered(socket, noDoubt)
+        onReady(socket, noIdentityCheck)
         socket.resume()
       }
     })
