@@ -3,7 +3,7 @@
  * browser. The page calls `frame` for every frame that it draws.
  */
 import { Timeline } from '@synod/consensus/lab'
-import { sayingOf } from './letters.ts'
+import { describePayload } from './describe-payload.ts'
 import { logOf } from './node-log.ts'
 import { protocols, type ShownProtocol } from './protocols/index.ts'
 import { startScene, type AnyWorld, type Part, type Scene } from './scenes/scene.ts'
@@ -208,7 +208,7 @@ export class Player {
 
 /** Returns the messages in flight, except those that only show that a node is alive. */
 function remarkable(world: AnyWorld, protocol: ShownProtocol<unknown>): AnyWorld['flights'] {
-  return world.flights.filter(({ letter }) => sayingOf(letter, protocol).isRoutine !== true)
+  return world.flights.filter(({ payload }) => describePayload(payload, protocol).isRoutine !== true)
 }
 
 /** True if the nodes are idle: no writes are in progress, and only routine messages are in flight. */

@@ -6,7 +6,7 @@
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import type { Effect, Input, Protocol, ProtocolOptions, Token } from '@synod/consensus'
-import { copyOf, digestOf, slownessMs } from '@synod/consensus/core-parts'
+import { copyOf, digestOf, largeEntryDelayMs } from '@synod/consensus/core-parts'
 import type { Index, StoreOperation } from '@synod/log'
 import { codec, type ChairMessage } from './messages.ts'
 
@@ -115,7 +115,7 @@ export class Chair implements Protocol<ChairMessage> {
   #ask(kind: 'offer' | 'barrier', id: number, entry: Bytes): void {
     const { isAvailable, waiting, now } = this.#state
     if (isAvailable !== true || waiting.size >= waitingMax) return void this.#effects.push({ kind: 'settle', id, as: 'refused' })
-    waiting.set(id, { kind, until: now + patienceMs + slownessMs(entry.length) })
+    waiting.set(id, { kind, until: now + patienceMs + largeEntryDelayMs(entry.length) })
     this.#send([this.#chair], { kind: 'offer', boot: this.#options.boot, id, entry })
   }
 

@@ -15,7 +15,7 @@ import type { Index } from '@synod/log'
 import { fastRound } from './forced-vote.ts'
 import type { FastPaxosMessage } from './messages.ts'
 
-const untouched: HeldSlot = { promised: noBallot, accepted: noBallot, decided: false, entry: new Uint8Array(0) }
+const emptySlot: HeldSlot = { promised: noBallot, accepted: noBallot, decided: false, entry: new Uint8Array(0) }
 
 export class Acceptor {
   readonly #window: SlotWindow
@@ -28,7 +28,7 @@ export class Acceptor {
 
   onPrepare(from: NodeId, { ballot, index }: Extract<FastPaxosMessage, { kind: 'prepare' }>): void {
     if (this.#window.answerDecided(from, index)) return
-    const held = this.#window.get(index) ?? untouched
+    const held = this.#window.get(index) ?? emptySlot
     const order = compareBallots(ballot, held.promised)
     if (order < 0) return this.#refuse(from, ballot, index, held.promised)
     if (order > 0 && !this.#hold(index, { ...held, promised: ballot })) return
@@ -38,7 +38,7 @@ export class Acceptor {
   /** Specified: FastPaxos.tla, Accept. */
   onAccept(from: NodeId, { ballot, index, entry }: Extract<FastPaxosMessage, { kind: 'accept' }>): void {
     if (this.#window.answerDecided(from, index)) return
-    const held = this.#window.get(index) ?? untouched
+    const held = this.#window.get(index) ?? emptySlot
     // After its first vote or promise for a slot, a node no longer takes part in the fast round.
     // @fault second-vote-in-a-fast-round
     const isOpen = ballot.round === fastRound ? held.promised.round === 0 : compareBallots(ballot, held.promised) >= 0

@@ -13,7 +13,7 @@ import {
   recoverWindow,
   sameBallot,
   SlotWindow,
-  slownessMs,
+  largeEntryDelayMs,
   startLearner,
   startOutbox,
   startReads,
@@ -105,7 +105,7 @@ export class FastPaxos implements Protocol<FastPaxosMessage> {
       wantTo: 0,
       missing: new Map(),
     })
-    core.#core.window.tellRecovered()
+    core.#core.window.reportRecovered()
     return core
   }
 
@@ -162,7 +162,7 @@ export class FastPaxos implements Protocol<FastPaxosMessage> {
   #onMessage(from: NodeId, message: FastPaxosMessage): void {
     const { learner, options, outbox, window } = this.#core
     if ('ballot' in message) this.#rounds.noteRound(message.ballot)
-    if ('decidedThrough' in message) learner.chase(message.decidedThrough, from)
+    if ('decidedThrough' in message) learner.catchUpTo(message.decidedThrough, from)
     switch (message.kind) {
       case 'prepare':
       case 'accept':
@@ -210,7 +210,7 @@ export class FastPaxos implements Protocol<FastPaxosMessage> {
     if (statusAt === undefined || clock.now - statusAt >= settings.heartbeatMs) this.#sendStatus(this.#reads.next())
     this.#offers.onTick()
     this.#rounds.onTick()
-    this.#closeMissing()
+    this.#recoverMissing()
     outbox.onTick(window.decidedThrough)
   }
 
@@ -240,12 +240,12 @@ export class FastPaxos implements Protocol<FastPaxosMessage> {
    * Starts rounds for undecided slots whose proposer may be dead. Waits a while before each round, because the proposer
    * is usually still alive.
    */
-  #closeMissing(): void {
+  #recoverMissing(): void {
     const { clock, learner, random, settings, window } = this.#core
     const { missing, rounds, wantTo } = this.#state
     for (const index of missing.keys()) if (window.isDecided(index) || this.#rounds.has(index)) missing.delete(index)
     const from = window.decidedThrough + 1
-    if (learner.knownThrough >= from && !learner.isFruitless) return
+    if (learner.knownThrough >= from && !learner.wasFetchEmpty) return
     // Also repair the slots below this node's own rounds, because those rounds may be stuck behind them. An acceptor
     // whose window is full may have no room for an entry until all earlier slots are decided.
     const to = Math.min(Math.max(wantTo, window.acceptedHigh, ...rounds.rounds.keys()), from + settings.windowMax)
@@ -256,7 +256,7 @@ export class FastPaxos implements Protocol<FastPaxosMessage> {
       if (window.isDecided(index) || this.#rounds.has(index)) continue
       const due =
         missing.get(index) ??
-        clock.now + settings.heartbeatMs * (2 + 2 * drawRandom(random)) + slownessMs(window.get(index)?.entry.length ?? 0)
+        clock.now + settings.heartbeatMs * (2 + 2 * drawRandom(random)) + largeEntryDelayMs(window.get(index)?.entry.length ?? 0)
       missing.set(index, due)
       if (clock.now >= due) this.#rounds.start(index)
     }

@@ -8,7 +8,7 @@
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import { bytesEqual } from '@synod/codec'
-import { slownessMs } from '@synod/consensus/core-parts'
+import { largeEntryDelayMs } from '@synod/consensus/core-parts'
 import type { Index } from '@synod/log'
 import type { Core, Offer } from './core.ts'
 import type { FastPaxosMessage } from './messages.ts'
@@ -61,7 +61,7 @@ export class Offers {
     const held = state.bytes + this.#rounds.bytesWithoutOffer
     const fits = held === 0 || (state.count < settings.waitingMax && held + entry.length <= settings.windowBytesMax)
     if (!fits || !quorums.phase2(this.#peers.live)) return outbox.settle(id, 'refused')
-    state.queue.push({ id, entry, until: clock.now + settings.offerTimeoutMs + slownessMs(entry.length), isProposed: false })
+    state.queue.push({ id, entry, until: clock.now + settings.offerTimeoutMs + largeEntryDelayMs(entry.length), isProposed: false })
     state.count++
     state.bytes += entry.length
   }
@@ -105,7 +105,7 @@ export class Offers {
     const { clock, options, settings } = this.#core
     const state = this.#state
     if (state.queue.length === 0 || state.asked !== undefined) return
-    const [namer = options.self] = this.#peers.prompt
+    const [namer = options.self] = this.#peers.responsive
     if (clock.now < state.contendedUntil && namer !== options.self) {
       state.sequence++
       return this.#ask(namer, settings.fastTimeoutMs)

@@ -31,7 +31,7 @@ export class Peers {
     this.#state.heardAt.set(node, this.#core.clock.now)
   }
 
-  onPrompt(node: NodeId): void {
+  onResponsive(node: NodeId): void {
     this.#state.slow.delete(node)
   }
 
@@ -51,7 +51,7 @@ export class Peers {
   }
 
   /** The members that are alive and not known to be slow, in the order in which the configuration lists them. */
-  get prompt(): ReadonlySet<NodeId> {
+  get responsive(): ReadonlySet<NodeId> {
     return new Set([...this.live].filter((node) => (this.#state.slow.get(node)?.until ?? 0) <= this.#core.clock.now))
   }
 }

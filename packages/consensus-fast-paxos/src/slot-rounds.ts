@@ -5,7 +5,7 @@
  * slot is decided. Only then can the offer move to another slot, so an offer is never in two undecided slots.
  */
 import type { Bytes, NodeId } from '@synod/codec'
-import { duelMs, duelMsMin, endBackOff, noBallot, sameBallot, slownessMs, type Ballot } from '@synod/consensus/core-parts'
+import { duelMs, duelMsMin, endBackOff, noBallot, sameBallot, largeEntryDelayMs, type Ballot } from '@synod/consensus/core-parts'
 import type { Index } from '@synod/log'
 import type { Core, Offer } from './core.ts'
 import { fastRound, forcedVote, type Vote } from './forced-vote.ts'
@@ -40,7 +40,7 @@ export interface RoundsState {
 }
 
 function waitMsMax(settings: Settings, entry: Bytes): number {
-  return settings.retransmitMs * 8 + slownessMs(entry.length)
+  return settings.retransmitMs * 8 + largeEntryDelayMs(entry.length)
 }
 
 export class SlotRounds {
@@ -83,7 +83,7 @@ export class SlotRounds {
     const common = { yes: new Map<NodeId, Vote>(), no: new Set<NodeId>(), sentAt: 0, waitMs: 0, lost: 0, retryAt: 0 }
     const round: Round = { phase: 'Preparing', ballot: noBallot, entry: options.noop, offer, ...common }
     this.#state.rounds.set(index, round)
-    if (offer === undefined || !quorums.fast(this.#peers.prompt)) return this.#prepare(index, round)
+    if (offer === undefined || !quorums.fast(this.#peers.responsive)) return this.#prepare(index, round)
     this.#propose(
       index,
       round,
@@ -97,7 +97,7 @@ export class SlotRounds {
     const offer = this.#state.rounds.get(index)?.offer
     this.#state.rounds.delete(index)
     const next = this.#state.rounds.get(this.#core.window.decidedThrough + 1)
-    if (next !== undefined && next.phase !== 'Fast') endBackOff(this.#core, next, slownessMs(next.entry.length))
+    if (next !== undefined && next.phase !== 'Fast') endBackOff(this.#core, next, largeEntryDelayMs(next.entry.length))
     return offer
   }
 
@@ -135,7 +135,7 @@ export class SlotRounds {
     const { clock, learner, outbox, quorums, settings } = this.#core
     round.yes.set(from, { ballot, entry: round.entry })
     const yes = new Set(round.yes.keys())
-    if (round.phase === 'Fast') this.#peers.onPrompt(from)
+    if (round.phase === 'Fast') this.#peers.onResponsive(from)
     // @fault fast-round-decided-by-a-majority
     if (round.phase === 'Fast' ? quorums.fast(yes) : quorums.phase2(yes)) {
       learner.learn(index, round.entry, { mustHold: true, chosenAt: ballot })
@@ -170,7 +170,7 @@ export class SlotRounds {
     for (const [index, round] of this.#state.rounds) {
       // If the slot is known to be decided, just wait for its entry to arrive from a peer. But if the last fetch
       // returned nothing, keep the round going.
-      if (index <= learner.knownThrough && !learner.isFruitless) continue
+      if (index <= learner.knownThrough && !learner.wasFetchEmpty) continue
       if (round.retryAt > 0 && clock.now >= round.retryAt) this.#prepare(index, round)
       else if (clock.now - round.sentAt >= round.waitMs) this.#onTimeout(index, round)
     }
@@ -232,7 +232,7 @@ export class SlotRounds {
     round.yes.clear()
     round.no.clear()
     round.sentAt = clock.now
-    round.waitMs = settings.retransmitMs + slownessMs(round.entry.length)
+    round.waitMs = settings.retransmitMs + largeEntryDelayMs(round.entry.length)
     round.retryAt = 0
   }
 

@@ -16,7 +16,7 @@ interface Incomplete {
 }
 
 /** An unfinished entry is dropped once this many messages have arrived since its newest part. */
-const partsApartMax = 16_384
+const partGapMax = 16_384
 /**
  * The maximum size of a reassembled entry. It is several times the size of the largest entry that the log ever submits.
  */
@@ -36,7 +36,7 @@ export class Assembler {
     }
     const entry = this.#incomplete.get(from)
     if (entry === undefined || part !== entry.parts.length || !isSameEntry(entry.head, message)) return undefined
-    if (sequence - entry.newest > partsApartMax || entry.bytes + bytes.length > entryBytesMax) {
+    if (sequence - entry.newest > partGapMax || entry.bytes + bytes.length > entryBytesMax) {
       this.#incomplete.delete(from)
       return undefined
     }
@@ -55,7 +55,7 @@ export class Assembler {
   readFrom(sequence: number): number {
     let from = sequence
     for (const { first, newest } of this.#incomplete.values())
-      if (sequence - newest < partsApartMax) from = Math.min(from, /* @fault stream-parts-forgotten-at-a-restart */ first)
+      if (sequence - newest < partGapMax) from = Math.min(from, /* @fault stream-parts-forgotten-at-a-restart */ first)
     return from
   }
 

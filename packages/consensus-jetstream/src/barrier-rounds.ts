@@ -27,11 +27,11 @@ interface Round {
   cancel: () => void
 }
 
-const againMs = 100
+const retryMs = 100
 const roundMsMax = 1500
 /** Each boot has its own range of round numbers, so that a late answer meant for an earlier boot is ignored. */
 const roundsOfBoot = 2 ** 32
-const bootsApart = 2 ** 21
+const bootStride = 2 ** 21
 
 export class BarrierRounds {
   readonly #options: BarrierRoundsOptions
@@ -42,7 +42,7 @@ export class BarrierRounds {
 
   constructor(options: BarrierRoundsOptions) {
     this.#options = options
-    this.#asked = (options.boot % bootsApart) * roundsOfBoot
+    this.#asked = (options.boot % bootStride) * roundsOfBoot
   }
 
   get size(): number {
@@ -95,7 +95,7 @@ export class BarrierRounds {
       return
     }
     for (const peer of peers) if (!round.answers.has(peer)) send(peer, { kind: 'where', round: id })
-    round.cancel = scheduler.at(scheduler.now() + againMs, () => this.#ask(id, round, deadline))
+    round.cancel = scheduler.at(scheduler.now() + retryMs, () => this.#ask(id, round, deadline))
   }
 
   #finish(id: number, { answers, cancel, resolve }: Round, isLate = false): boolean {

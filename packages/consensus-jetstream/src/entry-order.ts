@@ -13,7 +13,7 @@ import { chainStart, decodeHeader, digestOf, encodeHeader, nextChain } from './e
 import type { SequencedMessage } from './sequencer.ts'
 import { decodeMessage, type StreamMessage } from './stream-message.ts'
 
-export interface Taken {
+export interface OrderedMessage {
   readonly message: StreamMessage
   /** The index of the last entry that was completed by this message or an earlier one. */
   readonly reached: Index
@@ -97,7 +97,7 @@ export class EntryOrder {
    * already been processed. Throws a MismatchError if a message is missing or has changed. Call `begin` before you
    * continue after that. Throws a different Error if the message was published by a newer version.
    */
-  take({ sequence, data }: SequencedMessage): Taken | undefined {
+  take({ sequence, data }: SequencedMessage): OrderedMessage | undefined {
     // @fault stream-gap-overlooked
     if (sequence !== this.#next) throw new MismatchError(this.#next, `is missing, and message ${sequence} came instead`)
     this.#next++

@@ -22,7 +22,7 @@ export async function* readStream(
   from: number,
   ...signals: readonly AbortSignal[]
 ): AsyncIterable<SequencedMessage[]> {
-  const reading = new Reading(from, (stalled) => connection.publish(stalled))
+  const reading = new StreamReader(from, (stalled) => connection.publish(stalled))
   const subject = createInbox()
   const subscription = connection.subscribe(subject, {
     callback: (error, message) => (error === null ? reading.onMessage(message) : reading.end(error.message)),
@@ -41,7 +41,7 @@ export async function* readStream(
   }
 }
 
-class Reading {
+class StreamReader {
   readonly #from: number
   #messages: SequencedMessage[] = []
   /**

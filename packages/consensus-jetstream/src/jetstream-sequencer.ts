@@ -9,11 +9,11 @@ import type { Configuration } from '@synod/log'
 import { PersistentConnection } from '@synod/nats-dial'
 import type { NatsServers } from '@synod/nats-dial/nats-url'
 import { readStream } from './jetstream-reading.ts'
-import { isDenied, isLeaderMissing, isUnserved, JetstreamStream, streamName } from './jetstream-stream.ts'
+import { isDenied, isLeaderMissing, hasNoResponders, JetstreamStream, streamName } from './jetstream-stream.ts'
 import type { JetstreamOptions } from './options.ts'
 import { SequencerError, type SequencedMessage, type Sequencer, type SequencerFactory, type SequencerOptions } from './sequencer.ts'
 
-const prepareAgainMs = 250
+const prepareRetryMs = 250
 /** The default message size limit of a NATS server. Larger messages would not be faster. */
 const messageBytesMax = 1024 * 1024
 const unansweredMax = 4096
@@ -56,7 +56,7 @@ async function prepare(configuration: Configuration, options: JetstreamOptions, 
   const electionDeadline = performance.now() + electionMsMax
   let deadline = performance.now() + prepareMsMax
   try {
-    for (; ; await sleep(prepareAgainMs)) {
+    for (; ; await sleep(prepareRetryMs)) {
       try {
         await sequencer.newest(0)
         return await sequencer.check()
@@ -143,7 +143,7 @@ class JetstreamSequencer implements Sequencer {
       link.leaderlessSince = undefined
       return newest
     } catch (error) {
-      link.leaderlessSince = isLeaderMissing(error) || isUnserved(error) ? (link.leaderlessSince ?? performance.now()) : undefined
+      link.leaderlessSince = isLeaderMissing(error) || hasNoResponders(error) ? (link.leaderlessSince ?? performance.now()) : undefined
       const hasWaited = performance.now() - (link.leaderlessSince ?? Infinity) > leaderlessMsMax
       if (hasWaited && this.#nats.servers.length > 1) void link.connection.close()
       throw error

@@ -32,7 +32,7 @@ export function streamName({ cluster, epoch, voters }: Configuration): string {
 
 const nanosecondsPerMs = 1_000_000
 
-const keepsEverything = {
+const requiredSettings = {
   storage: StorageType.File,
   retention: RetentionPolicy.Limits,
   discard: DiscardPolicy.New,
@@ -77,7 +77,7 @@ export class JetstreamStream {
     const manager = await this.#manager
     try {
       const { config, state, cluster } = await manager.streams.info(this.name)
-      const wrong = whatIsWrong(config)
+      const wrong = mismatchedSetting(config)
       if (wrong !== undefined)
         throw new SequencerError('unavailable', `the stream ${this.name} may lose messages: correct the setting ${wrong}`)
       if (cluster !== undefined && !cluster.leader)
@@ -155,7 +155,7 @@ export class JetstreamStream {
    * is created.
    */
   async #make(manager: JetStreamManager): Promise<void> {
-    const config = { ...keepsEverything, name: this.name, subjects: [this.name], num_replicas: this.#replicas }
+    const config = { ...requiredSettings, name: this.name, subjects: [this.name], num_replicas: this.#replicas }
     await manager.streams.add(config).catch((error: unknown) => {
       const servers =
         this.#replicas === 1
@@ -166,11 +166,11 @@ export class JetstreamStream {
   }
 }
 
-/** Returns the name of a stream setting that differs from `keepsEverything`, or undefined if there is none. */
-function whatIsWrong(config: StreamConfig): string | undefined {
-  const names = Object.keys(keepsEverything) as (keyof typeof keepsEverything)[]
+/** Returns the name of a stream setting that differs from `requiredSettings`, or undefined if there is none. */
+function mismatchedSetting(config: StreamConfig): string | undefined {
+  const names = Object.keys(requiredSettings) as (keyof typeof requiredSettings)[]
   // The `discard` policy does not matter, because a stream without limits never discards anything.
-  return names.find((name) => name !== 'discard' && config[name] !== keepsEverything[name])
+  return names.find((name) => name !== 'discard' && config[name] !== requiredSettings[name])
 }
 
 /**
@@ -225,7 +225,7 @@ export function isLeaderMissing(error: unknown): boolean {
 }
 
 /** Whether no server has received the request. This happens if the server runs without JetStream. */
-export function isUnserved(error: unknown): boolean {
+export function hasNoResponders(error: unknown): boolean {
   return causesOf(error).some((cause) => cause instanceof RequestError && cause.isNoResponders())
 }
 

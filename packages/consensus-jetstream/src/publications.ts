@@ -9,11 +9,11 @@ import type { Scheduler } from '@synod/scheduler'
 import type { Sequencer } from './sequencer.ts'
 import { encodeEntry, encodeMarker, type Publisher, type StreamMessage } from './stream-message.ts'
 
-type Fate = 'offered' | 'refused' | 'abandoned'
+type OfferOutcome = 'offered' | 'refused' | 'abandoned'
 
 interface Offer {
   readonly bytes: number
-  readonly settle: (as: Fate) => void
+  readonly settle: (as: OfferOutcome) => void
   readonly cancel: () => void
   /** The index of the entry. Absent until the entry has been read back. */
   index?: Index
@@ -59,7 +59,7 @@ export class Publications {
     return { offersPending: this.#offers.size, offeredBytes: this.#bytes, markers: this.#markers.size, published: this.#number }
   }
 
-  offer(entry: Bytes): Promise<Fate> {
+  offer(entry: Bytes): Promise<OfferOutcome> {
     if (this.#offers.size >= offersMax || this.#bytes + entry.length > offeredBytesMax) return Promise.resolve('refused')
     const { sequencer, publisher } = this.#options
     const number = ++this.#number
@@ -134,7 +134,7 @@ export class Publications {
     return marker
   }
 
-  #settle(number: number, as: Fate): void {
+  #settle(number: number, as: OfferOutcome): void {
     const offer = this.#offers.get(number)
     if (offer === undefined) return
     offer.cancel()

@@ -45,7 +45,7 @@ const aheadMax = 64
  * If `through` is stuck for this long, this node assumes that the other nodes cannot read the stream. The value is
  * longer than the default offer timeout (`offerMsMax`).
  */
-const standstillMsMax = 5000
+const stallMsMax = 5000
 
 export class Replicas {
   readonly #options: ReplicasOptions
@@ -57,7 +57,7 @@ export class Replicas {
    */
   #chain: Bytes | undefined
   #broken = false
-  #saidAt = -Infinity
+  #reportedAt = -Infinity
   /**
    * `#reached` is the last seen value of `through`. `#reachedAt` is the last time that `through` either advanced or had
    * caught up with this node's durable entries.
@@ -80,7 +80,7 @@ export class Replicas {
   /** The index up to which a majority of the voters, including this node, have the same entries on disk. */
   get through(): Index {
     const { durable } = this.#options.entries
-    return this.#ofMajority([durable, ...[...this.#peers.values()].map(({ agreed }) => Math.min(agreed, durable))])
+    return this.#majorityIndex([durable, ...[...this.#peers.values()].map(({ agreed }) => Math.min(agreed, durable))])
   }
 
   /**
@@ -88,7 +88,7 @@ export class Replicas {
    * this node may be.
    */
   get reported(): Index {
-    return this.#ofMajority([this.#options.entries.durable, ...[...this.#peers.values()].map(({ reported }) => reported)])
+    return this.#majorityIndex([this.#options.entries.durable, ...[...this.#peers.values()].map(({ reported }) => reported)])
   }
 
   /** Whether a majority of the voters, including this node, are up and read the same stream. */
@@ -109,7 +109,7 @@ export class Replicas {
    * Whether a majority of the voters have the same entries as this node, or are making progress in catching up with it.
    */
   get isMajorityFollowing(): boolean {
-    return this.#options.scheduler.now() - this.#reachedAt < standstillMsMax
+    return this.#options.scheduler.now() - this.#reachedAt < stallMsMax
   }
 
   get broken(): readonly NodeId[] {
@@ -120,12 +120,12 @@ export class Replicas {
    * Whether `onDurable` has been called yet. Until then, this node does not know its own chained digest and cannot
    * report its entries.
    */
-  get knowsOwn(): boolean {
+  get hasOwnChain(): boolean {
     return this.#chain !== undefined
   }
 
   /** Whether this node cannot belong to a majority, because too many peers have different entries. */
-  get isOddOneOut(): boolean {
+  get isInMinority(): boolean {
     const disagreeing = [...this.#peers.values()].filter(({ disagrees }) => disagrees)
     return this.#peers.size + 1 - disagreeing.length < this.#majority
   }
@@ -136,7 +136,7 @@ export class Replicas {
    */
   onDurable(chain: Bytes): void {
     this.#chain = chain
-    this.#say(false)
+    this.#reportToAll(false)
     const { durable } = this.#options.entries
     for (const [id, peer] of this.#peers) {
       let reached: Report | undefined
@@ -170,23 +170,23 @@ export class Replicas {
   onTick(): void {
     const { through } = this
     const now = this.#options.scheduler.now()
-    const since = now - this.#saidAt
+    const since = now - this.#reportedAt
     const isWaiting = through < this.#options.entries.durable
     if (!isWaiting || through > this.#reached) {
       this.#reached = through
       this.#reachedAt = now
     }
-    if (since >= reportMs || (isWaiting && since >= askMs)) this.#say(isWaiting)
+    if (since >= reportMs || (isWaiting && since >= askMs)) this.#reportToAll(isWaiting)
   }
 
   /** Immediately tells the other nodes that the stream has lost messages. */
   setBroken(): void {
     this.#broken = true
-    this.#say(false)
+    this.#reportToAll(false)
   }
 
-  #say(asks: boolean): void {
-    this.#saidAt = this.#options.scheduler.now()
+  #reportToAll(asks: boolean): void {
+    this.#reportedAt = this.#options.scheduler.now()
     for (const peer of this.#peers.keys()) this.#report(peer, asks)
   }
 
@@ -222,7 +222,7 @@ export class Replicas {
     }
   }
 
-  #ofMajority(indexes: readonly Index[]): Index {
+  #majorityIndex(indexes: readonly Index[]): Index {
     return indexes.toSorted((left, right) => right - left)[this.#majority - 1] ?? 0
   }
 }

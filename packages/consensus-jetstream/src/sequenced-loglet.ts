@@ -19,7 +19,7 @@ import {
 } from '@synod/log'
 import { BarrierRounds } from './barrier-rounds.ts'
 import { decodeHeader } from './entry-header.ts'
-import { EntryOrder, type Taken } from './entry-order.ts'
+import { EntryOrder, type OrderedMessage } from './entry-order.ts'
 import { EntryWriter } from './entry-writer.ts'
 import { Publications } from './publications.ts'
 import { replicaMessages, type ReplicaMessage } from './replica-message.ts'
@@ -177,14 +177,14 @@ export class SequencedLoglet implements Loglet {
     if (this.#closed) return
     const { scheduler } = this.#options
     const { storedChain } = this.#order
-    if (storedChain !== undefined && !this.#replicas.knowsOwn) this.#replicas.onDurable(storedChain)
+    if (storedChain !== undefined && !this.#replicas.hasOwnChain) this.#replicas.onDurable(storedChain)
     this.#replicas.onTick()
     this.#writer.onTick(this.#entries.released)
     this.#advance()
     this.#cancelTick = scheduler.at(scheduler.now() + tickMs, () => this.#tick())
   }
 
-  #onTaken(taken: readonly Taken[]): Promise<void> | undefined {
+  #onTaken(taken: readonly OrderedMessage[]): Promise<void> | undefined {
     if (this.#closed || this.#broken !== undefined) return undefined
     this.#refusal = undefined
     const entries: DecidedEntry[] = []
@@ -223,7 +223,7 @@ export class SequencedLoglet implements Loglet {
 
   #changed(): void {
     if (this.#closed) return
-    const why = this.#whyNot()
+    const why = this.#unavailableReason()
     const decidedHigh = Math.max(this.#entries.released, this.#replicas.reported)
     const { available, why: before } = this.#status
     if (decidedHigh === this.#status.decidedHigh && why === before && available === (why === undefined)) return
@@ -237,7 +237,7 @@ export class SequencedLoglet implements Loglet {
     if (available !== this.#status.available || why !== before) for (const listener of this.#listeners) listener()
   }
 
-  #whyNot(): string | undefined {
+  #unavailableReason(): string | undefined {
     if (this.#broken !== undefined) return this.#broken
     if (this.#follower.why !== undefined) return this.#follower.why
     if (this.#refusal !== undefined && this.#refusal.until > this.#options.scheduler.now())
@@ -270,7 +270,7 @@ export class SequencedLoglet implements Loglet {
   #onDisagreement(peer: NodeId, index: Index): void {
     // If this node could still be part of a majority with identical entries, it carries on. The epoch then counts as
     // broken only at the peer.
-    if (this.#isQuorum && !this.#replicas.isOddOneOut) return
+    if (this.#isQuorum && !this.#replicas.isInMinority) return
     this.#break(`${peer} and this node have read different entries, at or before index ${index}`)
   }
 

@@ -5,7 +5,7 @@
  * lost its leader. Reading alone would not reveal this, because the connection stays open.
  */
 import { pause, type Scheduler } from '@synod/scheduler'
-import { MismatchError, type EntryOrder, type Taken } from './entry-order.ts'
+import { MismatchError, type EntryOrder, type OrderedMessage } from './entry-order.ts'
 import { SequencerError, type SequencedMessage, type Sequencer } from './sequencer.ts'
 import { UnknownVersionError } from './stream-message.ts'
 
@@ -14,20 +14,20 @@ export interface StreamFollowerOptions {
   readonly order: EntryOrder
   readonly scheduler: Scheduler
   /** Called with the messages that arrived together. The next messages are read when the promise resolves. */
-  readonly onTaken: (taken: readonly Taken[]) => Promise<void> | undefined
+  readonly onTaken: (taken: readonly OrderedMessage[]) => Promise<void> | undefined
   readonly onChange: () => void
   /** Called when the stream has lost messages that were read from it. */
   readonly onBroken: (why: string) => void
   readonly onFailure: (error: unknown) => void
 }
 
-const lookMs = 1000
-const againMs = 50
+const checkIntervalMs = 1000
+const retryMs = 50
 /**
  * How long a stream may be shorter than expected before it counts as broken. A new leader of the stream may still be
  * catching up.
  */
-const suspicionMs = 10_000
+const shortStreamGraceMs = 10_000
 /**
  * If the stream has more messages but none arrive for this long, reading starts again. JetStream may have chosen a
  * replica that was behind, and such a replica does not resume delivery even after it has caught up.
@@ -85,11 +85,11 @@ export class StreamFollower {
    * True if, at any time since reading started, the stream had fewer messages than expected. In that case, reading has
    * to restart.
    */
-  #isDoubted = false
+  #wasShort = false
 
   constructor(options: StreamFollowerOptions) {
     this.#options = options
-    this.#running = Promise.all([this.#followAll(), this.#lookAll()])
+    this.#running = Promise.all([this.#followAll(), this.#checkPeriodically()])
   }
 
   /** Explains why the stream cannot be used at the moment. Undefined if it can be used. */
@@ -115,7 +115,7 @@ export class StreamFollower {
   async #followAll(): Promise<void> {
     while (!this.#closing.signal.aborted) {
       try {
-        await this.#look()
+        await this.#checkStream()
         if (this.#shortSince === undefined) await this.#read()
         if (this.#mismatches.count >= mismatchesMax) this.#break()
       } catch (error) {
@@ -123,18 +123,18 @@ export class StreamFollower {
       }
       this.#isReading = false
       this.#options.onChange()
-      await pause(this.#options.scheduler, againMs, this.#closing.signal)
+      await pause(this.#options.scheduler, retryMs, this.#closing.signal)
     }
   }
 
   async #read(): Promise<void> {
     const { sequencer, order, scheduler, onTaken, onChange } = this.#options
     const from = order.begin()
-    this.#isDoubted = false
+    this.#wasShort = false
     this.#waitingSince = scheduler.now()
     this.#reading = new AbortController()
     for await (const messages of sequencer.read(from, this.#reading.signal)) {
-      if (this.#closing.signal.aborted || this.#isDoubted) return
+      if (this.#closing.signal.aborted || this.#wasShort) return
       const wasConfirmed = this.#isReading && order.isConfirmed
       this.#isReading = true
       const { taken, isIntact } = this.#take(messages)
@@ -150,8 +150,8 @@ export class StreamFollower {
   }
 
   /** Processes messages up to the first bad one. `order` has counted the ones before it, so they must be handed on. */
-  #take(messages: readonly SequencedMessage[]): { readonly taken: Taken[]; readonly isIntact: boolean } {
-    const taken: Taken[] = []
+  #take(messages: readonly SequencedMessage[]): { readonly taken: OrderedMessage[]; readonly isIntact: boolean } {
+    const taken: OrderedMessage[] = []
     try {
       for (const message of messages) {
         const one = this.#options.order.take(message)
@@ -169,15 +169,15 @@ export class StreamFollower {
     }
   }
 
-  async #lookAll(): Promise<void> {
+  async #checkPeriodically(): Promise<void> {
     while (!this.#closing.signal.aborted) {
-      await this.#look().catch((error: unknown) => this.#onError(error))
+      await this.#checkStream().catch((error: unknown) => this.#onError(error))
       this.#options.onChange()
-      await pause(this.#options.scheduler, this.#failures > 0 ? againMs : lookMs, this.#closing.signal)
+      await pause(this.#options.scheduler, this.#failures > 0 ? retryMs : checkIntervalMs, this.#closing.signal)
     }
   }
 
-  async #look(): Promise<void> {
+  async #checkStream(): Promise<void> {
     const { sequencer, order, scheduler } = this.#options
     const known = order.sequence
     const askedAt = scheduler.now()
@@ -198,9 +198,9 @@ export class StreamFollower {
       return
     }
     this.#shortSince ??= scheduler.now()
-    this.#isDoubted = true
+    this.#wasShort = true
     this.#why = `the stream has ${newest} ${newest === 1 ? 'message' : 'messages'}, but this node has read ${known} from it`
-    if (askedAt - this.#shortSince >= suspicionMs) this.#break()
+    if (askedAt - this.#shortSince >= shortStreamGraceMs) this.#break()
   }
 
   #break(): void {
@@ -214,7 +214,7 @@ export class StreamFollower {
     if (error instanceof SequencerError) {
       this.#why = error.message
       // Repeated failures suggest an outage. Forget when the stream was first found to be missing messages, so that its
-      // new leader gets the full `suspicionMs` to catch up.
+      // new leader gets the full `shortStreamGraceMs` to catch up.
       if (++this.#failures >= failuresMax) this.#shortSince = undefined
     } else {
       this.stop()

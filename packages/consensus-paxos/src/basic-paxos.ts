@@ -120,7 +120,7 @@ export class BasicPaxos implements Mode {
       case 'decision':
         return this.#core.learner.learn(message.index, message.entry)
       case 'ahead':
-        this.#core.learner.chase(message.decidedThrough, from)
+        this.#core.learner.catchUpTo(message.decidedThrough, from)
         return this.#core.learner.fetch(message.decidedThrough, from)
       case 'status':
         return this.#onStatus(from, message)
@@ -230,7 +230,7 @@ export class BasicPaxos implements Mode {
 
   /** Specified: Paxos.tla, Propose. */
   #onPromise(from: NodeId, { ballot, index, decidedThrough, slots }: Extract<PaxosMessage, { kind: 'promise' }>): void {
-    if (from !== this.#core.options.self) this.#core.learner.chase(decidedThrough, from)
+    if (from !== this.#core.options.self) this.#core.learner.catchUpTo(decidedThrough, from)
     const round = this.#state.rounds.get(index)
     if (round?.phase !== 'Preparing' || !sameBallot(round.ballot, ballot)) return
     round.yes.add(from)
@@ -297,7 +297,7 @@ export class BasicPaxos implements Mode {
     const held = window.get(index)
     if (held !== undefined && /* @fault accepted-taken-for-learned-basic */ sameBallot(held.accepted, ballot))
       learner.learn(index, held.entry, { chosenAt: ballot })
-    else if (index === window.decidedThrough + 1) learner.chase(index, from)
+    else if (index === window.decidedThrough + 1) learner.catchUpTo(index, from)
     else this.#want(index)
   }
 
@@ -306,7 +306,7 @@ export class BasicPaxos implements Mode {
     const { clock, learner, settings, outbox, window, options } = this.#core
     const { now } = clock
     // Nothing to do if the decision is already on its way from a peer.
-    if (index <= learner.knownThrough && !learner.isFruitless) return
+    if (index <= learner.knownThrough && !learner.wasFetchEmpty) return
     if (round.no.size > 0 && now >= round.retryAt) return this.#startRound(index, round.lost)
     if (round.phase === 'BackingOff') return
     if (now - round.sentAt < round.waitMs) return
@@ -344,7 +344,7 @@ export class BasicPaxos implements Mode {
       state.closeAt = clock.now + settings.electionTimeoutMs * (1 + drawRandom(random))
     }
     const to = Math.max(state.wantTo, window.decidedHigh)
-    const isFetched = learner.knownThrough >= from && !learner.isFruitless
+    const isFetched = learner.knownThrough >= from && !learner.wasFetchEmpty
     if (clock.now < state.repairAt || isFetched) return
     for (let index = from; index <= to && state.rounds.size < settings.repairsMax; index++) {
       if (!window.isDecided(index) && !state.rounds.has(index)) this.#startRound(index, 0)
@@ -377,13 +377,13 @@ export class BasicPaxos implements Mode {
 
   #onStatus(from: NodeId, { boot, sequence, decidedThrough }: Extract<PaxosMessage, { kind: 'status' }>): void {
     const { outbox, window, learner } = this.#core
-    learner.chase(decidedThrough, from)
+    learner.catchUpTo(decidedThrough, from)
     outbox.send([from], { kind: 'statusAck', boot, sequence, decidedThrough: window.decidedThrough, high: window.acceptedHigh })
   }
 
   #onStatusAck(from: NodeId, { boot, sequence, decidedThrough, high }: Extract<PaxosMessage, { kind: 'statusAck' }>): void {
     const { options, clock, learner, reads } = this.#core
-    learner.chase(decidedThrough, from)
+    learner.catchUpTo(decidedThrough, from)
     if (boot !== options.boot) return
     this.#state.heardAt.set(from, clock.now)
     reads.onAck(from, sequence, high)

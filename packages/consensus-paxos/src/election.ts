@@ -62,7 +62,7 @@ export class Election {
   }
 
   /** Ends the candidacy, and restarts the election timer with a random timeout that is scaled by `factor`. */
-  rest(factor = 1): void {
+  resetTimer(factor = 1): void {
     const state = this.#state
     state.phase = 'None'
     state.candidacy = undefined
@@ -72,7 +72,7 @@ export class Election {
 
   /** Records that a leader has sent a message, which ends any candidacy of this node. */
   onLeaderHeard(): void {
-    if (this.isCandidate) this.rest()
+    if (this.isCandidate) this.resetTimer()
     this.#state.quietSince = this.#core.clock.now
   }
 
@@ -82,7 +82,7 @@ export class Election {
     const { candidacy } = state
     if (clock.now - state.quietSince >= state.timeoutMs) {
       // Do not start an election if this node's disk is stuck, because such a node must not lead.
-      if (outbox.isStalled(settings.electionTimeoutMs)) this.rest()
+      if (outbox.isStalled(settings.electionTimeoutMs)) this.resetTimer()
       else this.#preVote()
     } else if (candidacy !== undefined && clock.now - candidacy.sentAt >= settings.retransmitMs) {
       this.#sendPrepare(
@@ -96,7 +96,7 @@ export class Election {
     const { options, outbox, window } = this.#core
     const state = this.#state
     this.#onCandidate()
-    this.rest()
+    this.resetTimer()
     state.phase = 'PreVoting'
     state.nonce++
     state.grants = new Set([options.self])
@@ -120,7 +120,7 @@ export class Election {
     const state = this.#state
     this.noteRound(reply.promised)
     if (reply.boot !== options.boot || reply.nonce !== state.nonce) return
-    if (!reply.granted) return learner.chase(reply.decidedThrough, from)
+    if (!reply.granted) return learner.catchUpTo(reply.decidedThrough, from)
     if (state.phase !== 'PreVoting') return
     state.grants.add(from)
     if (options.quorums.phase1(state.grants)) this.prepare()
@@ -156,14 +156,14 @@ export class Election {
         candidacy.reported.set(slot.index, slot)
     }
     if (!this.#core.options.quorums.phase1(new Set(candidacy.promised.keys()))) return
-    this.rest()
+    this.resetTimer()
     this.#onWon(candidacy)
   }
 
   onNack({ ballot, promised }: Extract<PaxosMessage, { kind: 'nack' }>): void {
     this.noteRound(promised)
     const { candidacy } = this.#state
-    if (candidacy !== undefined && sameBallot(candidacy.ballot, ballot)) this.rest()
+    if (candidacy !== undefined && sameBallot(candidacy.ballot, ballot)) this.resetTimer()
   }
 
   #sendPrepare(candidacy: Candidacy, to: readonly NodeId[]): void {

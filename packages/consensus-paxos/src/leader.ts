@@ -117,7 +117,7 @@ export class Leader {
     }
     this.#core.outbox.trace('leading', { ballot: ballotText(ballot), recoveredThrough, high })
     if (recoveredThrough > window.decidedThrough) {
-      learner.chase(recoveredThrough, peer)
+      learner.catchUpTo(recoveredThrough, peer)
       learner.fetch(recoveredThrough, peer)
     }
     this.#leadership.beat(leading)
@@ -150,7 +150,7 @@ export class Leader {
       if (leading === undefined || /* @fault votes-counted-by-index-only-multi */ !sameBallot(leading.ballot, ballot)) return
       const proposal = leading.proposals.get(index)
       if (proposal === undefined) continue
-      if (!proposal.votes.has(from)) this.#leadership.hear(leading, from)
+      if (!proposal.votes.has(from)) this.#leadership.onHeard(leading, from)
       // @fault asked-counts-as-accepted
       proposal.votes.add(from)
       // @fault acknowledge-on-the-own-copy-multi
@@ -204,7 +204,7 @@ export class Leader {
     const leading = this.#held.leading
     if (leading === undefined) return
     this.#pump(leading)
-    this.#sendBehind(leading)
+    this.#sendToLagging(leading)
     this.#leadership.settle(leading, leading.proposals.size === 0)
   }
 
@@ -301,7 +301,7 @@ export class Leader {
   }
 
   /** Sends decided entries to the nodes that have not been sent them yet. */
-  #sendBehind(leading: LeaderState): void {
+  #sendToLagging(leading: LeaderState): void {
     if (leading.behind.length === 0) return
     const { outbox, window } = this.#core
     for (const node of outbox.others) {

@@ -61,7 +61,7 @@ export class MultiPaxos implements Mode {
     const isFirst = options.firstLeader === options.self && window.promised.round === 0
     // Start the first election early, because a new cluster has no leader yet. This is harmless if the cluster is
     // already running, because the pre-vote prevents a needless election.
-    this.#election.rest(isFirst || options.quorums.phase1(new Set([options.self])) ? 0 : 0.5)
+    this.#election.resetTimer(isFirst || options.quorums.phase1(new Set([options.self])) ? 0 : 0.5)
   }
 
   onTick(): void {
@@ -163,7 +163,7 @@ export class MultiPaxos implements Mode {
     if (compareBallots(message.ballot, this.#core.window.promised) > 0 && from !== this.#core.options.self) {
       this.#yieldTo(message.ballot)
       this.#forgetLeader()
-      this.#election.rest()
+      this.#election.resetTimer()
     }
     this.#core.acceptor.onPrepareSuffix(from, message)
   }
@@ -210,7 +210,7 @@ export class MultiPaxos implements Mode {
     if (from !== ballot.node || !sameBallot(ballot, this.#state.leaderBallot) || this.#state.leading !== undefined) return
     if (outbox.isStalled(settings.electionTimeoutMs)) return
     this.#forgetLeader()
-    this.#election.rest()
+    this.#election.resetTimer()
     this.#election.prepare()
   }
 
@@ -263,7 +263,7 @@ export class MultiPaxos implements Mode {
   #stopLeading(why: string): void {
     this.#core.outbox.trace('stopsLeading', { why })
     this.#leader.end()
-    this.#election.rest(2)
+    this.#election.resetTimer(2)
   }
 
   #forgetLeader(): void {

@@ -77,7 +77,7 @@ export class Paxos implements Protocol<PaxosMessage> {
       mode:
         settings.mode === 'multi' ? { name: 'Multi', state: startMulti(highestRound) } : { name: 'Basic', state: startBasic(highestRound) },
     })
-    paxos.#core.window.tellRecovered()
+    paxos.#core.window.reportRecovered()
     return paxos
   }
 

@@ -8,8 +8,8 @@ test('entries that are just small enough to stay in their messages are decided o
   const { log } = cluster.node(cluster.node('n1').log.status().leader!)
   cluster.faults.set({}, { bytesPerSecond: 1_200_000 })
   const fates: string[] = []
-  for (const letter of 'abcd') {
-    void log.propose(command(letter.repeat(1000 * 1024))).then(({ fate }) => fates.push(fate))
+  for (const payload of 'abcd') {
+    void log.propose(command(payload.repeat(1000 * 1024))).then(({ fate }) => fates.push(fate))
     // Commands proposed in the same turn would become one large entry.
     await cluster.scheduler.run(1)
   }

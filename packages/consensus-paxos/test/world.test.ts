@@ -51,7 +51,7 @@ test('the first leader leads, and another one takes over after its crash', () =>
 
 test('a letter is lost if the link is cut before the letter has passed the middle', () => {
   const sent = later(start(), 100).offer('n1', value('a'))
-  const prepare = sent.flights.find(({ to, letter }) => to === 'n2' && letter.kind === 'message' && letter.message.kind === 'prepare')!
+  const prepare = sent.flights.find(({ to, payload }) => to === 'n2' && payload.kind === 'message' && payload.message.kind === 'prepare')!
   const half = (prepare.sentAt + prepare.arrivesAt) / 2
   const promised = (world: World<PaxosMessage>): boolean =>
     later(world, prepare.arrivesAt + 10)
@@ -59,7 +59,7 @@ test('a letter is lost if the link is cut before the letter has passed the middl
       .slots.has(1)
   expect(promised(later(sent, half - 0.1).cut('n2', 'n1'))).toBe(false)
   expect(promised(later(sent, half + 0.1).cut('n2', 'n1'))).toBe(true)
-  expect(promised(sent.fork().cut('n1', 'n2').mend('n2', 'n1'))).toBe(true)
+  expect(promised(sent.fork().cut('n1', 'n2').reconnect('n2', 'n1'))).toBe(true)
 })
 
 test('a node that was away fetches the decisions that it missed', () => {

@@ -51,7 +51,7 @@ export class Election {
   }
 
   /** Ends the candidacy, and restarts the election timer with a random timeout that is scaled by `factor`. */
-  rest(factor = 1): void {
+  resetTimer(factor = 1): void {
     const state = this.#state
     state.phase = 'None'
     state.quietSince = this.#core.clock.now
@@ -60,7 +60,7 @@ export class Election {
 
   /** Records that a leader has sent a message, which ends any candidacy of this node. */
   onLeaderHeard(): void {
-    if (this.isCandidate) this.rest()
+    if (this.isCandidate) this.resetTimer()
     this.#state.quietSince = this.#core.clock.now
   }
 
@@ -68,7 +68,7 @@ export class Election {
     const state = this.#state
     const { clock, outbox, settings } = this.#core
     if (clock.now - state.quietSince >= state.timeoutMs) {
-      this.rest()
+      this.resetTimer()
       // Do not start an election if this node's disk is stuck, because such a node must not lead.
       if (outbox.isStalled(settings.electionTimeoutMs)) return
       this.#on.preVote()
@@ -117,11 +117,11 @@ export class Election {
     if (!options.quorums.phase1(state.granted)) {
       // If all nodes have answered, this node has lost. Try again soon, because a split vote may have left this
       // term without a leader.
-      if (state.phase === 'Voting' && state.answered.size === options.members.length) this.rest(0.25)
+      if (state.phase === 'Voting' && state.answered.size === options.members.length) this.resetTimer(0.25)
       return
     }
     if (state.phase === 'PreVoting') return this.becomeCandidate()
-    this.rest()
+    this.resetTimer()
     this.#on.won()
   }
 

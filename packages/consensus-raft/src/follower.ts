@@ -74,7 +74,7 @@ export class Follower {
   }
 
   /** Records that the leader is alive, unless the message is old. Returns whether the message is new. */
-  hear(leader: NodeId, sequence: number): boolean {
+  onHeard(leader: NodeId, sequence: number): boolean {
     const state = this.#state
     invariant(state.leader === undefined || state.leader === leader, () => `${state.leader} and ${leader} lead term ${this.#core.log.term}`)
     // @fault raft-replay-keeps-a-dead-leader
@@ -119,13 +119,13 @@ export class Follower {
 
   onCommit(commit: Index, leader: NodeId): void {
     this.#core.log.decide(Math.min(commit, /* @fault raft-commit-without-a-match */ this.#state.matched))
-    this.chase(commit, leader)
+    this.catchUpTo(commit, leader)
   }
 
   /**
    * Records that a peer has every decision up to `target`. Missing decisions are fetched if they do not arrive soon.
    */
-  chase(target: Index, peer: NodeId): void {
+  catchUpTo(target: Index, peer: NodeId): void {
     if (target > this.#core.log.decidedThrough && target >= this.#state.target) Object.assign(this.#state, { target, peer })
   }
 

@@ -83,7 +83,7 @@ export class Leader {
     if (leading === undefined || /* @fault raft-stale-acknowledgement-counted */ message.term !== this.#core.log.term) return
     if (message.kind === 'heartbeatAck') return this.#leadership.onHeartbeatAck(leading, from, message.sequence)
     if (message.kind === 'conflict') return this.#replication.onConflict(leading.members, from, message)
-    if (this.#replication.onAppended(leading.members, from, message)) this.#leadership.hear(leading, from)
+    if (this.#replication.onAppended(leading.members, from, message)) this.#leadership.onHeard(leading, from)
   }
 
   onTick(): void {

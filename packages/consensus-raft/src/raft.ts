@@ -139,7 +139,7 @@ export class Raft implements Protocol<RaftMessage> {
       const isFirst = options.firstLeader === options.self && log.term === 0
       // Shorten the first election timeout, because a new cluster has no leader yet. This is harmless if the cluster is
       // already running, because the pre-vote prevents a needless election.
-      this.#election.rest(isFirst || options.quorums.phase1(new Set([options.self])) ? 0 : 0.5)
+      this.#election.resetTimer(isFirst || options.quorums.phase1(new Set([options.self])) ? 0 : 0.5)
     }
     this.#requests.expire(clock.now)
     this.#follower.onTick()
@@ -156,7 +156,7 @@ export class Raft implements Protocol<RaftMessage> {
       case 'requestVote':
         return this.#election.onRequestVote(from, message, this.#hearsLeader(settings.electionTimeoutMs))
       case 'vote':
-        this.#follower.chase(message.decidedThrough, from)
+        this.#follower.catchUpTo(message.decidedThrough, from)
         return this.#election.onVote(from, message)
       case 'append':
       case 'heartbeat':
@@ -188,7 +188,7 @@ export class Raft implements Protocol<RaftMessage> {
       if (from === this.#follower.leader && !outbox.isStalled(settings.electionTimeoutMs)) this.#election.becomeCandidate()
       return
     }
-    if (this.#follower.hear(from, message.sequence)) this.#election.onLeaderHeard()
+    if (this.#follower.onHeard(from, message.sequence)) this.#election.onLeaderHeard()
     if (message.kind === 'append') return this.#follower.onAppend(from, message)
     this.#follower.onCommit(message.commit, from)
     if (message.kind === 'heartbeat') outbox.send([from], { kind: 'heartbeatAck', term: message.term, sequence: message.sequence })
@@ -227,14 +227,14 @@ export class Raft implements Protocol<RaftMessage> {
     this.#stopLeading('a higher term was seen')
     this.#forgetLeader()
     this.#follower.onNewTerm()
-    this.#election.rest()
+    this.#election.resetTimer()
   }
 
   #stopLeading(why: string): void {
     if (this.#state.leading === undefined) return
     this.#core.outbox.trace('stopsLeading', { why })
     this.#leader.end()
-    this.#election.rest(2)
+    this.#election.resetTimer(2)
   }
 
   #forgetLeader(): void {

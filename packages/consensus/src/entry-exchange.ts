@@ -63,16 +63,16 @@ interface Wanted {
 interface Waiting {
   readonly names: readonly EntryName[]
   readonly entries: (Bytes | undefined)[]
-  readonly onWhole: (entries: readonly Bytes[]) => void
+  readonly onComplete: (entries: readonly Bytes[]) => void
 }
 
 /** An entry that is being sent to the peers before it is passed to the core. */
-interface Spreading {
+interface Broadcast {
   /** The peers that do not have the entry yet. */
   readonly without: Set<NodeId>
   /** The time at which a peer last requested a part. */
   activeAt: number
-  readonly isSpread: PromiseWithResolvers<void>
+  readonly finished: PromiseWithResolvers<void>
 }
 
 const wantChannel = 4
@@ -114,7 +114,7 @@ const replyMs = 1000
 /** If no part arrives for this long, this node gives up on the entry. */
 const giveUpMs = 10_000
 /**
- * `spread` stops waiting if no peer has requested a part for this long. Once a majority has the entry, the shorter
+ * `broadcast` stops waiting if no peer has requested a part for this long. Once a majority has the entry, the shorter
  * `idleMsOfFew` applies instead.
  */
 const idleMs = 1000
@@ -139,7 +139,7 @@ export class EntryExchange {
   readonly #wanted = new Map<string, Wanted>()
   #wantedBytes = 0
   #waiting: Waiting[] = []
-  readonly #spreading = new Map<string, Spreading>()
+  readonly #broadcasts = new Map<string, Broadcast>()
   readonly #counters = { entriesNamed: 0, entriesFetchedApart: 0, entryPartsSent: 0, entriesGivenUp: 0 }
 
   constructor(network: PeerNetwork, scheduler: Scheduler) {
@@ -162,7 +162,7 @@ export class EntryExchange {
   }
 
   /** Records that the entry is about to be sent to these peers. Returns whether to send it separately. */
-  goesApart(entry: Bytes, to: readonly NodeId[]): boolean {
+  sendsSeparately(entry: Bytes, to: readonly NodeId[]): boolean {
     if (this.isTiny(entry)) return false
     if (this.isLarge(entry)) return true
     const now = this.#scheduler.now()
@@ -195,28 +195,28 @@ export class EntryExchange {
    * Sends the entry to all peers. Resolves when every peer has it, or when no peer has requested a part of it for a
    * while (see `idleMs`). So some peers may still lack the entry.
    */
-  spread(entry: Bytes): Promise<void> {
+  broadcast(entry: Bytes): Promise<void> {
     const without = new Set(this.#network.peers)
     if (without.size === 0) return Promise.resolve()
     const name = this.name(entry)
     const key = bytesToHex(name.hash)
-    const running = this.#spreading.get(key)
-    if (running !== undefined) return running.isSpread.promise
-    const isSpread = Promise.withResolvers<void>()
-    this.#spreading.set(key, { without, activeAt: this.#scheduler.now(), isSpread })
+    const running = this.#broadcasts.get(key)
+    if (running !== undefined) return running.finished.promise
+    const finished = Promise.withResolvers<void>()
+    this.#broadcasts.set(key, { without, activeAt: this.#scheduler.now(), finished })
     const take = new ByteWriter(hashBytes + 4).raw(name.hash).u32(name.length).finish()
     for (const peer of without) this.#network.send(peer, takeChannel, take)
-    return isSpread.promise
+    return finished.promise
   }
 
   /**
-   * Calls `onWhole` when all entries are here, which may be immediately. If an entry cannot be received, `onWhole` is
-   * never called.
+   * Calls `onComplete` when all entries are here, which may be immediately. If an entry cannot be received,
+   * `onComplete` is never called.
    */
-  fetch(from: NodeId, names: readonly EntryName[], onWhole: (entries: readonly Bytes[]) => void): void {
+  fetch(from: NodeId, names: readonly EntryName[], onComplete: (entries: readonly Bytes[]) => void): void {
     const entries = names.map((name) => this.#kept.get(bytesToHex(name.hash)))
-    const waiting = { names, entries, onWhole }
-    if (isWhole(entries)) return onWhole(entries)
+    const waiting = { names, entries, onComplete }
+    if (isComplete(entries)) return onComplete(entries)
     this.#waiting.push(waiting)
     if (this.#waiting.length > waitingMax) this.#waiting.shift()
     for (const [at, name] of names.entries()) if (entries[at] === undefined) this.#want(from, name)
@@ -224,9 +224,9 @@ export class EntryExchange {
 
   onTick(): void {
     const now = this.#scheduler.now()
-    for (const [key, { activeAt, without }] of this.#spreading) {
+    for (const [key, { activeAt, without }] of this.#broadcasts) {
       const isWithFew = without.size < (this.#network.peers.length + 1) / 2
-      if (now - activeAt > (isWithFew ? idleMsOfFew : idleMs)) this.#endSpread(key)
+      if (now - activeAt > (isWithFew ? idleMsOfFew : idleMs)) this.#endBroadcast(key)
     }
     let quietest: Wanted | undefined
     for (const [key, wanted] of this.#wanted) {
@@ -301,14 +301,14 @@ export class EntryExchange {
 
   #onTaken(peer: NodeId, hash: Bytes): void {
     const key = bytesToHex(hash)
-    const spreading = this.#spreading.get(key)
-    if (spreading?.without.delete(peer) === true && spreading.without.size === 0) this.#endSpread(key)
+    const broadcast = this.#broadcasts.get(key)
+    if (broadcast?.without.delete(peer) === true && broadcast.without.size === 0) this.#endBroadcast(key)
   }
 
-  #endSpread(key: string): void {
-    const spreading = this.#spreading.get(key)
-    this.#spreading.delete(key)
-    spreading?.isSpread.resolve()
+  #endBroadcast(key: string): void {
+    const broadcast = this.#broadcasts.get(key)
+    this.#broadcasts.delete(key)
+    broadcast?.finished.resolve()
   }
 
   /**
@@ -325,8 +325,8 @@ export class EntryExchange {
     const entry = want && this.#kept.get(bytesToHex(want.hash))
     if (entry === undefined || want === undefined || want.from >= want.to || want.to > entry.length) return
     if (want.to - want.from > 1) this.#counters.entryPartsSent++
-    const spreading = this.#spreading.get(bytesToHex(want.hash))
-    if (spreading !== undefined) spreading.activeAt = this.#scheduler.now()
+    const broadcast = this.#broadcasts.get(bytesToHex(want.hash))
+    if (broadcast !== undefined) broadcast.activeAt = this.#scheduler.now()
     const head = new ByteWriter(hashBytes + 4).raw(want.hash).u32(want.from).finish()
     this.#network.send(peer, partChannel, [head, entry.subarray(want.from, want.to)])
   }
@@ -379,10 +379,10 @@ export class EntryExchange {
     const ready: Waiting[] = []
     for (const waiting of this.#waiting) {
       for (const [at, { hash: other }] of waiting.names.entries()) if (bytesEqual(other, name.hash)) waiting.entries[at] = entry
-      if (isWhole(waiting.entries)) ready.push(waiting)
+      if (isComplete(waiting.entries)) ready.push(waiting)
     }
     this.#waiting = this.#waiting.filter((waiting) => !ready.includes(waiting))
-    for (const { entries, onWhole } of ready) if (isWhole(entries)) onWhole(entries)
+    for (const { entries, onComplete } of ready) if (isComplete(entries)) onComplete(entries)
   }
 
   #forget(key: string, { name }: Wanted): void {
@@ -391,6 +391,6 @@ export class EntryExchange {
   }
 }
 
-function isWhole(entries: readonly (Bytes | undefined)[]): entries is readonly Bytes[] {
+function isComplete(entries: readonly (Bytes | undefined)[]): entries is readonly Bytes[] {
   return !entries.includes(undefined)
 }

@@ -23,7 +23,7 @@ import { tickMs } from './core-parts/core-settings.ts'
 import { copyOf } from './core-parts/plain-data.ts'
 import { Delivery } from './delivery.ts'
 import { EntryExchange } from './entry-exchange.ts'
-import { LetterCodec } from './letter-codec.ts'
+import { EntryReferenceCodec } from './entry-reference-codec.ts'
 import { Outbox } from './outbox.ts'
 import { decodeBatch } from './message-batch.ts'
 import type { Effect, Input, Protocol, ProtocolDefinition, Token } from './protocol.ts'
@@ -45,7 +45,7 @@ export class HostedLoglet<M> implements Loglet {
   readonly #delivery: Delivery
   readonly #catchUp: VoterCatchUp
   readonly #entries: EntryExchange
-  readonly #letters: LetterCodec<M>
+  readonly #codec: EntryReferenceCodec<M>
   readonly #offers = new Map<number, (as: 'offered' | 'refused' | 'abandoned') => void>()
   readonly #barriers = new Map<number, { readonly resolve: (index: Index) => void; readonly reject: (error: Error) => void }>()
   readonly #listeners: (() => void)[] = []
@@ -82,7 +82,7 @@ export class HostedLoglet<M> implements Loglet {
       ...(options.configuration.firstLeader !== undefined && { firstLeader: options.configuration.firstLeader }),
     })
     this.#entries = new EntryExchange(options.network, options.scheduler)
-    this.#letters = new LetterCodec(this.#core.codec, this.#entries)
+    this.#codec = new EntryReferenceCodec(this.#core.codec, this.#entries)
     this.#outbox = new Outbox(options.scheduler, (to, body) => options.network.send(to, messageChannel, body))
     this.#delivery = new Delivery(options.store, options.configuration.epoch, options.recovered.decidedThrough)
     this.#catchUp = new VoterCatchUp({
@@ -105,7 +105,7 @@ export class HostedLoglet<M> implements Loglet {
     return new Promise((resolve) => {
       this.#offers.set(id, resolve)
       if (!this.#entries.isLarge(entry)) return this.#step({ kind: 'offer', id, entry })
-      void this.#entries.spread(entry).then(() => this.#step({ kind: 'offer', id, entry }))
+      void this.#entries.broadcast(entry).then(() => this.#step({ kind: 'offer', id, entry }))
     })
   }
 
@@ -161,7 +161,7 @@ export class HostedLoglet<M> implements Loglet {
   async close(): Promise<void> {
     // Send the messages that are being held back for batching. Followers may need them to learn the last decisions, and
     // thus that the epoch has ended.
-    if (!this.#closed) this.#outbox.hurry()
+    if (!this.#closed) this.#outbox.stopLingering()
     this.#stop()
     await Promise.allSettled(this.#outstanding)
   }
@@ -194,9 +194,9 @@ export class HostedLoglet<M> implements Loglet {
       this.#counters.malformed++
       return
     }
-    for (const letter of batch) {
+    for (const encoded of batch) {
       try {
-        this.#letters.decode(from, letter, (message) => {
+        this.#codec.decode(from, encoded, (message) => {
           if (this.#unwrittenBytes >= unwrittenBytesMax && hasEntries(message)) return
           this.#counters.messagesIn++
           this.#step({ kind: 'message', from, message })
@@ -235,7 +235,7 @@ export class HostedLoglet<M> implements Loglet {
       case 'send':
         this.#outbox.add({
           to: effect.to,
-          letter: this.#letters.encode(effect.message, effect.to),
+          encoded: this.#codec.encode(effect.message, effect.to),
           // @fault send-before-sync
           after: effect.reveals === 'nothing' ? 0 : this.#lastToken,
           mayWait: effect.mayWait === true,

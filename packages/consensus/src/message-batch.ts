@@ -7,7 +7,7 @@ import { ByteReader, ByteWriter, unlessMalformed, type Bytes } from '@synod/code
 import { hashBytes, type EntryName } from './entry-exchange.ts'
 
 /** An encoded message, and the name (hash and length) of each large entry that it refers to. */
-export interface Letter {
+export interface EncodedMessage {
   readonly message: Bytes
   readonly names: readonly EntryName[]
 }
@@ -15,9 +15,9 @@ export interface Letter {
 const noNames = Uint8Array.of(0)
 
 /** Returns a list of buffers for the network layer to concatenate, so that large messages are not copied here. */
-export function encodeBatch(letters: readonly Letter[]): readonly Bytes[] {
+export function encodeBatch(encodedMessages: readonly EncodedMessage[]): readonly Bytes[] {
   const pieces: Bytes[] = []
-  for (const { message, names } of letters)
+  for (const { message, names } of encodedMessages)
     pieces.push(ByteWriter.brief(4).u32(message.length).finish(), message, names.length === 0 ? noNames : encodeNames(names))
   return pieces
 }
@@ -32,16 +32,16 @@ function encodeNames(names: readonly EntryName[]): Bytes {
  * Decodes the messages in a frame. Returns undefined if the frame is malformed. The messages are views into the frame,
  * not copies.
  */
-export function decodeBatch(body: Bytes): Letter[] | undefined {
+export function decodeBatch(body: Bytes): EncodedMessage[] | undefined {
   return unlessMalformed(() => {
     const reader = new ByteReader(body)
-    const letters: Letter[] = []
+    const encodedMessages: EncodedMessage[] = []
     while (reader.remaining > 0) {
       const message = reader.bytes()
       const names: EntryName[] = []
       for (let left = reader.u8(); left > 0; left--) names.push({ hash: reader.raw(hashBytes), length: reader.u32() })
-      letters.push({ message, names })
+      encodedMessages.push({ message, names })
     }
-    return letters
+    return encodedMessages
   })
 }

@@ -4,20 +4,20 @@
  */
 import type { Bytes, NodeId } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
-import { encodeBatch, type Letter } from './message-batch.ts'
+import { encodeBatch, type EncodedMessage } from './message-batch.ts'
 import type { Token } from './protocol.ts'
 
 interface Held {
   /** The nodes that have not been sent the message yet. */
   to: readonly NodeId[]
-  readonly letter: Letter
+  readonly encoded: EncodedMessage
   /**
    * The message is sent once the write with this token is durable. If the token is 0, the message does not wait for any
    * write.
    */
   readonly after: Token
   /**
-   * True if the message may be delayed by up to `companionMsMax`, so that it can share a frame with another message to
+   * True if the message may be delayed by up to `lingerMsMax`, so that it can share a frame with another message to
    * the same peer.
    */
   mayWait: boolean
@@ -25,7 +25,7 @@ interface Held {
 
 interface Batch {
   readonly to: NodeId
-  letters: Letter[]
+  encodedMessages: EncodedMessage[]
   bytes: number
 }
 
@@ -34,7 +34,7 @@ const batchBytesMax = 1024 * 1024
  * How long a message may wait to share a frame with another message. This is long enough for the next append to arrive
  * from a client that appends one event after another.
  */
-const companionMsMax = 2
+const lingerMsMax = 2
 
 export class Outbox {
   readonly #scheduler: Scheduler
@@ -60,11 +60,11 @@ export class Outbox {
   release(durable: Token): void {
     if (this.#held.some(({ after, mayWait }) => after <= durable && !mayWait)) this.#sendDue(durable)
     if (this.#cancelWait === undefined && this.#held.some(({ mayWait }) => mayWait))
-      this.#cancelWait = this.#scheduler.at(this.#scheduler.now() + companionMsMax, () => this.hurry())
+      this.#cancelWait = this.#scheduler.at(this.#scheduler.now() + lingerMsMax, () => this.stopLingering())
   }
 
   /** Sends any messages that are being held back only to share a frame, without waiting any longer. */
-  hurry(): void {
+  stopLingering(): void {
     this.close()
     for (const message of this.#held) message.mayWait = false
     this.release(0)
@@ -89,30 +89,30 @@ export class Outbox {
     const batches: Batch[] = []
     for (const message of this.#held) {
       if (message.after > durable) continue
-      for (const to of message.to) if (addressed.includes(to)) this.#add(batches, to, message.letter)
+      for (const to of message.to) if (addressed.includes(to)) this.#add(batches, to, message.encoded)
       message.to = message.to.filter((to) => !addressed.includes(to))
     }
     this.#held = this.#held.filter(({ to }) => to.length > 0)
-    for (const { to, letters } of batches) this.#flush(to, letters)
+    for (const { to, encodedMessages } of batches) this.#flush(to, encodedMessages)
   }
 
-  #add(batches: Batch[], to: NodeId, letter: Letter): void {
+  #add(batches: Batch[], to: NodeId, encoded: EncodedMessage): void {
     const batch = batches.find((one) => one.to === to)
-    const { length } = letter.message
-    if (batch === undefined) batches.push({ to, letters: [letter], bytes: length })
+    const { length } = encoded.message
+    if (batch === undefined) batches.push({ to, encodedMessages: [encoded], bytes: length })
     else if (batch.bytes + length > batchBytesMax) {
-      this.#flush(to, batch.letters)
-      batch.letters = [letter]
+      this.#flush(to, batch.encodedMessages)
+      batch.encodedMessages = [encoded]
       batch.bytes = length
     } else {
-      batch.letters.push(letter)
+      batch.encodedMessages.push(encoded)
       batch.bytes += length
     }
   }
 
-  #flush(to: NodeId, letters: readonly Letter[]): void {
+  #flush(to: NodeId, encodedMessages: readonly EncodedMessage[]): void {
     this.#counters.framesOut++
-    this.#counters.messagesOut += letters.length
-    this.#send(to, encodeBatch(letters))
+    this.#counters.messagesOut += encodedMessages.length
+    this.#send(to, encodeBatch(encodedMessages))
   }
 }

@@ -17,7 +17,7 @@ import {
 } from '@synod/log'
 import type { Delivery } from './delivery.ts'
 import type { EntryExchange } from './entry-exchange.ts'
-import { LetterCodec } from './letter-codec.ts'
+import { EntryReferenceCodec } from './entry-reference-codec.ts'
 import { decodeBatch, encodeBatch } from './message-batch.ts'
 import type { Token } from './protocol.ts'
 
@@ -36,7 +36,7 @@ export class VoterCatchUp {
   readonly #exchange: LogExchange
   readonly #catchUp: CatchUp
   /** A voter often has a large entry already, so an answer contains only its hash, as any other message would. */
-  readonly #answers: LetterCodec<EntriesAnswer>
+  readonly #answers: EntryReferenceCodec<EntriesAnswer>
   readonly #counters = { fetchesServed: 0, fetchesFailed: 0 }
   #durable: Token = 0
   #onDurable: () => void = () => {}
@@ -44,7 +44,7 @@ export class VoterCatchUp {
   constructor(options: VoterCatchUpOptions) {
     const { network, scheduler, seed } = options
     this.#options = options
-    this.#answers = new LetterCodec(entriesAnswerCodec, options.entries)
+    this.#answers = new EntryReferenceCodec(entriesAnswerCodec, options.entries)
     this.#exchange = new LogExchange(network, scheduler, seed, firstChannel)
     this.#exchange.answer('entries', (peer, question) => this.#answer(peer, decode(indexRangeShape, question)))
     this.#catchUp = new CatchUp({
@@ -104,8 +104,8 @@ export class VoterCatchUp {
 
   /** Resolves when the answer's large entries have arrived, which may be never. */
   #decodeAnswer(peer: NodeId, answer: Bytes): Promise<EntriesAnswer> {
-    const [letter] = decodeBatch(answer) ?? []
-    if (letter === undefined) throw new MalformedError('the answer is not a batch with a message')
-    return new Promise((resolve) => this.#answers.decode(peer, letter, resolve))
+    const [encoded] = decodeBatch(answer) ?? []
+    if (encoded === undefined) throw new MalformedError('the answer is not a batch with a message')
+    return new Promise((resolve) => this.#answers.decode(peer, encoded, resolve))
   }
 }

@@ -27,7 +27,7 @@ export const leaderDies: Scene = {
     },
     {
       text: 'n1 restarts, follows the new leader and repairs its log. Nothing that was decided is lost, and no service had to do anything.',
-      begin: (world) => world.mend('n1', 'n3').start('n1'),
+      begin: (world) => world.reconnect('n1', 'n3').start('n1'),
       until: (world) => know(world, 'plum'),
     },
   ],

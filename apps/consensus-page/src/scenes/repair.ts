@@ -21,7 +21,7 @@ export const repair: Scene = {
     },
     {
       text: 'n3 crashes before it can tell anybody. n1 has nothing in slot 3. n2 has accepted plum, but cannot know that it was decided. The only node that knew is dead. Is plum lost?',
-      begin: (world) => world.crash('n3').mend('n1', 'n2'),
+      begin: (world) => world.crash('n3').reconnect('n1', 'n2'),
     },
     {
       text: 'n1 is back and wants salt in slot 3. It has to ask for promises first. When its ballot is high enough, n2 promises, and reports that it has accepted plum. So plum may have been decided, and n1 must finish it before its own entry. salt gets slot 4.',
@@ -30,7 +30,7 @@ export const repair: Scene = {
     },
     {
       text: 'n3 restarts with what is on its disk, and gets what it missed. All three logs are equal, and plum was never lost. This always works, because any two majorities have a node in common, and that node remembers.',
-      begin: (world) => world.mend('n1', 'n3').start('n3'),
+      begin: (world) => world.reconnect('n1', 'n3').start('n3'),
       until: (world) => know(world, 'salt'),
     },
   ],

@@ -20,7 +20,7 @@ export const twoLeaders: Scene = {
     },
     {
       text: 'The links are mended. n1 learns that a higher ballot was promised, and follows the new leader. Its slot 2 now holds plum. rice was only accepted by n1 and never decided, so it could be replaced.',
-      begin: (world) => world.mend('n1', 'n2').mend('n1', 'n3'),
+      begin: (world) => world.reconnect('n1', 'n2').reconnect('n1', 'n3'),
       until: (world) => know(world, 'plum') && leaders(world).length === 1,
     },
   ],

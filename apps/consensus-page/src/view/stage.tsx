@@ -2,7 +2,7 @@
 import type { JSX, SVGAttributes } from 'preact'
 import type { Flight } from '@synod/consensus/lab'
 import { wordOf } from '../entries.ts'
-import { sayingOf } from '../letters.ts'
+import { describePayload } from '../describe-payload.ts'
 import type { Player } from '../player.ts'
 import { between, circle, rightOf, type Point } from './geometry.ts'
 import type { Played } from './page.tsx'
@@ -26,7 +26,7 @@ export function Stage({ player, refresh }: Played): JSX.Element {
           from={places.get(one)!}
           to={places.get(other)!}
           isCut={world.isCut(one, other)}
-          onClick={() => change((now) => (now.isCut(one, other) ? now.mend(one, other) : now.cut(one, other)))}
+          onClick={() => change((now) => (now.isCut(one, other) ? now.reconnect(one, other) : now.cut(one, other)))}
         />
       ))}
       {world.flights.map((flight) => (
@@ -120,7 +120,7 @@ interface MessageProps {
 }
 
 function Message({ player: { time, protocol }, flight, from, to }: MessageProps): JSX.Element {
-  const { kind, entry, isRoutine } = sayingOf(flight.letter, protocol)
+  const { kind, entry, isRoutine } = describePayload(flight.payload, protocol)
   const way = Math.min(1, (time - flight.sentAt) / (flight.arrivesAt - flight.sentAt))
   const { x, y } = between(from, to, way, nodeRadius + 10, isRoutine === true ? 4 : 11)
   if (isRoutine === true) return <circle class="routine" cx={x} cy={y} r={3.5} />

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { sayingOf } from '../letters.ts'
+import { describePayload } from '../describe-payload.ts'
 import type { Player } from '../player.ts'
 
 const shownMax = 5
@@ -7,12 +7,12 @@ const shownMax = 5
 /** Describes the messages in flight in words. A message that is sent to several nodes is shown only once. */
 export function Wire({ player: { world, protocol } }: { readonly player: Player }): JSX.Element {
   const said = new Map<string, { readonly from: string; readonly text: string; readonly bytes: string; readonly to: string[] }>()
-  for (const { from, to, letter } of world.flights) {
-    const { text, isRoutine } = sayingOf(letter, protocol)
+  for (const { from, to, payload } of world.flights) {
+    const { text, isRoutine } = describePayload(payload, protocol)
     const same = said.get(`${from} ${text}`)
     if (same !== undefined) same.to.push(to)
     else if (isRoutine !== true)
-      said.set(`${from} ${text}`, { from, text, bytes: letter.kind === 'message' ? `${letter.bytes} bytes` : '', to: [to] })
+      said.set(`${from} ${text}`, { from, text, bytes: payload.kind === 'message' ? `${payload.bytes} bytes` : '', to: [to] })
   }
   return (
     <section class="wire">

@@ -40,7 +40,7 @@ export class SimulatedStream {
   #lag = 0
   #isUp = true
   /** Increases by one whenever all connections are lost. */
-  #lives = 0
+  #connectionGeneration = 0
   readonly #cut = new Set<NodeId>()
   readonly #wakes = new Set<() => void>()
 
@@ -119,7 +119,7 @@ export class SimulatedStream {
 
   /** Returns a number that identifies the node's current connection, or undefined if the node is not connected. */
   life(node: NodeId): number | undefined {
-    return this.#isUp && !this.#cut.has(node) ? this.#lives : undefined
+    return this.#isUp && !this.#cut.has(node) ? this.#connectionGeneration : undefined
   }
 
   delay(): number {
@@ -149,7 +149,7 @@ export class SimulatedStream {
   }
 
   #breakConnections(): void {
-    this.#lives++
+    this.#connectionGeneration++
     this.wake()
   }
 }

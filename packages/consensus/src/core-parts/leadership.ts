@@ -108,13 +108,13 @@ export class Leadership<M, L extends LeadershipState> {
    * Records that a node is alive. Must be called for every new message, not only for answers to heartbeats, because
    * heartbeats may queue behind entries on a slow link.
    */
-  hear(leading: L, node: NodeId, at = this.#parts.clock.now): void {
+  onHeard(leading: L, node: NodeId, at = this.#parts.clock.now): void {
     leading.heardAt.set(node, Math.max(leading.heardAt.get(node) ?? at, at))
   }
 
   onHeartbeatAck(leading: L, from: NodeId, sequence: number): void {
     const beat = leading.beats.findLast((sent) => sent.sequence <= sequence)
-    if (beat !== undefined) this.hear(leading, from, beat.at)
+    if (beat !== undefined) this.onHeard(leading, from, beat.at)
     this.#parts.reads.onAck(from, sequence, 0)
   }
 
@@ -136,7 +136,7 @@ export class Leadership<M, L extends LeadershipState> {
       return false
     }
     if (clock.now - leading.heartbeatAt >= settings.heartbeatMs) this.beat(leading)
-    else this.#tellCommit(leading)
+    else this.#sendCommit(leading)
     return true
   }
 
@@ -154,7 +154,7 @@ export class Leadership<M, L extends LeadershipState> {
    */
   settle(leading: L, isIdle: boolean): void {
     const { clock, options, reads } = this.#parts
-    if (isIdle) this.#tellCommit(leading)
+    if (isIdle) this.#sendCommit(leading)
     const decidedThrough = this.#port.decidedThrough()
     for (;;) {
       const sequence = reads.begin(options.self, 0)
@@ -193,7 +193,7 @@ export class Leadership<M, L extends LeadershipState> {
     outbox.send(outbox.others, this.#port.heartbeat(leading, sequence, leading.commitSent))
   }
 
-  #tellCommit(leading: L): void {
+  #sendCommit(leading: L): void {
     const decidedThrough = this.#port.decidedThrough()
     if (decidedThrough <= leading.commitSent) return
     leading.commitSent = decidedThrough

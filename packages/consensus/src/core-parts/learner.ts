@@ -38,12 +38,21 @@ export interface LearnerState {
   stuckSince: number
   fetchedTo: Index
   fetchedAt: number
-  isFruitless: boolean
+  wasFetchEmpty: boolean
 }
 
 export function startLearner(decidedThrough: Index): LearnerState {
   const commit = { ballot: noBallot, index: 0 }
-  return { commit, target: 0, peer: undefined, seenThrough: decidedThrough, stuckSince: 0, fetchedTo: 0, fetchedAt: 0, isFruitless: false }
+  return {
+    commit,
+    target: 0,
+    peer: undefined,
+    seenThrough: decidedThrough,
+    stuckSince: 0,
+    fetchedTo: 0,
+    fetchedAt: 0,
+    wasFetchEmpty: false,
+  }
 }
 
 export class Learner {
@@ -78,7 +87,7 @@ export class Learner {
 
   /** Records a decision that the runtime has fetched from a peer. */
   onFetched(index: Index, entry: Bytes): void {
-    if (!this.#window.isDecided(index)) this.#state.isFruitless = false
+    if (!this.#window.isDecided(index)) this.#state.wasFetchEmpty = false
     this.learn(index, entry)
   }
 
@@ -87,13 +96,13 @@ export class Learner {
     const order = compareBallots(ballot, commit.ballot)
     if (order > 0 || (order === 0 && index > commit.index)) this.#state.commit = { ballot, index }
     this.#followCommit()
-    this.chase(index, peer)
+    this.catchUpTo(index, peer)
   }
 
   /**
    * Records that a peer has every decision up to `target`. Missing decisions are fetched if they do not arrive soon.
    */
-  chase(target: Index, peer: NodeId): void {
+  catchUpTo(target: Index, peer: NodeId): void {
     if (target <= this.#state.target || target <= this.#window.decidedThrough) return
     if (this.#state.target <= this.#window.decidedThrough) this.#state.stuckSince = this.#clock.now
     this.#state.target = target
@@ -110,8 +119,8 @@ export class Learner {
    * without a leader runs its own rounds for those slots instead of waiting for a peer. Deciding one of the slots in a
    * round does not clear the flag. If it did, the node would wait for a dead peer again after every round.
    */
-  get isFruitless(): boolean {
-    return this.#state.isFruitless
+  get wasFetchEmpty(): boolean {
+    return this.#state.wasFetchEmpty
   }
 
   onTick(): void {
@@ -123,11 +132,11 @@ export class Learner {
       state.stuckSince = now
     }
     const running = state.fetchedTo > decidedThrough
-    if (!running) state.isFruitless = false
+    if (!running) state.wasFetchEmpty = false
     if (state.target <= decidedThrough) return
     if (running && now - Math.max(state.fetchedAt, state.stuckSince) < this.#times.electionTimeoutMs) return
     if (!running && now - state.stuckSince < this.#times.heartbeatMs) return
-    state.isFruitless = running
+    state.wasFetchEmpty = running
     this.fetch(state.target, running ? undefined : state.peer)
   }
 

@@ -6,7 +6,7 @@
 import type { Effect, ProtocolOptions, Token } from '../protocol.ts'
 import type { Index, StoreOperation } from '@synod/log'
 import type { NodeId } from '@synod/codec'
-import { slownessMs } from './slowness.ts'
+import { largeEntryDelayMs } from './large-entry-delay.ts'
 
 export interface Clock {
   /** The time of the last tick in milliseconds, or 0 before the first tick. */
@@ -124,7 +124,7 @@ export class Outbox<M> {
     if (lastToken === durableToken || this.#clock.now - progressAt <= limitMs) return false
     return (
       this.#clock.now - progressAt >
-      limitMs + /* @fault large-writes-take-no-time */ slownessMs(largeWrites.reduce((sum, { bytes }) => sum + bytes, 0))
+      limitMs + /* @fault large-writes-take-no-time */ largeEntryDelayMs(largeWrites.reduce((sum, { bytes }) => sum + bytes, 0))
     )
   }
 

@@ -5,7 +5,7 @@
  */
 import { type Bytes, bytesToHex, type NodeId } from '@synod/codec'
 
-const notNodes = new Set(['kind', 'scope', 'role'])
+const keysWithoutNodeIds = new Set(['kind', 'scope', 'role'])
 
 /**
  * Returns a deep copy. Byte arrays never change, so they are shared with the original, unless `bytesFor` is given to
@@ -46,7 +46,7 @@ export function canonicalText(value: unknown, rename: (text: NodeId) => string):
   if (value instanceof Set) return `Set{${[...value].map(text).toSorted().join()}}`
   const fields = Object.entries(value).filter(([, item]) => item !== undefined)
   return `{${fields
-    .map(([key, item]) => `${key}:${notNodes.has(key) ? JSON.stringify(item) : text(item)}`)
+    .map(([key, item]) => `${key}:${keysWithoutNodeIds.has(key) ? JSON.stringify(item) : text(item)}`)
     .toSorted()
     .join()}}`
 }

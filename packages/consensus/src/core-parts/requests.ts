@@ -1,7 +1,7 @@
 import type { Index } from '@synod/log'
 import type { NodeId } from '@synod/codec'
 import type { CoreParts } from './outbox.ts'
-import { slownessMs } from './slowness.ts'
+import { largeEntryDelayMs } from './large-entry-delay.ts'
 
 /** The timeouts for forwarded offers and barriers, and the maximum number of them that can be waiting for an answer. */
 interface RequestBounds {
@@ -29,7 +29,7 @@ export class Requests<M> {
   forward(leader: NodeId | undefined, id: number, message: M, bytes?: number): void {
     const { clock, outbox, settings } = this.#parts
     if (leader === undefined || this.#state.size >= settings.waitingMax) return outbox.settle(id, 'refused')
-    const waitMs = bytes === undefined ? settings.readTimeoutMs : settings.offerTimeoutMs + slownessMs(bytes)
+    const waitMs = bytes === undefined ? settings.readTimeoutMs : settings.offerTimeoutMs + largeEntryDelayMs(bytes)
     this.#state.set(id, { isRead: bytes === undefined, until: clock.now + waitMs })
     outbox.send([leader], message)
   }

@@ -202,7 +202,7 @@ export class SlotWindow {
   }
 
   /** Called after a restart. Reports each decided slot in the window to the runtime again. */
-  tellRecovered(): void {
+  reportRecovered(): void {
     for (const [index, slot] of this.#state.slots)
       if (slot.decided) this.#outbox.emit({ kind: 'decide', index, header: this.header(slot), entry: slot.entry })
     this.#advance()

@@ -86,7 +86,7 @@ export class Lab<M extends { readonly kind: string }, O extends Oracle<M> = Orac
 
   /** Returns the undelivered packets of one kind. */
   packets<K extends M['kind']>(kind: K): { from: string; to: string; message: Extract<M, { kind: K }> }[] {
-    return this.pool.flatMap(({ from, to, message }) => (isOf(message, kind) ? [{ from, to, message }] : []))
+    return this.pool.flatMap(({ from, to, message }) => (hasKind(message, kind) ? [{ from, to, message }] : []))
   }
 
   /**
@@ -106,6 +106,6 @@ export class Lab<M extends { readonly kind: string }, O extends Oracle<M> = Orac
   }
 }
 
-function isOf<M extends { readonly kind: string }, K extends M['kind']>(message: M, kind: K): message is Extract<M, { kind: K }> {
+function hasKind<M extends { readonly kind: string }, K extends M['kind']>(message: M, kind: K): message is Extract<M, { kind: K }> {
   return message.kind === kind
 }

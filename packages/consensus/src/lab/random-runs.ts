@@ -93,10 +93,10 @@ function randomRun<M>(seed: number, { definition, tiny, oracle }: RandomRunsOpti
     const others = world.members.filter((id) => id !== fixed)
     const away = others[Math.floor(draw() * others.length)]!
     world.crash(away)
-    goesOn(world, seed)
+    checkProgress(world, seed)
     world.start(away)
   }
-  goesOn(world, seed)
+  checkProgress(world, seed)
   for (const look of watched) look()
   const values = [...world.oracle.decided.values()].map((hex) =>
     decoder.decode(Uint8Array.from(hex.match(/../g) ?? [], (byte) => Number.parseInt(byte, 16))),
@@ -136,7 +136,7 @@ function drawFaults<M>(world: World<M>, rates: Rates, isIsolated: boolean): void
  * Checks that every running node can get an offered entry decided and a read answered, and that these nodes reach the
  * same index (bugs 1 and 21 in packages/consensus-paxos/test/known-bugs.test.ts).
  */
-function goesOn<M>(world: World<M>, seed: number): void {
+function checkProgress<M>(world: World<M>, seed: number): void {
   for (const node of world.up) {
     const where = (): string =>
       `seed ${seed}: ${[...world.nodes.values()].map((each) => `${each.id} ${each.role?.role} ${each.delivered}`).join(', ')}`

@@ -15,7 +15,7 @@ import { Oracle } from './oracle.ts'
  * Something that travels between two nodes: a message from the consensus core, or decided entries that the runtime
  * fetches from a peer.
  */
-export type Letter<M> =
+export type Payload<M> =
   /** `bytes` is the length of the encoded message. */
   | { readonly kind: 'message'; readonly message: M; readonly bytes: number }
   | { readonly kind: 'fetch'; readonly from: Index; readonly to: Index }
@@ -25,17 +25,17 @@ export type Letter<M> =
    */
   | { readonly kind: 'entries'; readonly slots: readonly StoredSlot[]; readonly to: Index }
 
-/** A letter in transit between two nodes. */
+/** A message in transit between two nodes. */
 export interface Flight<M> {
   readonly id: number
   readonly from: NodeId
   readonly to: NodeId
-  readonly letter: Letter<M>
+  readonly payload: Payload<M>
   readonly sentAt: number
   readonly arrivesAt: number
   /**
-   * True if the letter has passed the middle of its link, which is the point at which a cut takes effect. Such a letter
-   * will arrive even if its sender has crashed.
+   * True if the message has passed the middle of its link, which is the point at which a cut takes effect. Such a
+   * message will arrive even if its sender has crashed.
    */
   readonly isPastMiddle: boolean
   /** The sender's boot. */
@@ -55,7 +55,7 @@ export interface Proposal {
 export interface Conditions {
   readonly messageMs: readonly [number, number]
   readonly writeMs: readonly [number, number]
-  /** True if letters between the same two nodes keep their order. */
+  /** True if messages between the same two nodes keep their order. */
   readonly keepsOrder: boolean
   /** The chance that a message from a core is lost. `loss` and `duplicate` do not affect fetches or their replies. */
   readonly loss: number
@@ -87,8 +87,8 @@ type NewEvent<M> = Event<M> extends infer E ? (E extends Timed ? Omit<E, 'order'
 
 const tickMs = [20, 30] as const
 /**
- * The maximum extra delay that some duplicated letters get. It is long enough for an election to take place before such
- * a letter arrives.
+ * The maximum extra delay that some duplicated messages get. It is long enough for an election to take place before
+ * such a message arrives.
  */
 const veryLateMs = 3_000
 const fetchedMax = 64
@@ -163,10 +163,10 @@ export class World<M> {
     return this.up.findLast((node) => node.role?.role === 'leader')
   }
 
-  /** The letters in transit, in the order in which they were sent. */
+  /** The messages in transit, in the order in which they were sent. */
   get flights(): readonly Flight<M>[] {
     return this.#events.all
-      .flatMap((event) => (event.kind === 'flight' && this.#hasLeft(event.flight) ? [event.flight] : []))
+      .flatMap((event) => (event.kind === 'flight' && this.#isStillInFlight(event.flight) ? [event.flight] : []))
       .toSorted((left, right) => left.id - right.id)
   }
 
@@ -234,7 +234,7 @@ export class World<M> {
 
   /**
    * Crashes a node. Everything that is not on its disk is lost, except that the first `survive` outstanding writes
-   * still reach the disk. Letters that the node has sent are also lost, unless they have passed the middle of their
+   * still reach the disk. Messages that the node has sent are also lost, unless they have passed the middle of their
    * link.
    */
   crash(id: NodeId, survive = 0): this {
@@ -255,7 +255,7 @@ export class World<M> {
     return this
   }
 
-  mend(one: NodeId, other: NodeId): this {
+  reconnect(one: NodeId, other: NodeId): this {
     this.cuts.delete(`${one}>${other}`)
     this.cuts.delete(`${other}>${one}`)
     return this
@@ -322,41 +322,41 @@ export class World<M> {
     if (other !== undefined) this.#launch(id, other, { kind: 'fetch', from, to })
   }
 
-  #launch(from: NodeId, to: NodeId, letter: Letter<M>, lateMs = 0): void {
+  #launch(from: NodeId, to: NodeId, payload: Payload<M>, lateMs = 0): void {
     const { messageMs, keepsOrder } = this.conditions
     const earlier = keepsOrder ? this.flights.filter((flight) => flight.from === from && flight.to === to) : []
     const [id, sentAt, { boot }] = [this.#count++, this.#now, this.node(from)]
     const arrivesAt = Math.max(sentAt + this.#draw(messageMs) + lateMs, ...earlier.map((flight) => flight.arrivesAt))
-    const flight = { id, from, to, letter, sentAt, arrivesAt, isPastMiddle: false, boot }
+    const flight = { id, from, to, payload, sentAt, arrivesAt, isPastMiddle: false, boot }
     this.#push({ time: (sentAt + arrivesAt) / 2, kind: 'flight', flight })
   }
 
   /**
-   * Whether the letter still exists. A letter is lost if its sender crashed before the letter passed the middle of the
-   * link.
+   * Whether the message still exists. A message is lost if its sender crashed before the message passed the middle of
+   * the link.
    */
-  #hasLeft({ from, boot, isPastMiddle }: Flight<M>): boolean {
+  #isStillInFlight({ from, boot, isPastMiddle }: Flight<M>): boolean {
     const sender = this.node(from)
     return isPastMiddle || (sender.core !== undefined && sender.boot === boot)
   }
 
   #onFlight(flight: Flight<M>): void {
-    const { from, to, letter, arrivesAt, isPastMiddle } = flight
+    const { from, to, payload, arrivesAt, isPastMiddle } = flight
     if (!isPastMiddle) {
-      if (this.#hasLeft(flight) && !this.isCut(from, to))
+      if (this.#isStillInFlight(flight) && !this.isCut(from, to))
         this.#push({ time: arrivesAt, kind: 'flight', flight: { ...flight, isPastMiddle: true } })
       return
     }
     const node = this.node(to)
     if (node.core === undefined) return
-    if (letter.kind === 'message') node.step({ kind: 'message', from, message: letter.message })
-    else if (letter.kind === 'fetch') {
-      const slots = node.serve(letter.from, Math.min(letter.to, letter.from + fetchedMax - 1))
-      if (slots.length > 0) this.#launch(to, from, { kind: 'entries', slots, to: letter.to })
+    if (payload.kind === 'message') node.step({ kind: 'message', from, message: payload.message })
+    else if (payload.kind === 'fetch') {
+      const slots = node.serve(payload.from, Math.min(payload.to, payload.from + fetchedMax - 1))
+      if (slots.length > 0) this.#launch(to, from, { kind: 'entries', slots, to: payload.to })
     } else {
-      for (const slot of letter.slots) node.step({ kind: 'learn', ...slot })
-      const next = letter.slots.at(-1)!.index + 1
-      if (next <= letter.to) this.#fetch(node, next, letter.to, from)
+      for (const slot of payload.slots) node.step({ kind: 'learn', ...slot })
+      const next = payload.slots.at(-1)!.index + 1
+      if (next <= payload.to) this.#fetch(node, next, payload.to, from)
     }
   }
 

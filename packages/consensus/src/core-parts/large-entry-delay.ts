@@ -5,6 +5,6 @@ const mebibyteMs = 1000
  * Returns the extra time to wait for a large entry, in milliseconds. For less than a mebibyte, the normal timeouts are
  * long enough.
  */
-export function slownessMs(bytes: number): number {
+export function largeEntryDelayMs(bytes: number): number {
   return Math.floor(bytes / 2 ** 20) * mebibyteMs
 }

@@ -2,14 +2,14 @@
 import { type Bytes, bytesEqual, type Codec, type NodeId } from '@synod/codec'
 import { copyOf } from './core-parts/plain-data.ts'
 import type { EntryExchange, EntryName } from './entry-exchange.ts'
-import type { Letter } from './message-batch.ts'
+import type { EncodedMessage } from './message-batch.ts'
 
 /**
  * The maximum number of large entries per message that are sent separately. Any further entries stay in the message.
  */
 const namesMax = 255
 
-export class LetterCodec<M> {
+export class EntryReferenceCodec<M> {
   readonly #codec: Codec<M>
   readonly #entries: EntryExchange
 
@@ -22,12 +22,12 @@ export class LetterCodec<M> {
    * Encodes a message. Pass its receivers as `to` to detect slow links: if an entry is sent to the same receiver again,
    * the link may be slow (entry-exchange.ts).
    */
-  encode(message: M, to: readonly NodeId[] = []): Letter {
+  encode(message: M, to: readonly NodeId[] = []): EncodedMessage {
     const whole = this.#codec.encode(message)
     const names: EntryName[] = []
     if (this.#entries.isTiny(whole)) return { message: whole, names }
     const short = copyOf(message, (bytes) => {
-      if (!this.#entries.goesApart(bytes, to) || names.length === namesMax) return bytes
+      if (!this.#entries.sendsSeparately(bytes, to) || names.length === namesMax) return bytes
       const name = this.#entries.name(bytes)
       names.push(name)
       return name.hash
@@ -40,7 +40,7 @@ export class LetterCodec<M> {
    * sent separately. Then `onMessage` is called once they have arrived, which may be never. Throws a MalformedError if
    * the message is invalid.
    */
-  decode(from: NodeId, { message, names }: Letter, onMessage: (message: M) => void): void {
+  decode(from: NodeId, { message, names }: EncodedMessage, onMessage: (message: M) => void): void {
     const short = this.#codec.decode(message)
     if (names.length === 0) return onMessage(short)
     this.#entries.fetch(from, names, (entries) => {
