@@ -29,7 +29,7 @@ export class Health {
   readonly #scheduler: Scheduler
   readonly #epochs: Epochs
   readonly #applied: () => Slot
-  readonly #outside: LogStatus['state']
+  readonly #inactiveState: LogStatus['state']
   readonly #openedAt: number
   /**
    * The time at which the epoch lost its quorum, as far as this node can tell. Infinity while the epoch has a quorum.
@@ -38,10 +38,16 @@ export class Health {
    */
   #unavailableSince = -Infinity
 
-  /** `outside` is the state to report while this node takes no part in the running epoch. */
-  constructor(self: NodeId, scheduler: Scheduler, epochs: Epochs, applied: () => Slot, outside: 'unavailable' | 'recovering' | 'diverged') {
+  /** `inactiveState` is the state to report while this node takes no part in the running epoch. */
+  constructor(
+    self: NodeId,
+    scheduler: Scheduler,
+    epochs: Epochs,
+    applied: () => Slot,
+    inactiveState: 'unavailable' | 'recovering' | 'diverged',
+  ) {
     this.#self = self
-    this.#outside = outside
+    this.#inactiveState = inactiveState
     this.#scheduler = scheduler
     this.#epochs = epochs
     this.#applied = applied
@@ -53,18 +59,18 @@ export class Health {
     else if (this.#unavailableSince === Infinity) this.#unavailableSince = this.#scheduler.now()
   }
 
-  look(): Pick<LogStatus, 'state' | 'why' | 'split'> {
+  current(): Pick<LogStatus, 'state' | 'why' | 'split'> {
     const { split } = this.#epochs
-    if (split === undefined) return this.#lookAtEpoch()
+    if (split === undefined) return this.#epochStatus()
     const text = splitText(this.#self, split, this.#epochs.running.loglet.status().available)
-    const found = this.#lookAtEpoch()
+    const found = this.#epochStatus()
     return split.isOurs || found.state === 'unavailable' ? { state: 'unavailable', why: text, split: text } : { ...found, split: text }
   }
 
-  #lookAtEpoch(): Pick<LogStatus, 'state' | 'why'> {
+  #epochStatus(): Pick<LogStatus, 'state' | 'why'> {
     const { record, loglet, isFollowed } = this.#epochs.running
     const { available, why, decidedHigh } = loglet.status()
-    if (isFollowed && this.#outside !== 'unavailable') return { state: this.#outside, ...(why !== undefined && { why }) }
+    if (isFollowed && this.#inactiveState !== 'unavailable') return { state: this.#inactiveState, ...(why !== undefined && { why }) }
     if (!available && this.#scheduler.now() - this.#unavailableSince >= graceMs)
       return { state: 'unavailable', why: why ?? 'this node cannot reach a quorum of the cluster' }
     const behind = record.base + decidedHigh - this.#applied()

@@ -1,10 +1,10 @@
-import { AbsentLog } from './absent-log.ts'
+import { PlaceholderLog } from './placeholder-log.ts'
 import { recoverState } from './entries/applier.ts'
 import { clusterIdentity, hasVote } from './members/configuration.ts'
 import { EpochChain } from './epochs/epoch-chain.ts'
 import { knownFormats } from './formats.ts'
 import { fetchSnapshot } from './snapshot/fetch-snapshot.ts'
-import { beginIncarnation, nextIncarnation, presentIncarnation, trustedIncarnation } from './members/incarnation.ts'
+import { beginIncarnation, nextIncarnation, currentIncarnation, trustedIncarnation } from './members/incarnation.ts'
 import { connectNodes, openLogPeers } from './peers/log-peers.ts'
 import { StoreError, type LogStore, type Recovered } from './log-store.ts'
 import { chainKey, installAtNextStart, logValue } from './store/log-values.ts'
@@ -36,16 +36,16 @@ export async function openVirtualLog<O>(given: VirtualLogOptions<O>): Promise<Or
       'keptSlotsMin needs a state machine that supports snapshots: without them, no new node could join once old slots are gone',
     )
   const found = await openStore(options)
-  if (found instanceof StoreError) return new AbsentLog(options, 'foreign', found.message)
+  if (found instanceof StoreError) return new PlaceholderLog(options, 'foreign', found.message)
   const { genesis: founding, boot } = found
   if (founding === undefined) {
     const why = `the store of ${self} is empty: it was wiped, or does not belong to a cluster yet. ${self} takes no part, because it may have forgotten promises. Restore its database, or let it learn from the others with a new store: synod members replace ${self} (for a new node: synod members add ${self}). Run synod init (on every node) only if you are founding a new cluster.`
-    const absent = new AbsentLog(options, 'wiped', why)
-    if (options.cluster !== undefined) absent.awaitJoining(options.cluster, boot, found.setBack)
-    return absent
+    const placeholder = new PlaceholderLog(options, 'wiped', why)
+    if (options.cluster !== undefined) placeholder.awaitJoining(options.cluster, boot, found.setBack)
+    return placeholder
   }
   const voters = savedChain(found)?.current.configuration.voters ?? []
-  const { genesis, setBack } = await presentIncarnation(
+  const { genesis, setBack } = await currentIncarnation(
     self,
     options.store,
     founding,

@@ -41,7 +41,7 @@ import type { MachineSnapshots } from './snapshot/machine-snapshots.ts'
 import { mayBeginSnapshot } from './snapshot/snapshot-messages.ts'
 import { SnapshotSource } from './snapshot/snapshot-source.ts'
 import type { StateMachine } from './state-machine.ts'
-import { returnVotes } from './members/vote-return.ts'
+import { restoreVotes } from './members/restore-votes.ts'
 import type { CompleteOptions, VirtualLogLimits } from './virtual-log-options.ts'
 
 /** The objects that `openVirtualLog` has prepared for the log. */
@@ -81,7 +81,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
   readonly #listeners: (() => void)[] = []
   readonly #applier: Applier<O>
   /** The functions that stop the background jobs. */
-  readonly #endings: (() => void)[]
+  readonly #jobStoppers: (() => void)[]
   /** Starts the background jobs that need an open epoch. Returns the functions that stop them. */
   readonly #startJobs: () => readonly (() => void)[]
   readonly #histories: HistoryComparison
@@ -137,8 +137,8 @@ export class VirtualLog<O> implements OrderedLog<O> {
       },
       chain,
     )
-    const outside = diverged !== undefined ? 'diverged' : setBack !== undefined ? 'recovering' : 'unavailable'
-    this.#health = new Health(self, scheduler, this.#epochs, () => state.slot, outside)
+    const inactiveState = diverged !== undefined ? 'diverged' : setBack !== undefined ? 'recovering' : 'unavailable'
+    this.#health = new Health(self, scheduler, this.#epochs, () => state.slot, inactiveState)
     this.#proposals = new Proposals(
       { node: self, boot, nonce },
       limits,
@@ -162,8 +162,8 @@ export class VirtualLog<O> implements OrderedLog<O> {
       connectMembers: () => this.#connect(this.#epochs.running.record.configuration.voters),
       disconnectStranger: (node) => {
         const isMember = this.configuration().voters.some((voter) => voter.node === node)
-        if (isMember || options.peers.includes(node) || network.latestOpening(node) !== undefined) return
-        network.dismiss(node)
+        if (isMember || options.peers.includes(node) || network.latestStart(node) !== undefined) return
+        network.removePeer(node)
         options.transport.disconnect(node)
       },
       applied: () => state.slot,
@@ -222,7 +222,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
     const { space } = this
     const applied = (): Slot => state.slot
     const endReclaiming = keptSlotsMin === undefined ? () => {} : reclaimOldSlots({ scheduler, space, applied, keptSlotsMin, warn })
-    this.#endings = [endReclaiming, () => this.#histories.close(), () => this.#scrub.close()]
+    this.#jobStoppers = [endReclaiming, () => this.#histories.close(), () => this.#scrub.close()]
     const member = {
       self,
       incarnation,
@@ -235,7 +235,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
       reconfigure: (change: Change, signal: AbortSignal) => this.#reconfiguration.apply(change, signal),
     }
     this.#startJobs = () => [
-      returnVotes(member),
+      restoreVotes(member),
       raiseFormats({ ...member, warn }),
       watchMissingSlots({
         scheduler,
@@ -257,11 +257,11 @@ export class VirtualLog<O> implements OrderedLog<O> {
       await this.#epochs.open(this.#machine.flushed())
     } catch (error) {
       // Clean up here, because the caller never receives this log and so cannot close it.
-      for (const end of this.#endings) end()
+      for (const end of this.#jobStoppers) end()
       await this.#epochs.close()
       throw error
     }
-    this.#endings.push(...this.#startJobs())
+    this.#jobStoppers.push(...this.#startJobs())
     this.#applying = this.#apply().catch((error: unknown) => this.#fail(error))
   }
 
@@ -363,7 +363,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
   async #close(): Promise<void> {
     this.#proposals.close()
     this.#waiters.close(LogError.closed())
-    for (const end of this.#endings) end()
+    for (const end of this.#jobStoppers) end()
     this.#peers.exchange.close()
     await this.#epochs.close()
     await this.#options.transport.close()
@@ -401,7 +401,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
     // contain different entries from those that the machine has applied.
     // @fault slot-read-before-it-is-fetched
     if (isFollowed) this.#readableThrough = saved
-    const filled = await this.#epochs.fillUp(saved, flushed)
+    const filled = await this.#epochs.fetchMissingTail(saved, flushed)
     if (filled === undefined) return
     const replayed = filled < flushed ? 'foreign' : await this.#applier.replay()
     if (replayed === 'setBack' && !isFollowed)
@@ -444,7 +444,7 @@ export class VirtualLog<O> implements OrderedLog<O> {
   #readiness(): Pick<LogStatus, 'state' | 'why' | 'split'> {
     if (this.#failure !== undefined) return { state: 'stopped', why: this.#failure.message }
     if (this.#closing !== undefined) return { state: 'stopped', why: 'the node is shutting down' }
-    return this.#health.look()
+    return this.#health.current()
   }
 
   #onLogletStatus(): void {

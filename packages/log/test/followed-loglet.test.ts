@@ -42,7 +42,7 @@ async function openLearner(readMs = 0) {
     peers: () => ['n2', 'n3'],
     scheduler,
     why: 'n1 has no vote',
-    onGivenUp: () => {},
+    onDiscarded: () => {},
     source: { peer: 'n2', onSilent: () => void seen.silences++ },
   })
   /** Reads the decided entries in the background, and takes `applyMs` for each batch. */

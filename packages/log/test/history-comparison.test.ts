@@ -32,7 +32,7 @@ function node(self: string, answerers: Map<string, Answerer>, delay?: Promise<vo
     hashes,
     flushed: 0,
     hasDiverged: false,
-    peers: { exchange, network: { latestOpening: () => opening } },
+    peers: { exchange, network: { latestStart: () => opening } },
     scheduler: { now: () => 0, at },
     epochs: {
       running: { isFollowed: true, record: { configuration: { voters: ['n1', 'n2', 'n3'].map((id) => ({ node: id })) } } },

@@ -84,7 +84,7 @@ describe('frames between nodes', () => {
   it('are dropped without an error if their receiver was dismissed, because a sender may have listed it earlier', async () => {
     const one = harness.open('n1')
     harness.open('n2')
-    one.dismiss('n2')
+    one.removePeer('n2')
     one.send('n2', 1, text('lost'))
     expect(one.peers).not.toContain('n2')
     one.admit('n2')

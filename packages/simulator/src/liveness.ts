@@ -16,7 +16,7 @@ export const convergeMsMax = 10_000
 const settleMsMax = 30_000
 /**
  * The time limit for a node to get its vote back and serve again. The node asks up to four other members one after
- * another, and waits 6 s for each member that does not answer (`vote-return.ts`).
+ * another, and waits 6 s for each member that does not answer (`restore-votes.ts`).
  */
 export const returnMsMax = 4 * 6_000 + convergeMsMax
 

@@ -232,7 +232,7 @@ async function endDifferently(folder: BackupFolder, one: Manifest, other: Manife
 function isOneHistory(one: Manifest, other: Manifest): boolean {
   if (one.cluster !== other.cluster) return false
   const [left, right] = [chainOf(one), chainOf(other)]
-  return left.isOneBranchWith(right) && !left.discards(right, other.slot) && !right.discards(left, one.slot)
+  return left.isOnSameBranchAs(right) && !left.discards(right, other.slot) && !right.discards(left, one.slot)
 }
 
 function positionOf({ header }: Manifest): number {

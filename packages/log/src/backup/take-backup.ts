@@ -43,7 +43,7 @@ interface WantedPage {
 }
 
 const preparingMs = 250
-const restFactor = 2
+const pauseFactor = 2
 /**
  * The maximum number of attempts at a backup. Each attempt reads one snapshot from the node. A node may drop its
  * snapshot, for example if it restarts or if no page is requested for a long time. In that case, the backup begins
@@ -62,7 +62,7 @@ const keepAliveMs = 60_000
  * signal's abort reason.
  */
 export async function takeBackup(options: TakeBackupOptions): Promise<TakenBackup> {
-  const ask = patiently(options)
+  const ask = withRetries(options)
   for (let attempt = 1; ; attempt++) {
     const peer = new PeerSnapshot(ask)
     try {
@@ -83,7 +83,7 @@ export async function takeBackup(options: TakeBackupOptions): Promise<TakenBacku
  * request, the backup fails immediately. After `silenceMsMax` without a successful request, all further requests fail
  * without being sent. Otherwise, each of them would wait for its own timeout.
  */
-function patiently({ ask, scheduler = systemScheduler, signal }: TakeBackupOptions): AskForSnapshot {
+function withRetries({ ask, scheduler = systemScheduler, signal }: TakeBackupOptions): AskForSnapshot {
   let hasAnswered = false
   let silence: { readonly deadline: number; readonly error: unknown } | undefined
   return async (request, kind) => {
@@ -111,7 +111,7 @@ async function take(peer: PeerSnapshot, options: TakeBackupOptions): Promise<Tak
     await pause(scheduler, preparingMs)
     manifest = await peer.latest()
   }
-  const wanted = pagesWithPlaces(manifest)
+  const wanted = wantedPages(manifest)
   const pace = pacer(scheduler, options.bytesPerSecondMax)
   const progress = { pages: wanted.length, pagesStored: 0, bytes: 0 }
   const store = async ({ part, place, digest }: WantedPage, isMissing: boolean): Promise<void> => {
@@ -146,7 +146,7 @@ async function take(peer: PeerSnapshot, options: TakeBackupOptions): Promise<Tak
   return { ...progress, manifest, backup: await folder.add(peer.encoded, node, takenAt) }
 }
 
-function pagesWithPlaces({ logPages, machinePages }: Manifest): readonly WantedPage[] {
+function wantedPages({ logPages, machinePages }: Manifest): readonly WantedPage[] {
   return [
     ...logPages.map((digest, place) => ({ part: 'log' as const, place, digest })),
     ...machinePages.map((digest, place) => ({ part: 'machine' as const, place, digest })),
@@ -155,7 +155,7 @@ function pagesWithPlaces({ logPages, machinePages }: Manifest): readonly WantedP
 
 /**
  * Returns a function that must be awaited after each transfer. That function waits until the average speed is within
- * the limit. It always waits at least `restFactor` times as long as the transfer took. This way, a busy node that
+ * the limit. It always waits at least `pauseFactor` times as long as the transfer took. This way, a busy node that
  * answers slowly gets fewer requests.
  */
 function pacer(scheduler: Scheduler, bytesPerSecondMax = Infinity): (bytes: number) => Promise<void> {
@@ -164,7 +164,7 @@ function pacer(scheduler: Scheduler, bytesPerSecondMax = Infinity): (bytes: numb
   return async (bytes) => {
     const now = scheduler.now()
     due = Math.max(due, now - 1000) + (bytes / bytesPerSecondMax) * 1000
-    const until = Math.max(due, now + (now - begun) * restFactor)
+    const until = Math.max(due, now + (now - begun) * pauseFactor)
     if (until > now) await pause(scheduler, until - now)
     begun = scheduler.now()
   }

@@ -147,14 +147,14 @@ export class Proposals<O> {
     this.#scheduler.defer(() => {
       this.#turnScheduled = false
       while (!this.#closed && this.#offers < this.#limits.offersMax) {
-        const batch = this.#takeAgain() ?? this.#takeNew()
+        const batch = this.#takeRetry() ?? this.#takeNew()
         if (batch === undefined) return
         this.#offerBatch(batch)
       }
     })
   }
 
-  #takeAgain(): Batch<O> | undefined {
+  #takeRetry(): Batch<O> | undefined {
     for (let batch = this.#again.shift(); batch !== undefined; batch = this.#again.shift()) {
       const open = batch.proposals.filter(({ settled }) => !settled)
       if (open.length > 0) {

@@ -14,14 +14,14 @@ import type { SlotWaiters } from './slot-waiters.ts'
  * The result of a barrier. A read has to see every slot up to `slot`. If the epoch ended at or before that slot, the
  * result is invalid (see `#isVoid`).
  */
-interface Place {
+interface BarrierResult {
   readonly epoch: Epoch
   readonly slot: Slot
 }
 
 interface Read {
   readonly signal: AbortSignal | undefined
-  readonly resolve: (place: Place) => void
+  readonly resolve: (place: BarrierResult) => void
   readonly reject: (error: Error) => void
 }
 
@@ -42,7 +42,7 @@ export class Reads {
   readonly #options: ReadsOptions
   #arrived: Read[] = []
   #waiting = 0
-  #underWay = false
+  #isRunning = false
   readonly #counters = { barriers: 0, reads: 0 }
 
   constructor(options: ReadsOptions) {
@@ -74,20 +74,20 @@ export class Reads {
    * Whether the epoch ended at or before this slot. If so, the next epoch may have acknowledged entries before the
    * barrier was requested, and a read that only waits for this slot would miss them. Specified: Epochs.tla, IsVoid.
    */
-  #isVoid({ epoch, slot }: Place): boolean {
+  #isVoid({ epoch, slot }: BarrierResult): boolean {
     const end = this.#options.epochs.chain.endOf(epoch)
     return end !== undefined && /* @fault barrier-after-the-seal */ slot >= end
   }
 
-  async #nextBarrier(signal: AbortSignal | undefined): Promise<Place> {
+  async #nextBarrier(signal: AbortSignal | undefined): Promise<BarrierResult> {
     if (this.#waiting >= readsMax)
       throw new LogError('busy', `${readsMax} reads are already waiting for a quorum here: try again in a moment`)
     this.#counters.reads++
     this.#waiting++
     try {
-      return await new Promise<Place>((resolve, reject) => {
+      return await new Promise<BarrierResult>((resolve, reject) => {
         this.#arrived.push({ signal, resolve, reject })
-        if (!this.#underWay) this.#begin((run) => this.#options.scheduler.defer(run))
+        if (!this.#isRunning) this.#begin((run) => this.#options.scheduler.defer(run))
       })
     } finally {
       this.#waiting--
@@ -95,7 +95,7 @@ export class Reads {
   }
 
   #begin(wait: (run: () => void) => void): void {
-    this.#underWay = true
+    this.#isRunning = true
     wait(() => void this.#round())
   }
 
@@ -104,7 +104,7 @@ export class Reads {
     const reads = this.#arrived.filter((read) => !abort(read))
     this.#arrived = []
     if (reads.length === 0) {
-      this.#underWay = false
+      this.#isRunning = false
       return
     }
     this.#counters.barriers++
@@ -119,11 +119,11 @@ export class Reads {
       if (why !== undefined) for (const read of reads) read.reject(new LogError('unavailable', why, { cause: error }))
       else this.#arrived = reads.concat(this.#arrived)
     }
-    if (this.#arrived.length === 0) this.#underWay = false
+    if (this.#arrived.length === 0) this.#isRunning = false
     else this.#begin((run) => (failed ? void scheduler.at(scheduler.now() + retryMs, run) : scheduler.defer(run)))
   }
 
-  async #barrier(): Promise<Place> {
+  async #barrier(): Promise<BarrierResult> {
     const { running, chain } = this.#options.epochs
     const { record, loglet } = running
     const { epoch } = record.configuration

@@ -15,7 +15,7 @@ import type { NodeId } from '@synod/codec'
 import { pause, type Scheduler } from '@synod/scheduler'
 import type { DecidedEntry } from '../loglet.ts'
 import { LogError } from '../ordered-log.ts'
-import { answerMs, SlowPeerError, type Patience } from '../peers/log-exchange.ts'
+import { answerMs, SlowPeerError, type AnswerTimeout } from '../peers/log-exchange.ts'
 import type { Index } from '../slot.ts'
 import type { EntriesAnswer, IndexRange } from './decided-entries.ts'
 
@@ -23,7 +23,7 @@ interface CatchUpOptions {
   readonly peers: () => readonly NodeId[]
   readonly scheduler: Scheduler
   /** Sends one request, as `LogExchange.ask` does, and decodes the answer. */
-  readonly ask: (peer: NodeId, range: IndexRange, patience: Patience) => Promise<EntriesAnswer>
+  readonly ask: (peer: NodeId, range: IndexRange, patience: AnswerTimeout) => Promise<EntriesAnswer>
   /** How long to pause after all peers have been asked in vain. If absent, they are asked again at the next `want`. */
   readonly retryMs?: number
   /** Called if a peer says why it cannot send the entry at `from`. */

@@ -39,7 +39,7 @@ export type EntriesAnswer = readonly DecidedEntry[] | 'reclaimed' | 'ended'
  * knows it. An epoch that was ended by force may have continued on some nodes with different entries. Those nodes know
  * a different next branch, or none. So a node sends its entries only if it knows the same `nextBranch`.
  */
-export interface AskedEpoch {
+export interface RequestedEpoch {
   readonly epoch: Epoch
   readonly branch: Bytes
   readonly nextBranch?: Bytes
@@ -53,7 +53,7 @@ export interface IndexRange {
 
 export const indexRangeShape = record<IndexRange>({ from: u53, to: u53 })
 
-const questionShape = record<AskedEpoch & IndexRange>({
+const questionShape = record<RequestedEpoch & IndexRange>({
   epoch: u53,
   branch: fixed(branchBytes),
   nextBranch: optional(fixed(branchBytes)),
@@ -82,7 +82,7 @@ export const entriesAnswerCodec: Codec<EntriesAnswer> = {
   },
 }
 
-export function encodeEntriesQuestion(asked: AskedEpoch, from: Index, to: Index = Number.MAX_SAFE_INTEGER): Bytes {
+export function encodeEntriesQuestion(asked: RequestedEpoch, from: Index, to: Index = Number.MAX_SAFE_INTEGER): Bytes {
   return encode(questionShape, { ...asked, from, to })
 }
 

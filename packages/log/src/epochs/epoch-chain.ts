@@ -112,7 +112,7 @@ export class EpochChain {
   }
 
   /** Whether one of the two chains is a prefix of the other. */
-  isOneBranchWith(other: EpochChain): boolean {
+  isOnSameBranchAs(other: EpochChain): boolean {
     const last = Math.min(this.current.configuration.epoch, other.current.configuration.epoch)
     return bytesEqual(this.of(last)?.branch ?? rootBranch, other.of(last)?.branch ?? rootBranch)
   }

@@ -21,8 +21,8 @@ import { missingSlot, type LogStore, type Recovered, type RecoveredEpoch, type S
 import { chainKey } from '../store/log-values.ts'
 import type { Loglet, LogletFactory } from '../loglet.ts'
 import { LogError } from '../ordered-log.ts'
-import { OtherEpochs, type ShownSeal, type Split } from './other-epochs.ts'
-import { PeerNetwork, type Opening } from '../peers/peer-network.ts'
+import { OtherEpochs, type SealProof, type Split } from './other-epochs.ts'
+import { PeerNetwork, type NodeStart } from '../peers/peer-network.ts'
 import { holdsThrough, recoverEpoch, storedEpoch } from './recover-epoch.ts'
 import type { Epoch, Slot } from '../slot.ts'
 import type { SurvivingLog } from '../forced-end/surviving-log.ts'
@@ -52,7 +52,7 @@ interface EpochsOptions {
   readonly peers: () => readonly NodeId[]
   readonly scheduler: Scheduler
   /** See `PeerNetworkOptions`. */
-  readonly accepts: (from: NodeId, opening?: Opening) => boolean
+  readonly accepts: (from: NodeId, opening?: NodeStart) => boolean
   readonly loadLoglet: (protocol: string, protocolOptions: string) => Promise<LogletFactory>
   /** Called before anything is sent to the voters of an epoch. */
   readonly onOpening: (configuration: Configuration) => void
@@ -95,7 +95,7 @@ export class Epochs {
    * Set when a peer in a later epoch has proved that the running epoch has ended. `seal` is the proof that `peer` has
    * sent. This node still has to fetch the slots up to the start of the peer's epoch.
    */
-  #shownEnd: { readonly seal: ShownSeal; readonly peer: NodeId } | undefined
+  #provenEnd: { readonly seal: SealProof; readonly peer: NodeId } | undefined
   readonly #others: OtherEpochs
   #filled: Slot | undefined
   #closed = false
@@ -109,7 +109,7 @@ export class Epochs {
       part: () => ({ hasVote: this.#running?.isFollowed === false, isAvailable: this.#running?.loglet.status().available === true }),
       isTakenOver: (taken) => this.#isTakenOver(this.running, taken),
       onOver: (peer, seal) => {
-        this.#shownEnd = { peer, seal }
+        this.#provenEnd = { peer, seal }
         // Closing the loglet ends this node's part in the epoch. The generator `decided()` then fetches the remaining
         // slots from the peers.
         void this.running.loglet.close()
@@ -127,7 +127,7 @@ export class Epochs {
     return this.#others.split
   }
 
-  /** The last slot that `fillUp` has fetched. Undefined if `fillUp` is not fetching. */
+  /** The last slot that `fetchMissingTail` has fetched. Undefined if `fetchMissingTail` is not fetching. */
   get filled(): Slot | undefined {
     return this.#filled
   }
@@ -158,7 +158,7 @@ export class Epochs {
     const own = typeof factory === 'string' ? undefined : await recoverEpoch(store, recovered, epoch, Math.max(0, flushed - record.base))
     if (this.#closed) return
     this.#options.onOpening(record.configuration)
-    this.#running = typeof factory === 'string' ? this.#follow(record, factory) : this.#takePart(record, factory, own!)
+    this.#running = typeof factory === 'string' ? this.#follow(record, factory) : this.#openAsVoter(record, factory, own!)
     this.#running.loglet.onStatus(() => this.#options.onStatus())
     this.#options.onOpened()
   }
@@ -169,7 +169,7 @@ export class Epochs {
    * of the log's saved state. Resolves with the slot that was reached, or with undefined if the log was closed first.
    * The result is less than `flushed` if the machine has applied more slots than the cluster has.
    */
-  async fillUp(saved: Slot, flushed: Slot): Promise<Slot | undefined> {
+  async fetchMissingTail(saved: Slot, flushed: Slot): Promise<Slot | undefined> {
     const { base, configuration } = this.#chain.current
     const { recovered, halted } = this.#options
     // A halted node fetches nothing from its peers. If it lacks slots, it waits in the loop below until it is closed,
@@ -214,7 +214,7 @@ export class Epochs {
       yield batch
       next += batch.length
     }
-    // `fillUp` may have stopped reading right after a seal, before the next epoch was opened.
+    // `fetchMissingTail` may have stopped reading right after a seal, before the next epoch was opened.
     // @fault end-of-an-epoch-fetched-and-forgotten
     if (this.running.record !== this.#chain.current) await this.#openNext()
     while (!this.#closed) {
@@ -329,7 +329,7 @@ export class Epochs {
   async #openNext(): Promise<void> {
     const { record, loglet, isFollowed } = this.running
     await loglet.close()
-    const taken = isFollowed || record !== this.#chain.current ? undefined : this.#shownEnd?.seal.next.taken
+    const taken = isFollowed || record !== this.#chain.current ? undefined : this.#provenEnd?.seal.next.taken
     // @fault serving-quorum-follows-a-forced-end-shown
     if (taken !== undefined && !(await this.#isTakenOver(this.running, taken)))
       throw new LogError(
@@ -372,10 +372,10 @@ export class Epochs {
   }
 
   #isOver(epoch: Epoch): boolean {
-    return this.#shownEnd !== undefined && this.#shownEnd.seal.current > epoch
+    return this.#provenEnd !== undefined && this.#provenEnd.seal.current > epoch
   }
 
-  #takePart(record: EpochRecord, factory: LogletFactory, recovered: RecoveredEpoch): RunningEpoch {
+  #openAsVoter(record: EpochRecord, factory: LogletFactory, recovered: RecoveredEpoch): RunningEpoch {
     const { self, incarnation, boot, nonce, store, router, scheduler, accepts, warn, onFailure } = this.#options
     // @fault removed-node-counts-quorum
     const { configuration } = record
@@ -399,7 +399,7 @@ export class Epochs {
   #follow(record: EpochRecord, why: string): RunningEpoch {
     const { self, store, exchange, scheduler, peers, halted, onFailure } = this.#options
     const { epoch } = record.configuration
-    const first = this.#shownEnd?.peer
+    const first = this.#provenEnd?.peer
     // This node has stopped voting because a peer has proved that the epoch has ended. If that peer stops answering,
     // this node's vote may be needed to end the epoch. To vote again, the node must restart, because its promises are
     // loaded only when the store is opened.
@@ -410,19 +410,19 @@ export class Epochs {
           `${first} stopped answering before ${self} knew how epoch ${epoch} ended: ${self} will restart, and vote in that epoch again`,
         ),
       )
-    const onGivenUp = (): void =>
+    const onDiscarded = (): void =>
       onFailure(
         new LogError(
           'invalid_configuration',
           `${self} has applied slots that were discarded when epoch ${epoch} was ended by force: empty its store, and add it again (synod members add ${self})`,
         ),
       )
-    const next = this.#shownEnd?.seal.next
+    const next = this.#provenEnd?.seal.next
     const loglet = new FollowedLoglet({
       epoch,
       branch: record.branch,
       ...(next?.configuration.epoch === epoch + 1 && { nextBranch: next.branch }),
-      onGivenUp,
+      onDiscarded,
       store,
       exchange,
       // Start with the peer that proved that the epoch has ended.

@@ -6,14 +6,14 @@
 import type { NodeId } from '@synod/codec'
 import type { Scheduler } from '@synod/scheduler'
 import { CatchUp } from './catch-up.ts'
-import { encodeEntriesQuestion, entriesAnswerCodec, type AskedEpoch } from './decided-entries.ts'
+import { encodeEntriesQuestion, entriesAnswerCodec, type RequestedEpoch } from './decided-entries.ts'
 import type { LogExchange } from '../peers/log-exchange.ts'
 import type { LogStore, StoreOperation } from '../log-store.ts'
 import type { DecidedEntry, Loglet, LogletStatus } from '../loglet.ts'
 import { LogError } from '../ordered-log.ts'
 import type { Index } from '../slot.ts'
 
-interface FollowedLogletOptions extends AskedEpoch {
+interface FollowedLogletOptions extends RequestedEpoch {
   readonly store: LogStore
   readonly exchange: LogExchange
   readonly peers: () => readonly NodeId[]
@@ -21,7 +21,7 @@ interface FollowedLogletOptions extends AskedEpoch {
   /** Tells an operator why this node takes no part in the epoch. */
   readonly why: string
   /** Called if this node has applied slots that were discarded when the epoch was ended by force. */
-  readonly onGivenUp: () => void
+  readonly onDiscarded: () => void
   /**
    * Present if this node has stopped voting because `peer` has proved that the epoch has ended. `onSilent` is called if
    * the peer stops answering.
@@ -39,7 +39,7 @@ export class FollowedLoglet implements Loglet {
   #decidedHigh: Index = 0
 
   constructor(options: FollowedLogletOptions) {
-    const { exchange, peers, scheduler, source, onGivenUp } = options
+    const { exchange, peers, scheduler, source, onDiscarded } = options
     this.#options = options
     this.#catchUp = new CatchUp({
       peers,
@@ -48,7 +48,7 @@ export class FollowedLoglet implements Loglet {
       ask: async (peer, { from, to }, patience) =>
         entriesAnswerCodec.decode(await exchange.ask(peer, 'entries', encodeEntriesQuestion(options, from, to), patience)),
       onRefusal: (why, from) => {
-        if (why === 'ended') onGivenUp()
+        if (why === 'ended') onDiscarded()
         // A reclaimed entry is decided. missing-slots.ts finds out whether all peers have reclaimed it.
         else this.#decidedHigh = Math.max(this.#decidedHigh, from)
       },

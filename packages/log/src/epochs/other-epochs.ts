@@ -39,7 +39,7 @@ interface OtherEpochsOptions {
    */
   readonly isTakenOver: (taken: TakenVotes) => Promise<boolean>
   /** Called when a member in a later epoch has proved that this node's current epoch has ended. */
-  readonly onOver: (peer: NodeId, seal: ShownSeal) => void
+  readonly onOver: (peer: NodeId, seal: SealProof) => void
   readonly onSplit: () => void
 }
 
@@ -55,7 +55,7 @@ export interface Split {
 }
 
 /** Proves to another member that an epoch has ended. */
-export interface ShownSeal {
+export interface SealProof {
   /** The current epoch of the member that sends the seal. */
   readonly current: Epoch
   readonly next: EpochRecord
@@ -69,7 +69,7 @@ interface Answer {
   /** The member's most recent epoch that began after a forced end, or 0 if there is none. */
   readonly forced: Epoch
   /** Absent if the member does not know that the epoch has ended. */
-  readonly seal?: ShownSeal
+  readonly seal?: SealProof
 }
 
 /** The minimum time between two hints to a peer. A hint tells the peer that its epoch has ended. */
@@ -91,7 +91,7 @@ const answerShape = record<Answer>({
   isApart: bool,
   isAvailable: bool,
   forced: u53,
-  seal: optional(record<ShownSeal>({ current: u53, next: epochRecordShape })),
+  seal: optional(record<SealProof>({ current: u53, next: epochRecordShape })),
 })
 
 export class OtherEpochs {
@@ -99,7 +99,7 @@ export class OtherEpochs {
   readonly #hintedAt = new Map<NodeId, number>()
   /** The peers that were asked for the seal and have not answered yet. */
   readonly #asked = new Set<NodeId>()
-  readonly #apart = new Map<NodeId, Answer & { readonly heardAt: number }>()
+  readonly #onOtherBranch = new Map<NodeId, Answer & { readonly heardAt: number }>()
   /**
    * The latest epoch that is known to have ended, because another member has sent proof. This node may still be
    * fetching that epoch's remaining entries.
@@ -123,10 +123,10 @@ export class OtherEpochs {
 
   /** Describes how the log is split. Undefined if this node knows of only one branch. */
   get split(): Split | undefined {
-    if (this.#apart.size === 0) return undefined
+    if (this.#onOtherBranch.size === 0) return undefined
     const forced = this.#options.chain().lastForced
-    const isOurs = forced > 0 && [...this.#apart.values()].some((other) => other.isAvailable && other.forced <= forced)
-    return { members: [...this.#apart.keys()].toSorted(), isOurs }
+    const isOurs = forced > 0 && [...this.#onOtherBranch.values()].some((other) => other.isAvailable && other.forced <= forced)
+    return { members: [...this.#onOtherBranch.keys()].toSorted(), isOurs }
   }
 
   close(): void {
@@ -141,7 +141,7 @@ export class OtherEpochs {
     const current = chain().current.configuration.epoch
     // @fault sleeper-goes-on-in-its-old-epoch
     if (epoch >= current) {
-      if (!this.#apart.has(from)) this.#ask(from)
+      if (!this.#onOtherBranch.has(from)) this.#ask(from)
     } else if (epoch > 0 && scheduler.now() - (this.#hintedAt.get(from) ?? -Infinity) >= hintMs) {
       this.#hintedAt.set(from, scheduler.now())
       exchange.hint(from, encode(u53, current))
@@ -180,13 +180,13 @@ export class OtherEpochs {
     if (isOver) this.#over = current
     // @fault epoch-left-on-hearsay
     if (isOver) onOver(peer, answer.seal!)
-    else if (answer.isApart || next?.taken !== undefined) this.#setApart(peer, answer)
+    else if (answer.isApart || next?.taken !== undefined) this.#recordOtherBranch(peer, answer)
   }
 
   /**
    * Answers a request for a seal. The request may be forged, so this node never ends an epoch because of it. The
    * request has only two possible side effects. This node may ask the sender for a seal in return. And if the request
-   * names this node's epoch and branch, the sender is removed from `#apart`.
+   * names this node's epoch and branch, the sender is removed from `#onOtherBranch`.
    */
   #answer(from: NodeId, epoch: Epoch, branch: Bytes): Answer {
     const { chain: chainNow, part, scheduler } = this.#options
@@ -196,10 +196,10 @@ export class OtherEpochs {
     if (epoch > current) this.#onOtherEpoch(from, epoch)
     // If the asking node is now in the same epoch and branch as this node, remove it from the peers that are known to
     // be in another branch.
-    if (epoch === current && !isOther && this.#apart.delete(from)) this.#options.onSplit()
+    if (epoch === current && !isOther && this.#onOtherBranch.delete(from)) this.#options.onSplit()
     // Ask the sender for the seal in return, but first give it time to process this answer.
     if (isOther || next?.taken !== undefined) scheduler.at(scheduler.now() + sealMs, () => this.#ask(from))
-    const place = { isApart: isOther || this.#apart.has(from), isAvailable: part().isAvailable, forced: chain.lastForced }
+    const place = { isApart: isOther || this.#onOtherBranch.has(from), isAvailable: part().isAvailable, forced: chain.lastForced }
     return isOther || next === undefined ? place : { ...place, seal: { current, next } }
   }
 
@@ -211,10 +211,10 @@ export class OtherEpochs {
     if (!this.#asked.has(peer) && !this.#isClosed && this.#options.part().hasVote) void this.#askForSeal(peer)
   }
 
-  #setApart(peer: NodeId, answer: Answer): void {
+  #recordOtherBranch(peer: NodeId, answer: Answer): void {
     const before = JSON.stringify(this.split)
-    const isFirst = this.#apart.size === 0
-    this.#apart.set(peer, { ...answer, heardAt: this.#options.scheduler.now() })
+    const isFirst = this.#onOtherBranch.size === 0
+    this.#onOtherBranch.set(peer, { ...answer, heardAt: this.#options.scheduler.now() })
     if (isFirst) this.#askAgain()
     if (JSON.stringify(this.split) !== before) this.#options.onSplit()
   }
@@ -222,12 +222,12 @@ export class OtherEpochs {
   #askAgain(): void {
     const { scheduler, peers } = this.#options
     this.#cancel = scheduler.at(scheduler.now() + splitAskMs, () => {
-      for (const [peer, { heardAt }] of this.#apart) {
+      for (const [peer, { heardAt }] of this.#onOtherBranch) {
         if (scheduler.now() - heardAt < splitSilentMs) continue
-        this.#apart.delete(peer)
+        this.#onOtherBranch.delete(peer)
         this.#options.onSplit()
       }
-      if (this.#apart.size === 0) return
+      if (this.#onOtherBranch.size === 0) return
       this.#askAgain()
       // Ask all peers. This node has no vote in the other branch, so members of that branch may never contact it on
       // their own.

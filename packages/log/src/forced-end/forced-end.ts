@@ -38,7 +38,7 @@ export interface ForcedEndOptions {
   readonly provide: (next: Configuration, to: WantedProtocol | undefined) => Promise<void>
 }
 
-type Force = Extract<Change, { kind: 'force' }>
+type ForceChange = Extract<Change, { kind: 'force' }>
 
 const electionMs = 3000
 
@@ -70,7 +70,7 @@ export class ForcedEnd {
    * working quorum. Rejects with a LogError. If the error's code is `refused`, the message says what prevents the
    * change.
    */
-  async apply({ without = [], to }: Force, signal: AbortSignal | undefined): Promise<Configuration> {
+  async apply({ without = [], to }: ForceChange, signal: AbortSignal | undefined): Promise<Configuration> {
     const { self, epochs, scheduler, read, isUnavailable } = this.#options
     if (without.includes(self))
       throw new LogError('refused', `${self} cannot remove itself by force: send this request to a member that will remain`)

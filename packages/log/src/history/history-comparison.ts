@@ -9,7 +9,7 @@
  * no longer has a hash for the slot, it compares the last few entries up to the slot instead. If neither member can
  * compare yet, they try again later. The right history is the one that a majority of the voters shares.
  *
- * The same exchange detects a disk that was set back. Each start of a node is identified by an `Opening`. In its
+ * The same exchange detects a disk that was set back. Each start of a node is identified by an `NodeStart`. In its
  * answer, a member also reports the latest start of this node that it has seen. Suppose the member has seen boot 9, but
  * this node is in boot 7. Then this node's whole disk, including the journal, is an older copy, and the node begins a
  * new incarnation (incarnation.ts).
@@ -26,7 +26,7 @@ import type { LogPeers } from '../peers/log-peers.ts'
 import type { LogState } from '../entries/log-state.ts'
 import type { LogStore, Recovered } from '../log-store.ts'
 import { LogError } from '../ordered-log.ts'
-import type { Opening } from '../peers/peer-network.ts'
+import type { NodeStart } from '../peers/peer-network.ts'
 import { fixed } from '../shapes.ts'
 import type { Slot } from '../slot.ts'
 import { beginIncarnation, nextIncarnation } from '../members/incarnation.ts'
@@ -34,7 +34,7 @@ import { beginIncarnation, nextIncarnation } from '../members/incarnation.ts'
 interface HistoryComparisonOptions {
   readonly self: NodeId
   /** Identifies the current run of this node by its incarnation, boot and nonce. */
-  readonly opening: Opening
+  readonly opening: NodeStart
   readonly peers: LogPeers
   readonly store: LogStore
   readonly scheduler: Scheduler
@@ -72,9 +72,9 @@ interface Question extends Claim {
 
 /** This node's knowledge of a member, gathered since that member last opened its storage. */
 interface Member {
-  readonly opening: Opening | undefined
+  readonly opening: NodeStart | undefined
   /** True if the member has answered, and no difference between its history and this node's has been found. */
-  isMet: boolean
+  hasAnswered: boolean
   /** Whether the operator has been told that the member's history differs. */
   isReported: boolean
   askedAt: number
@@ -93,7 +93,7 @@ interface Member {
 
 interface Answer extends Claim {
   /** The most recent start of the asking node, as far as the answering member knows. */
-  readonly seen: Opening
+  readonly seen: NodeStart
   /** Whether the histories are equal. Undefined if the member cannot tell. */
   readonly isSame?: boolean | undefined
 }
@@ -102,8 +102,8 @@ const pauseMs = 60_000
 /** The pause between two rounds of comparisons while a result is still pending. */
 const shortPauseMs = 1000
 /** The pause between two questions to a member that has not answered since its last start. */
-const meetingPauseMs = 100
-const meetingsMax = 20
+const firstContactPauseMs = 100
+const firstContactsMax = 20
 /**
  * How many entries are compared when a slot is so old that its hash is no longer kept. The compared entries end at that
  * slot.
@@ -117,15 +117,15 @@ const unflushedSlotsMax = 16_384
 
 const claimFields = { branch: fixed(branchBytes), slot: u53, hash: fixed(chainStart.length) }
 const questionShape = record<Question>({ ...claimFields, tail: fixed(chainStart.length) })
-const openingShape = record<Opening>({ incarnation: fixed(16), boot: u53, nonce: u53 })
-const answerShape = record<Answer>({ ...claimFields, seen: openingShape, isSame: optional(bool) })
+const nodeStartShape = record<NodeStart>({ incarnation: fixed(16), boot: u53, nonce: u53 })
+const answerShape = record<Answer>({ ...claimFields, seen: nodeStartShape, isSame: optional(bool) })
 
 export class HistoryComparison {
   readonly #options: HistoryComparisonOptions
   readonly #members = new Map<NodeId, Member>()
   /** True if a comparison has found a difference, but it is not yet known which history is right. */
   #isUndecided = false
-  #meetings = 0
+  #firstContacts = 0
   #hasBegun = false
   #closed = false
   #cancel = (): void => {}
@@ -136,10 +136,10 @@ export class HistoryComparison {
       if (this.#isReplaying()) return undefined
       const question = decode(questionShape, body)
       const member = this.#member(from)
-      if (!member.isMet) this.#askSoon(from)
+      if (!member.hasAnswered) this.#askSoon(from)
       const isSame = await this.#judge(question)
       if (isSame !== undefined) this.#onCompared(member, isSame, question.slot)
-      const seen = options.peers.network.latestOpening(from)
+      const seen = options.peers.network.latestStart(from)
       return seen && encode(answerShape, { ...this.#claim(), seen, isSame })
     })
   }
@@ -147,7 +147,7 @@ export class HistoryComparison {
   /** Starts comparing histories with the members of an epoch that has just been opened. */
   begin(): void {
     this.#hasBegun = true
-    this.#meetings = 0
+    this.#firstContacts = 0
     this.#later(0)
   }
 
@@ -155,16 +155,16 @@ export class HistoryComparison {
    * Whether to accept protocol messages from a member. `opening` identifies the member's process, by default its latest
    * one. If the result is false, this node also asks the member about its history, unless it has just done so.
    */
-  accepts(peer: NodeId, opening?: Opening): boolean {
+  accepts(peer: NodeId, opening?: NodeStart): boolean {
     const member = this.#member(peer)
-    if (member.isMet && (opening === undefined || isSameOpening(member.opening, opening))) return true
+    if (member.hasAnswered && (opening === undefined || isSameStart(member.opening, opening))) return true
     this.#askSoon(peer)
     return false
   }
 
   /** Asks a node about its history now. Resolves with true if the node answers, and no difference has been found. */
   async agrees(peer: NodeId): Promise<boolean> {
-    return (await this.#ask(peer))?.isMet === true
+    return (await this.#ask(peer))?.hasAnswered === true
   }
 
   /** Begins a new incarnation, and requests a restart. `evidence` says what shows that the disk is an older copy. */
@@ -219,9 +219,9 @@ export class HistoryComparison {
     // removed.
     if (differing === undefined) this.#isUndecided = false
     else if (!this.#closed) await this.#onDifference(differing, members)
-    const isMeeting = members.some(({ isMet }) => !isMet) && ++this.#meetings < meetingsMax
+    const isMeeting = members.some(({ hasAnswered }) => !hasAnswered) && ++this.#firstContacts < firstContactsMax
     const isOpen = this.#isUndecided || members.some(({ claim }) => claim !== undefined)
-    this.#later(isMeeting ? meetingPauseMs : isOpen ? shortPauseMs : pauseMs)
+    this.#later(isMeeting ? firstContactPauseMs : isOpen ? shortPauseMs : pauseMs)
   }
 
   /**
@@ -229,12 +229,12 @@ export class HistoryComparison {
    * discarded.
    */
   #member(peer: NodeId): Member {
-    const opening = this.#options.peers.network.latestOpening(peer)
+    const opening = this.#options.peers.network.latestStart(peer)
     const known = this.#members.get(peer)
-    if (known !== undefined && (opening === undefined || isSameOpening(known.opening, opening))) return known
+    if (known !== undefined && (opening === undefined || isSameStart(known.opening, opening))) return known
     const member: Member = {
       opening,
-      isMet: false,
+      hasAnswered: false,
       isReported: false,
       askedAt: -Infinity,
       isSame: undefined,
@@ -253,7 +253,7 @@ export class HistoryComparison {
   }
 
   #askSoon(peer: NodeId): void {
-    if (!this.#closed && this.#options.scheduler.now() - this.#member(peer).askedAt >= meetingPauseMs) void this.#ask(peer)
+    if (!this.#closed && this.#options.scheduler.now() - this.#member(peer).askedAt >= firstContactPauseMs) void this.#ask(peer)
   }
 
   /** Resolves with what this node now knows about the peer, or with undefined if there was no usable answer. */
@@ -273,7 +273,7 @@ export class HistoryComparison {
     const member = this.#member(peer)
     if (answered.isSame !== undefined) this.#onCompared(member, answered.isSame, claim.slot)
     this.#onClaim(member, answered)
-    member.isMet = member.isSame !== false
+    member.hasAnswered = member.isSame !== false
     return member
   }
 
@@ -300,7 +300,7 @@ export class HistoryComparison {
     if (isSame) member.sameThrough = Math.max(member.sameThrough, slot)
     else member.differsAt = Math.min(member.differsAt, slot, this.#options.state.slot)
     if (isSame || before === false) return
-    member.isMet = false
+    member.hasAnswered = false
     // Ask the other members soon, to find out which history is right.
     this.#later(shortPauseMs)
   }
@@ -337,7 +337,7 @@ export class HistoryComparison {
    * Whether a member has seen a later start of this node than the current one, or a different start with the same boot
    * number. If so, this node's disk is an older copy.
    */
-  #isLaterThanOwn({ incarnation, boot, nonce }: Opening): boolean {
+  #isLaterThanOwn({ incarnation, boot, nonce }: NodeStart): boolean {
     const { opening } = this.#options
     if (!bytesEqual(incarnation, opening.incarnation)) return false
     // @fault later-start-not-noticed
@@ -378,6 +378,6 @@ export class HistoryComparison {
   }
 }
 
-function isSameOpening(one: Opening | undefined, other: Opening): boolean {
+function isSameStart(one: NodeStart | undefined, other: NodeStart): boolean {
   return one?.boot === other.boot && one.nonce === other.nonce && bytesEqual(one.incarnation, other.incarnation)
 }

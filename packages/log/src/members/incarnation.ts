@@ -10,7 +10,7 @@ import type { LogStore, Recovered } from '../log-store.ts'
 import { logValue, writeLogValue } from '../store/log-values.ts'
 import { text } from '../shapes.ts'
 
-interface PresentIncarnation {
+interface CurrentIncarnation {
   /** The genesis record, but with the current incarnation. */
   readonly genesis: Genesis
   /**
@@ -34,14 +34,14 @@ const savedShape = record<{ readonly incarnation: string; readonly why: string }
  * `draw` generates. However, if an operator has vouched for the store (the option `keepsHistory`), the store continues
  * in the incarnation `trusted`.
  */
-export async function presentIncarnation(
+export async function currentIncarnation(
   self: NodeId,
   store: LogStore,
   genesis: Genesis,
   recovered: Recovered,
   draw: () => string,
   trusted: string | undefined,
-): Promise<PresentIncarnation> {
+): Promise<CurrentIncarnation> {
   const { setBack } = recovered
   const saved = logValue(recovered, incarnationKey)
   if (trusted !== undefined && (setBack !== undefined || saved !== undefined)) {

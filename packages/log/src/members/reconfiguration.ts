@@ -93,7 +93,7 @@ export class Reconfiguration {
     let hasCaughtUp = false
     for (;;) {
       refuseAborted(signal)
-      if (this.#options.hasEnded()) throw notDone()
+      if (this.#options.hasEnded()) throw incompleteChangeError()
       const { configuration } = epochs.running.record
       if (
         (change.kind === 'add' || change.kind === 'replace') &&
@@ -161,7 +161,7 @@ export class Reconfiguration {
       // Only a node that is serving answers this question, so a node that has lost its vote does not count.
       if (node !== self) await exchange.ask(node, 'formats', new Uint8Array(0), answerMs)
       silent.delete(node)
-      if (silent.size * 2 >= voters.length) throw notDone()
+      if (silent.size * 2 >= voters.length) throw incompleteChangeError()
     })
     await Promise.any(answers).catch(() => {
       throw new LogError(
@@ -340,7 +340,7 @@ async function provide(factory: LogletFactory, next: Configuration): Promise<voi
 /** Decodes a peer's answer. An answer that this build cannot read counts as lost. */
 function readAnswer<T>(shape: Shape<T>, answer: Bytes): T {
   const decoded = unlessMalformed(() => decode(shape, answer))
-  if (decoded === undefined) throw notDone()
+  if (decoded === undefined) throw incompleteChangeError()
   return decoded
 }
 
@@ -375,14 +375,14 @@ function wanted(
 }
 
 function refuseAborted(signal: AbortSignal | undefined): void {
-  if (signal?.aborted === true) throw notDone()
+  if (signal?.aborted === true) throw incompleteChangeError()
 }
 
 function removed(self: NodeId): LogError {
   return new LogError('unavailable', `${self} was removed: send the request to a member`)
 }
 
-function notDone(): LogError {
+function incompleteChangeError(): LogError {
   return new LogError('unavailable', 'the change is not complete yet, and may still happen: request it again')
 }
 

@@ -109,10 +109,10 @@ export class FrameRouter {
     }
     const epoch = isOurs ? u32At(frame, epochAt) : this.#current
     const listener = this.#listeners.get(epoch)
-    const isOfBranch = !isOurs || listener === undefined || /* @fault branches-mix */ hasAt(frame, branchAt, listener.branch)
-    if (listener !== undefined && isOfBranch) return listener.receive(from, frame)
+    const isSameBranch = !isOurs || listener === undefined || /* @fault branches-mix */ hasAt(frame, branchAt, listener.branch)
+    if (listener !== undefined && isSameBranch) return listener.receive(from, frame)
     if (epoch > this.#current) this.#keepEarly({ epoch, from, frame })
-    else if (isOfBranch) this.#listeners.get(this.#current)?.receive(from, frame)
+    else if (isSameBranch) this.#listeners.get(this.#current)?.receive(from, frame)
     this.onOtherEpoch(from, epoch)
   }
 

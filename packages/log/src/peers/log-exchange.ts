@@ -49,13 +49,13 @@ export type Topic = keyof typeof topics
 type Answerer = (from: NodeId, body: Bytes) => Promise<Bytes | undefined> | Bytes | undefined
 
 /** How long to wait for an answer, if the asker can use a late answer too. */
-export interface Patience {
+export interface AnswerTimeout {
   readonly forMs: number
   /** Called when the question would otherwise be rejected. The question then stays open for another `answerMsMax`. */
   readonly onOverdue: (error: LogError) => void
 }
 
-interface Question extends Partial<Patience> {
+interface Question extends Partial<AnswerTimeout> {
   readonly id: number
   readonly peer: NodeId
   /** The peer and the topic, as a key of `#slowWork`. */
@@ -101,7 +101,7 @@ const recoveryMs = 5 * 60_000
  * have to ask again.
  */
 const answeringMax = 16
-const whyBytesMax = 4096
+const reasonBytesMax = 4096
 
 export class LogExchange {
   readonly #network: PeerNetwork
@@ -148,7 +148,7 @@ export class LogExchange {
    * silent for `patience` milliseconds or works for too long (SlowPeerError), `refused` with the reason that the peer gives, or
    * `closed`.
    */
-  ask(peer: NodeId, topic: Topic, body: Bytes, patience: number | Patience): Promise<Bytes> {
+  ask(peer: NodeId, topic: Topic, body: Bytes, patience: number | AnswerTimeout): Promise<Bytes> {
     if (this.#closed) return Promise.reject(LogError.closed())
     const id = ++this.#asked
     const askedAt = this.#scheduler.now()
@@ -238,7 +238,7 @@ export class LogExchange {
       answer.u8(1).raw(body)
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error)
-      answer.u8(0).string(why.slice(0, whyBytesMax / 4).toWellFormed())
+      answer.u8(0).string(why.slice(0, reasonBytesMax / 4).toWellFormed())
     } finally {
       stopNotices()
     }
@@ -252,7 +252,7 @@ export class LogExchange {
     const { peer, askedAt } = question
     this.#answeredUpTo.set(peer, Math.max(askedAt, this.#answeredUpTo.get(peer) ?? askedAt))
     this.#noteSpeed(question)
-    this.#end(question, reader.u8() === 1 ? reader.raw(reader.remaining) : new LogError('refused', reader.string(whyBytesMax)))
+    this.#end(question, reader.u8() === 1 ? reader.raw(reader.remaining) : new LogError('refused', reader.string(reasonBytesMax)))
   }
 
   #noteSpeed({ work, askedAt, noticeAt }: Question): void {

@@ -45,13 +45,13 @@ export interface PeerNetworkOptions {
    * Whether to accept frames from a peer. `opening` identifies which start of the peer sent them. By default, all
    * frames are accepted. Rejected frames are dropped, as if the network had lost them.
    */
-  readonly accepts?: (from: NodeId, opening: Opening) => boolean
+  readonly accepts?: (from: NodeId, opening: NodeStart) => boolean
   /** Called once per peer if two processes both claim to be that peer. */
   readonly warn?: ((message: string) => void) | undefined
 }
 
 /** Identifies one start of a node, in which one process opened the node's storage. */
-export interface Opening {
+export interface NodeStart {
   readonly incarnation: Bytes
   readonly boot: number
   readonly nonce: number
@@ -83,7 +83,7 @@ interface Assembly {
   bytes: number
 }
 
-interface Header extends Opening {
+interface Header extends NodeStart {
   readonly from: NodeId
 }
 
@@ -129,7 +129,7 @@ export class PeerNetwork {
    * Undoes `admit`. Later messages to the node are dropped without an error, because a caller may still be using an
    * older list of peers.
    */
-  dismiss(node: NodeId): void {
+  removePeer(node: NodeId): void {
     this.#peers.delete(node)
     this.#dismissed.add(node)
   }
@@ -139,7 +139,7 @@ export class PeerNetwork {
   }
 
   /** Identifies the latest known start of a peer. Undefined if the peer has not sent anything yet. */
-  latestOpening(node: NodeId): Opening | undefined {
+  latestStart(node: NodeId): NodeStart | undefined {
     const peer = this.#peers.get(node)
     return peer === undefined || peer.boot === 0 ? undefined : { incarnation: peer.seenIncarnation, boot: peer.boot, nonce: peer.nonce }
   }

@@ -38,7 +38,7 @@ export class Repairer {
 
   /** Resolves when the slot can be read again. Throws `why` if it cannot be repaired. */
   repairSlot(epoch: Epoch, index: Index, why: StoreError): Promise<void> {
-    return this.#inTurn(slotPart(epoch, index), () => this.#fetchSlot(epoch, index, why))
+    return this.#enqueue(slotPart(epoch, index), () => this.#fetchSlot(epoch, index, why))
   }
 
   /**
@@ -52,7 +52,7 @@ export class Repairer {
 
   /** Resolves when the kept parts of a reclaimed piece can be read again. Throws `why` if they cannot be repaired. */
   repairPiece(epoch: Epoch, piece: Piece, why: StoreError): Promise<void> {
-    return this.#inTurn(keptPart(epoch, piece), async () => {
+    return this.#enqueue(keptPart(epoch, piece), async () => {
       const isSound = await readThrough(this.#options.store.readKept(epoch, piece.from, piece.to)).then(
         () => true,
         () => false,
@@ -71,7 +71,7 @@ export class Repairer {
   async repairLostParts(epoch: Epoch, index: Index): Promise<void> {
     const piece = this.#pieceOf(epoch, index)
     if (piece?.keptBytes === undefined) return
-    await this.#inTurn({ name: `the size of ${describeRange(epoch, piece)}` }, async () => {
+    await this.#enqueue({ name: `the size of ${describeRange(epoch, piece)}` }, async () => {
       try {
         // A read of the first slot checks the size of the whole piece (`KeptSizeChecker`).
         for (const slot of [piece.from, index]) await readThrough(this.#options.store.readKept(epoch, slot, slot))
@@ -86,7 +86,7 @@ export class Repairer {
    * Queues a repair, unless one is already queued for this part. A peer may ask for the damaged slot several times a
    * second, and each request triggers a repair. A repair that fails takes much longer, so duplicates would pile up.
    */
-  #inTurn({ name }: Pick<DamagedPart, 'name'>, run: () => Promise<void>): Promise<void> {
+  #enqueue({ name }: Pick<DamagedPart, 'name'>, run: () => Promise<void>): Promise<void> {
     const queued = this.#queued.get(name)
     if (queued !== undefined) return queued
     const repairing = this.#repairing.then(run).finally(() => this.#queued.delete(name))

@@ -37,7 +37,7 @@ interface RepairingLogStoreOptions {
  * The maximum number of slots in the first read after damage has been found. Each read that finds no damage doubles the
  * limit.
  */
-const cautiousSlots = 256
+const slotsAfterDamage = 256
 
 export class RepairingLogStore implements LogStore {
   readonly #store: LogStore
@@ -132,7 +132,7 @@ export class RepairingLogStore implements LogStore {
         if (!isDamage(error)) throw error
         // The error does not say which slot is damaged. So read fewer slots at a time, until a single slot fails.
         if (end > next) {
-          slotsMax = Math.min(cautiousSlots, Math.ceil((end - next) / 2))
+          slotsMax = Math.min(slotsAfterDamage, Math.ceil((end - next) / 2))
           continue
         }
         why = error

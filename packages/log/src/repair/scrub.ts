@@ -66,7 +66,7 @@ export class Scrub {
     this.#last = saved.remaining > 0 ? saved.u53() : 0
     this.#through = saved.remaining > 0 ? saved.u53() : 0
     this.#passBeganAt = options.scheduler.now()
-    this.#end = options.bytesPerSecond > 0 ? repeat(options.scheduler, firstPauseMs, () => this.#stepOver()) : () => {}
+    this.#end = options.bytesPerSecond > 0 ? repeat(options.scheduler, firstPauseMs, () => this.#stepOrSkip()) : () => {}
   }
 
   counters(): Readonly<Record<string, number>> {
@@ -83,7 +83,7 @@ export class Scrub {
    * take half a minute, so after each further failure in a row, twice as many slots are skipped. The next pass checks
    * the skipped slots.
    */
-  async #stepOver(): Promise<number> {
+  async #stepOrSkip(): Promise<number> {
     const before = this.#last
     try {
       const pauseMs = await this.#step()

@@ -60,13 +60,13 @@ export class SlotSearch<T> {
   /**
    * Resolves with the first answer that has the slots, or with a refusal once all peers have refused. Resolves with
    * undefined if the slots are no longer needed, or with `failed` if no peer has sent them in time. The search asks for
-   * `patienceMs`, or longer if it has not asked every peer by then. After that, it still waits for the open questions.
+   * `searchMsMax`, or longer if it has not asked every peer by then. After that, it still waits for the open questions.
    */
-  async run(patienceMs: number): Promise<PeerAnswer<T> | 'failed' | undefined> {
+  async run(searchMsMax: number): Promise<PeerAnswer<T> | 'failed' | undefined> {
     const { scheduler, peers } = this.#options
     const startedAt = scheduler.now()
     for (let turn = 1, searchedMs = 0; ; turn++) {
-      if (searchedMs < patienceMs || turn <= peers().length) this.#askPeers(turn, Math.min(firstAnswerMs + searchedMs, answerMs))
+      if (searchedMs < searchMsMax || turn <= peers().length) this.#askPeers(turn, Math.min(firstAnswerMs + searchedMs, answerMs))
       else if (this.#open.size === 0) return 'failed'
       const hasEnded = await Promise.race([this.#outcome.promise.then(() => true), pause(scheduler, turnMs)])
       if (hasEnded) return this.#outcome.promise

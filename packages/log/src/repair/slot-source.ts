@@ -23,12 +23,12 @@ export interface FetchedSlots {
  * How long to keep asking. If all nodes are started together, this gives the peers time to come up, even on slow
  * machines.
  */
-const patienceMs = 30_000
+const searchMsMax = 30_000
 /**
  * For this long after a search has failed, new searches give up as soon as they have asked every peer. Otherwise, each
- * queued repair would wait `patienceMs` for the same absent peers.
+ * queued repair would wait `searchMsMax` for the same absent peers.
  */
-const restMs = 1_000
+const cooldownMs = 1_000
 
 const keptShape = record<{ readonly epoch: Epoch; readonly branch: Bytes; readonly from: Index; readonly to: Index }>({
   epoch: u53,
@@ -39,7 +39,7 @@ const keptShape = record<{ readonly epoch: Epoch; readonly branch: Bytes; readon
 
 export class SlotSource {
   readonly #options: SlotPeers
-  #restsUntil = 0
+  #cooldownUntil = 0
 
   constructor(options: SlotPeers) {
     this.#options = options
@@ -93,10 +93,10 @@ export class SlotSource {
 
   async #search<T>(question: SlotQuestion<T>): Promise<PeerAnswer<T> | undefined> {
     const { scheduler } = this.#options
-    const isResting = scheduler.now() < this.#restsUntil
-    const found = await new SlotSearch({ ...this.#options, ...question }).run(isResting ? 0 : patienceMs)
+    const isResting = scheduler.now() < this.#cooldownUntil
+    const found = await new SlotSearch({ ...this.#options, ...question }).run(isResting ? 0 : searchMsMax)
     if (found !== 'failed') return found
-    this.#restsUntil = scheduler.now() + restMs
+    this.#cooldownUntil = scheduler.now() + cooldownMs
     return undefined
   }
 }

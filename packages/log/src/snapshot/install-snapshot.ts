@@ -16,7 +16,7 @@ import type { Epoch, Index, Slot } from '../slot.ts'
 import { decodeLogPage, type LogPage } from './log-page.ts'
 import type { MachineSnapshots } from './machine-snapshots.ts'
 import type { LogPageDigest, Manifest } from './manifest.ts'
-import { inTurn, PeerSnapshot, type AskForSnapshot } from './peer-snapshot.ts'
+import { withPrefetch, PeerSnapshot, type AskForSnapshot } from './peer-snapshot.ts'
 import { SnapshotError } from './snapshot-error.ts'
 
 /**
@@ -118,7 +118,7 @@ class Installation {
    */
   furthest = 0
   #logPages = 0
-  #machinePagesMost = 0
+  #machinePagesHigh = 0
 
   constructor(options: InstallSnapshotOptions) {
     this.#options = options
@@ -161,7 +161,7 @@ class Installation {
         `a peer sent a snapshot of cluster ${cluster}, but this node belongs to ${this.#options.cluster}: correct the addresses`,
       )
     const [own, given] = this.#chains(meta)
-    if (own !== undefined && given !== undefined && (!own.isOneBranchWith(given) || own.discards(given, slot)))
+    if (own !== undefined && given !== undefined && (!own.isOnSameBranchAs(given) || own.discards(given, slot)))
       throw new SnapshotError(
         'wrong_cluster',
         'a peer sent a snapshot of another branch of the log, which began when an epoch was ended by force: run synod status there',
@@ -206,7 +206,7 @@ class Installation {
     const wanted = manifest.logPages.flatMap((digest, place) =>
       digest.to > this.#epoch(digest.epoch).decidedThrough ? [{ digest, place }] : [],
     )
-    for await (const [{ digest, place }, bytes] of inTurn(wanted, ({ place, digest }) => peer.page('log', place, digest))) {
+    for await (const [{ digest, place }, bytes] of withPrefetch(wanted, ({ place, digest }) => peer.page('log', place, digest))) {
       this.#options.signal?.throwIfAborted()
       await this.#installLogPage(decoded(bytes, digest))
       this.#logPages++
@@ -238,10 +238,10 @@ class Installation {
     const restoration = await this.#options.machine.restore(peer.name, header, machinePages)
     try {
       const wanted = machinePages.map((digest, place) => ({ digest, place })).slice(restoration.pages)
-      for await (const [{ place }, bytes] of inTurn(wanted, ({ place, digest }) => peer.page('machine', place, digest))) {
+      for await (const [{ place }, bytes] of withPrefetch(wanted, ({ place, digest }) => peer.page('machine', place, digest))) {
         this.#options.signal?.throwIfAborted()
         await restoration.add(bytes)
-        this.#machinePagesMost = Math.max(this.#machinePagesMost, place + 1)
+        this.#machinePagesHigh = Math.max(this.#machinePagesHigh, place + 1)
         this.#advance(manifest, logPages.length + place + 1)
       }
       await restoration.finish()
@@ -251,7 +251,7 @@ class Installation {
   }
 
   #advance({ slot, logPages, machinePages }: Manifest, pagesInstalled: number): void {
-    this.furthest = this.#logPages + this.#machinePagesMost
+    this.furthest = this.#logPages + this.#machinePagesHigh
     this.#options.onProgress?.({ slot, pages: logPages.length + machinePages.length, pagesInstalled })
   }
 

@@ -7,7 +7,7 @@ import type { KeptEntry, StoredSlot } from '../log-store.ts'
 import type { Epoch, Index } from '../slot.ts'
 import { checkKeptEntries } from '../store/store-operation-checker.ts'
 
-interface Place {
+interface PageRange {
   readonly epoch: Epoch
   /** `from` and `to` are both inclusive. */
   readonly from: Index
@@ -16,8 +16,8 @@ interface Place {
 
 export type LogPage =
   /** `slots` contains every slot of the range. */
-  | (Place & { readonly kind: 'whole'; readonly slots: readonly StoredSlot[] })
-  | (Place & { readonly kind: 'reclaimed'; readonly entries: readonly KeptEntry[] })
+  | (PageRange & { readonly kind: 'whole'; readonly slots: readonly StoredSlot[] })
+  | (PageRange & { readonly kind: 'reclaimed'; readonly entries: readonly KeptEntry[] })
 
 const place = { epoch: u53, from: u53, to: u53 }
 const part = record<KeptEntry['parts'][number]>({ offset: u53, bytes })

@@ -104,11 +104,11 @@ export function decodeManifest(encoded: Bytes): Manifest {
     )
   const manifest = manifestShape.read(reader)
   reader.end()
-  checkCover(manifest)
+  checkCoverage(manifest)
   return manifest
 }
 
-function checkCover({ epochs, logPages, meta }: Manifest): void {
+function checkCoverage({ epochs, logPages, meta }: Manifest): void {
   const chain = meta.get(chainKey)
   if (chain !== undefined) EpochChain.decode(chain)
   let at = 0

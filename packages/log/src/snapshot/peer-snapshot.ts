@@ -91,7 +91,7 @@ export class PeerSnapshot {
 }
 
 /** Fetches the items in order. The next one is fetched while the caller works on the current one. */
-export async function* inTurn<T>(items: readonly T[], fetch: (item: T) => Promise<Bytes>): AsyncIterable<readonly [T, Bytes]> {
+export async function* withPrefetch<T>(items: readonly T[], fetch: (item: T) => Promise<Bytes>): AsyncIterable<readonly [T, Bytes]> {
   const begin = (item: T | undefined): Promise<Bytes> | undefined => {
     const fetching = item === undefined ? undefined : fetch(item)
     fetching?.catch(() => {}) // the error is thrown when it is the item's turn

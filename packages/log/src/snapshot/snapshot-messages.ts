@@ -13,7 +13,7 @@ import { ByteReader, ByteWriter, bytesToHex, hexToBytes, MalformedError, type By
 
 const version = 1
 const nameBytes = 32
-const whyBytesMax = 1024
+const reasonBytesMax = 1024
 export const manifestPartBytes = 1024 * 1024
 
 export type SnapshotPart = 'manifest' | 'log' | 'machine'
@@ -91,7 +91,7 @@ export function encodeReply(reply: SnapshotReply): Bytes {
     case 'unable':
       return new ByteWriter()
         .u8(4)
-        .string(reply.why.slice(0, whyBytesMax / 4).toWellFormed())
+        .string(reply.why.slice(0, reasonBytesMax / 4).toWellFormed())
         .finish()
     case 'part':
       return new ByteWriter(1 + reply.bytes.length).u8(5).raw(reply.bytes).finish()
@@ -112,6 +112,6 @@ function readReply(kind: number, reader: ByteReader): SnapshotReply {
   if (kind === 1) return { kind: 'ready', name: bytesToHex(reader.raw(nameBytes)), size: reader.u53() }
   if (kind === 2) return { kind: 'preparing' }
   if (kind === 3) return { kind: 'gone' }
-  if (kind === 4) return { kind: 'unable', why: reader.string(whyBytesMax) }
+  if (kind === 4) return { kind: 'unable', why: reader.string(reasonBytesMax) }
   throw new MalformedError(`unknown kind of reply: ${kind}`)
 }

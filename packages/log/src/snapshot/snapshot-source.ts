@@ -52,7 +52,7 @@ interface SnapshotSourceOptions {
   readonly warn?: (message: string) => void
 }
 
-interface Taken {
+interface HeldSnapshot {
   readonly name: string
   readonly encoded: Bytes
   readonly manifest: Pick<Manifest, 'slot' | 'logPages'>
@@ -63,7 +63,7 @@ interface Taken {
 export class SnapshotSource {
   readonly #options: Required<SnapshotSourceOptions>
   readonly #hashes: LogPageHashes
-  #taken: Taken | undefined
+  #taken: HeldSnapshot | undefined
   #taking: Promise<void> | undefined
   /** Resolves when the state machine has released its previous copy. A machine can only have one copy at a time. */
   #releasing: Promise<void> = Promise.resolve()
@@ -203,7 +203,7 @@ export class SnapshotSource {
    * Reads a page of the state machine's copy. Drops the snapshot if the page cannot be read, for example because the
    * machine's database has crashed and lost the pages.
    */
-  async #machinePage({ name, machine }: Taken, place: number): Promise<Bytes> {
+  async #machinePage({ name, machine }: HeldSnapshot, place: number): Promise<Bytes> {
     try {
       return await machine.page(place)
     } catch (error) {
@@ -216,7 +216,7 @@ export class SnapshotSource {
    * Reads a page of the log. If its hash no longer matches the manifest, the snapshot is useless: this method then
    * drops the snapshot and returns undefined.
    */
-  async #logPage({ name, manifest }: Taken, place: number): Promise<Bytes | undefined> {
+  async #logPage({ name, manifest }: HeldSnapshot, place: number): Promise<Bytes | undefined> {
     const digest = manifest.logPages[place]
     if (digest === undefined) return undefined
     const page = await readLogPage(this.#options.store, digest)
@@ -294,7 +294,7 @@ export class SnapshotSource {
     }
   }
 
-  #keep({ takenAt }: Taken): void {
+  #keep({ takenAt }: HeldSnapshot): void {
     const { scheduler, idleMsMax } = this.#options
     this.#cancelTimer()
     const until = Math.min(scheduler.now() + idleMsMax, takenAt + ageMsMax)

@@ -6,7 +6,7 @@ import type { Epochs } from '../epochs/epochs.ts'
 import type { LogExchange } from '../peers/log-exchange.ts'
 import { repeat } from '../waiting.ts'
 
-interface VoteReturnOptions {
+interface RestoreVotesOptions {
   readonly self: NodeId
   readonly incarnation: string
   /** Whether the store of this node was set back. If so, the node asks the other members to give its vote back. */
@@ -33,7 +33,7 @@ const replaceMs = 5000
  *
  * Returns a function that stops this node from asking to get its own vote back.
  */
-export function returnVotes(options: VoteReturnOptions): () => void {
+export function restoreVotes(options: RestoreVotesOptions): () => void {
   const { self, incarnation, epochs, exchange, scheduler } = options
   /** The nodes whose votes this node is currently restoring. */
   const returning = new Set<NodeId>()

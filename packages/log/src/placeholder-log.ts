@@ -27,7 +27,7 @@ import type { CompleteOptions } from './virtual-log-options.ts'
  */
 const leaveMs = 100
 
-export class AbsentLog<O> implements OrderedLog<O> {
+export class PlaceholderLog<O> implements OrderedLog<O> {
   readonly identity = ''
   readonly space: LogSpace = { reclaimableThrough: () => 0, pieces: () => [], reclaim: () => Promise.reject(this.#error()) }
   readonly #options: CompleteOptions<O>
