@@ -88,11 +88,11 @@ export function toChoice<W extends string>(value: unknown, name: string, allowed
 /** Checks a query. Its only key must be `items`, with at least one entry. */
 export function toQuery(query: unknown): EventQuery {
   const { items, ...rest } = toObject(query, 'a query', '{ items: [{ types, tags }] }')
-  requireNothingElse(rest, 'a query', 'items')
+  rejectUnknownKeys(rest, 'a query', 'items')
   const list = toItems(items)
   if (list === undefined)
     throw new InvalidArgumentError('a query needs at least one item: { items: [{ types, tags }] }. The item {} matches every event')
-  requireFewEntries('query', [], list)
+  checkEntryCount('query', [], list)
   return { items: list }
 }
 
@@ -100,16 +100,16 @@ export function toQuery(query: unknown): EventQuery {
 export function toFilter(filter: unknown): EventFilter | undefined {
   if (filter === undefined) return undefined
   const { items, prefixes, categories, ...rest } = toObject(filter, 'filter', '{ items, prefixes, categories }')
-  requireNothingElse(rest, 'filter', 'items, prefixes and categories')
+  rejectUnknownKeys(rest, 'filter', 'items, prefixes and categories')
   const parts = { items: toItems(items), prefixes: toTexts(prefixes, 'prefixes'), categories: toTexts(categories, 'categories') }
-  requireFewEntries('filter', [parts.prefixes, parts.categories], parts.items)
-  requireFewBytes('the filter', 3 * JSON.stringify(parts).length)
+  checkEntryCount('filter', [parts.prefixes, parts.categories], parts.items)
+  checkByteSize('the filter', 3 * JSON.stringify(parts).length)
   return parts
 }
 
 export function toCondition(condition: unknown): AppendCondition {
   const { failIfEventsMatch, after, ...rest } = toObject(condition, 'condition', '{ failIfEventsMatch, after }')
-  requireNothingElse(rest, 'condition', 'failIfEventsMatch and after')
+  rejectUnknownKeys(rest, 'condition', 'failIfEventsMatch and after')
   return { after: toPlace(after, 'after'), failIfEventsMatch: toQuery(failIfEventsMatch) }
 }
 
@@ -135,7 +135,7 @@ export function toVisible(visible: unknown): readonly EventPlace[] {
 export function toName(given: unknown, thing: string): string {
   if (typeof given !== 'string' || given === '' || !given.isWellFormed())
     throw new InvalidArgumentError(`the name of ${thing} must be a non-empty, well-formed string, not ${show(given)}`)
-  requireFewBytes('the name', 3 * given.length)
+  checkByteSize('the name', 3 * given.length)
   return given
 }
 
@@ -156,7 +156,7 @@ export function toObject(given: unknown, name: string, like: string): Readonly<R
 }
 
 /** Rejects unknown keys. Otherwise a filter with a misspelt key would let every event pass. */
-export function requireNothingElse(rest: object, name: string, allowed: string): void {
+export function rejectUnknownKeys(rest: object, name: string, allowed: string): void {
   const [key] = Object.entries(rest).find(([, value]) => value !== undefined) ?? []
   if (key !== undefined) throw new InvalidArgumentError(`${name} has an unknown key ${show(key)}: the allowed keys are ${allowed}`)
 }
@@ -165,7 +165,7 @@ function toItems(items: unknown): readonly QueryItem[] | undefined {
   if (items === undefined) return undefined
   const list = toArray(items, 'items').map((item) => {
     const { types, tags, ...rest } = toObject(item, 'an item of a query', '{ types, tags }')
-    requireNothingElse(rest, 'an item of a query', 'types and tags')
+    rejectUnknownKeys(rest, 'an item of a query', 'types and tags')
     return { types: toTexts(types, 'types'), tags: toTexts(tags, 'tags') }
   })
   return list.length === 0 ? undefined : list
@@ -176,7 +176,7 @@ function toItems(items: unknown): readonly QueryItem[] | undefined {
  * connection every time the message was sent.
  * @throws TooLargeError
  */
-export function requireFewEntries(
+export function checkEntryCount(
   what: 'query' | 'filter' | 'append',
   lists: readonly (readonly unknown[] | undefined)[],
   items: readonly QueryItem[] = [],
@@ -194,7 +194,7 @@ export function requireFewEntries(
  * of a string, which is the most that a unit can take in UTF-8.
  * @throws TooLargeError
  */
-export function requireFewBytes(what: string, bytes: number): void {
+export function checkByteSize(what: string, bytes: number): void {
   if (bytes > messageBytesMax)
     throw new TooLargeError(`${what} has up to ${bytes} bytes, but a message holds at most ${messageBytesMax}: make it smaller`)
 }

@@ -4,7 +4,7 @@
  * undo what another client did after the first.
  */
 import type { ClientMessage } from '@synod/client-protocol'
-import { requireFewBytes } from './arguments.ts'
+import { checkByteSize } from './arguments.ts'
 import { BusyError, ProtocolViolationError, UnavailableError, type ClientError } from './client-error.ts'
 import { toJson } from './json.ts'
 import type { AnswerMessage } from './node-connection.ts'
@@ -25,7 +25,7 @@ export interface Call {
 }
 
 /** Sends a call to the cluster and returns the answer as JSON text. */
-export type AskCall = (call: Call, signal: AbortSignal | undefined) => Promise<string>
+export type SendCall = (call: Call, signal: AbortSignal | undefined) => Promise<string>
 
 export class CallRequest extends PendingRequest<string> {
   readonly #call: Call
@@ -37,7 +37,7 @@ export class CallRequest extends PendingRequest<string> {
     this.#call = call
     const what = `the argument of ${call.method}`
     this.#argument = toJson(call.argument, what)
-    requireFewBytes(what, 3 * this.#argument.length)
+    checkByteSize(what, 3 * this.#argument.length)
   }
 
   message(request: number): ClientMessage {
@@ -69,8 +69,8 @@ export class CallRequest extends PendingRequest<string> {
     return true
   }
 
-  protected override onDoubt(problem: string): void {
-    super.onDoubt(problem)
+  protected override onOutcomeUnknown(problem: string): void {
+    super.onOutcomeUnknown(problem)
     if (this.#call.effect === 'once') this.fail(this.#unknown(`a node did not confirm ${this.#call.method} (${problem})`))
   }
 

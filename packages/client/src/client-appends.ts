@@ -4,9 +4,9 @@ import type { Bytes } from '@synod/codec'
 import { stampRecord } from '@synod/event-record'
 import { abortable } from './abortable.ts'
 import {
-  requireFewBytes,
-  requireFewEntries,
-  requireNothingElse,
+  checkByteSize,
+  checkEntryCount,
+  rejectUnknownKeys,
   toArray,
   toChecks,
   toCondition,
@@ -39,7 +39,7 @@ export interface AppendContext {
 type Events = NewEvent | readonly NewEvent[]
 
 /** A write whose events are not encoded yet. */
-interface GivenWrite {
+interface UnencodedWrite {
   readonly stream: string
   readonly expected: AppendMessage['writes'][number]['expected']
   readonly events: readonly NewEvent[]
@@ -78,7 +78,7 @@ export class ClientAppends {
   }
 
   #append(
-    check: () => GivenAppend,
+    check: () => UnencodedAppend,
     signal: AbortSignal | undefined,
     onEncoded: (message: AppendMessage) => void = () => {},
   ): Promise<Appended> {
@@ -130,8 +130,8 @@ export class ClientAppends {
     const bytes = bytesOf(message)
     const { writes, checks, condition, visible } = message
     const lists = [writes, checks, visible, ...writes.map(({ records }) => records)]
-    requireFewEntries('append', lists, condition?.failIfEventsMatch.items)
-    requireFewBytes('the append', bytes)
+    checkEntryCount('append', lists, condition?.failIfEventsMatch.items)
+    checkByteSize('the append', bytes)
     const request = new PendingAppend(message, { bytes, signal }, this.#context.counters)
     // The signal may have aborted, or the client may have been closed, while an asynchronous schema check was running.
     if (signal?.aborted) request.fail(signal.reason)
@@ -141,14 +141,14 @@ export class ClientAppends {
   }
 }
 
-type GivenAppend = Omit<AppendMessage, 'writes'> & { readonly writes: readonly GivenWrite[] }
+type UnencodedAppend = Omit<AppendMessage, 'writes'> & { readonly writes: readonly UnencodedWrite[] }
 
-function toMessage(given: AppendRequest): GivenAppend {
+function toMessage(given: AppendRequest): UnencodedAppend {
   const { writes, checks, condition, visible, ...rest } = toObject(given, 'an append', '{ writes, checks, condition }')
-  requireNothingElse(rest, 'an append', 'writes, checks, condition and visible')
+  rejectUnknownKeys(rest, 'an append', 'writes, checks, condition and visible')
   const list = toArray(writes, 'writes').map((write) => {
     const { stream, events, expected, ...others } = toObject(write, 'a write', '{ stream, events, expected }')
-    requireNothingElse(others, 'a write', 'stream, events and expected')
+    rejectUnknownKeys(others, 'a write', 'stream, events and expected')
     return toWrite(stream, events as Events, expected, `the write to stream ${JSON.stringify(stream)}`)
   })
   if (list.length === 0) throw new InvalidArgumentError('an append needs at least one write')
@@ -160,14 +160,14 @@ function toMessage(given: AppendRequest): GivenAppend {
   }
 }
 
-function toWrite(stream: unknown, events: Events, expected: unknown, what: string): GivenWrite {
+function toWrite(stream: unknown, events: Events, expected: unknown, what: string): UnencodedWrite {
   const name = toStream(stream)
   const list = Array.isArray(events) ? (events as readonly NewEvent[]) : [events as NewEvent]
   if (list.length === 0) throw new InvalidArgumentError(`${what} needs at least one event`)
   return { stream: name, expected: toExpected(expected), events: list }
 }
 
-function withRecords(writes: readonly GivenWrite[], records: readonly Bytes[]): AppendMessage['writes'] {
+function withRecords(writes: readonly UnencodedWrite[], records: readonly Bytes[]): AppendMessage['writes'] {
   let at = 0
   return writes.map(({ stream, expected, events }) => ({ stream, expected, records: records.slice(at, (at += events.length)) }))
 }

@@ -12,13 +12,13 @@ import type { PageQuery, PageRequest } from './page-request.ts'
 const queryEventsMax = 65_536
 const queryEventsDefault = 4096
 
-type Ask = (query: PageQuery, signal: AbortSignal | undefined) => PageRequest
+type RequestPage = (query: PageQuery, signal: AbortSignal | undefined) => PageRequest
 
 export class ClientReads {
   readonly #codec: EventCodec
-  readonly #ask: Ask
+  readonly #ask: RequestPage
 
-  constructor(codec: EventCodec, ask: Ask) {
+  constructor(codec: EventCodec, ask: RequestPage) {
     this.#codec = codec
     this.#ask = ask
   }

@@ -14,7 +14,7 @@
 import { AddressBook, type Address } from './address-book.ts'
 import type { ClientCounters, ClientStatus } from './client-status.ts'
 import { NodeConnection, type ConnectionOwner, type ConnectionRequest, type Topology } from './node-connection.ts'
-import { restTicks, restTicksMax, tickMilliseconds, type Ticker } from './ticker.ts'
+import { backoffTicks, backoffTicksMax, tickMilliseconds, type Ticker } from './ticker.ts'
 
 interface ConnectionNeeds {
   /** Whether any request needs a node. */
@@ -29,7 +29,7 @@ interface ConnectionNeeds {
 /** The client warns once requests have waited this many ticks without any connection. */
 const unreachableTicks = 2000 / tickMilliseconds
 /**
- * How long a node is avoided after a problem. This must be longer than two pauses between retries (`restTicksMax`).
+ * How long a node is avoided after a problem. This must be longer than two pauses between retries (`backoffTicksMax`).
  * Otherwise, a subscription could alternate between two nodes that refuse it, and never try a third one.
  */
 const suspectTicks = 5000 / tickMilliseconds
@@ -224,7 +224,7 @@ export class ClusterConnections implements ConnectionOwner {
       this.#counters.connectionsFailed++
       address.failures++
     }
-    address.restsUntil = this.#ticker.now + restTicks(address.failures)
+    address.backoffUntil = this.#ticker.now + backoffTicks(address.failures)
     this.#lastProblem = problem
   }
 
@@ -256,7 +256,7 @@ export class ClusterConnections implements ConnectionOwner {
       this.#counters.connectionsFailed++
       address.failures++
     }
-    address.restsUntil = this.#ticker.now + restTicksMax
+    address.backoffUntil = this.#ticker.now + backoffTicksMax
     address.connection = undefined
     connection?.close()
   }

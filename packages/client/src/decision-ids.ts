@@ -32,7 +32,7 @@ export class DecisionIds {
    * Returns copies of the events, each with a newly generated id. Throws an InvalidArgumentError if an event already
    * has an id.
    */
-  give(events: readonly NewEvent[]): readonly NewEvent[] {
+  assign(events: readonly NewEvent[]): readonly NewEvent[] {
     return events.map((event) => {
       if (event.id !== undefined) throw new InvalidArgumentError('the events of a decision with an id must not have ids of their own')
       const bytes = drawUuid()

@@ -33,19 +33,19 @@ export interface Fold<S, Out extends EventType = EventType> {
   readonly evolve: (state: S, event: RecordedEvent<Out>) => S
 }
 
-type Some<T> = T | readonly T[] | undefined
+type OneOrMany<T> = T | readonly T[] | undefined
 
 export interface StreamDecider<S, In extends EventType = EventType, Out extends EventType = In> extends Fold<S, Out> {
   /**
    * Returns the new events for the stream, or undefined or an empty list if there is nothing to do. If it throws, the
    * decision ends and nothing is written.
    */
-  readonly decide: (state: S) => Some<NewEvent<In>> | Promise<Some<NewEvent<In>>>
+  readonly decide: (state: S) => OneOrMany<NewEvent<In>> | Promise<OneOrMany<NewEvent<In>>>
 }
 
 export interface QueryDecider<S, In extends EventType = EventType, Out extends EventType = In> extends Fold<S, Out> {
   /** Returns the events to write and their streams, or undefined or an empty list if there is nothing to do. */
-  readonly decide: (state: S) => Some<StreamWrite<In>> | Promise<Some<StreamWrite<In>>>
+  readonly decide: (state: S) => OneOrMany<StreamWrite<In>> | Promise<OneOrMany<StreamWrite<In>>>
 }
 
 export interface DecideOptions {
@@ -103,8 +103,8 @@ export interface DecisionStore {
   readQuery(query: EventQuery, take: (event: RecordedEvent) => void, signal: AbortSignal | undefined): Promise<bigint>
 }
 
-const restMillisecondsMin = 10
-const restMillisecondsMax = 1000
+const backoffMillisecondsMin = 10
+const backoffMillisecondsMax = 1000
 
 /**
  * Decides on a stream if `source` is a name, and otherwise on a query. `decider` must be of the matching kind. If the
@@ -122,7 +122,7 @@ export async function runDecision<S>(
   const isStream = typeof source === 'string'
   const end = performance.now() + store.timeoutMs
   for (let attempts = 1; ; attempts++) {
-    const folding = new Folding({ initialState, evolve }, ids)
+    const folding = new StateFolder({ initialState, evolve }, ids)
     // This is the last revision of the stream, or the last position that the query has considered.
     const last = await (isStream ? readStream(store, source, folding, signal) : store.readQuery(source, folding.take, signal))
     if (folding.former.length > 0) return { ...folding.repeat(), attempts }
@@ -130,7 +130,7 @@ export async function runDecision<S>(
     const decided = toList<object>(await decide(folding.state)) as readonly (NewEvent & StreamWrite)[]
     if (decided.length === 0) return { state: folding.state, events: [], appended: undefined, attempts }
     const request = isStream
-      ? { writes: [{ stream: source, events: ids?.give(decided) ?? decided, expected: last ?? ('noStream' as const) }] }
+      ? { writes: [{ stream: source, events: ids?.assign(decided) ?? decided, expected: last ?? ('noStream' as const) }] }
       : { writes: withIds(decided, ids, source), condition: { failIfEventsMatch: source, after: last! } }
     // Catch conflicts around this append only. The caller's own functions may throw a conflict error too, and that must
     // end the decision instead of causing a retry.
@@ -142,13 +142,15 @@ export async function runDecision<S>(
       for (const event of result.events) if (isStream || contentMatches(source, event)) folding.take(event)
       return { state: folding.state, ...result, attempts }
     }
-    await new Promise((resolve) => setTimeout(resolve, Math.random() * Math.min(restMillisecondsMin * 2 ** attempts, restMillisecondsMax)))
+    await new Promise((resolve) =>
+      setTimeout(resolve, Math.random() * Math.min(backoffMillisecondsMin * 2 ** attempts, backoffMillisecondsMax)),
+    )
   }
 }
 
 function withIds(writes: readonly StreamWrite[], ids: DecisionIds | undefined, query: EventQuery): readonly StreamWrite[] {
   if (ids === undefined) return writes
-  const identified = writes.map((write) => ({ ...write, events: ids.give(toList(write.events)) }))
+  const identified = writes.map((write) => ({ ...write, events: ids.assign(toList(write.events)) }))
   const isFound = identified.some(({ events }) =>
     events.some(({ type, tags = [], subject }) => contentMatches(query, { type, tags: subject === undefined ? tags : [subject, ...tags] })),
   )
@@ -163,7 +165,7 @@ function isConflict(error: unknown): error is WrongExpectedRevisionError | Condi
 }
 
 /** Folds events into a state, and remembers which events must still be visible for that state to be valid. */
-class Folding<S> {
+class StateFolder<S> {
   readonly #fold: Fold<S>
   /** The first event read from each stream. */
   readonly #first = new Map<string, EventPlace>()
@@ -215,7 +217,7 @@ class Folding<S> {
 async function readStream<S>(
   store: DecisionStore,
   stream: string,
-  folding: Folding<S>,
+  folding: StateFolder<S>,
   signal: AbortSignal | undefined,
 ): Promise<bigint | undefined> {
   const read = (): Promise<bigint | undefined> => store.readStream(stream, folding.take, signal)
@@ -233,7 +235,7 @@ async function readStream<S>(
   }
 }
 
-function toList<T extends object>(given: Some<T>): readonly T[] {
+function toList<T extends object>(given: OneOrMany<T>): readonly T[] {
   if (given === undefined) return []
   return Array.isArray(given) ? (given as readonly T[]) : [given as T]
 }

@@ -18,7 +18,7 @@ import type { EventFilter } from './vocabulary.ts'
 import { mergeMetadata, type AddedMetadata } from './with-metadata.ts'
 
 /** An event that has not been checked yet. The caller may use plain JavaScript, so the fields can hold anything. */
-interface GivenEvent {
+interface UncheckedEvent {
   readonly id?: unknown
   readonly type?: unknown
   readonly data?: unknown
@@ -94,7 +94,7 @@ export class EventCodec {
    * Encodes the events of an append, and generates missing ids. `metadata` is added to the metadata of each event.
    * @throws InvalidArgumentError, SchemaError, or rejects with them
    */
-  encode(events: readonly GivenEvent[], metadata?: AddedMetadata): readonly Bytes[] | Promise<readonly Bytes[]> {
+  encode(events: readonly UncheckedEvent[], metadata?: AddedMetadata): readonly Bytes[] | Promise<readonly Bytes[]> {
     // Encode the events before checking them, because the caller may change an event while an asynchronous check is
     // running. The spread fills the holes of a sparse array, which `map` would skip.
     const records = [...events].map((event, index) => toRecord(event, index, metadata))
@@ -185,7 +185,7 @@ function checkAll<E>(events: readonly E[], check: (event: E, index: number) => u
   return results.some((result) => result instanceof Promise) ? Promise.all(results) : results
 }
 
-function toRecord(event: GivenEvent, index: number, added: AddedMetadata | undefined): Bytes {
+function toRecord(event: UncheckedEvent, index: number, added: AddedMetadata | undefined): Bytes {
   if (typeof event !== 'object' || event === null)
     throw new InvalidArgumentError(`event ${index} must be an object { type, data }, not ${String(event)}`)
   const { id, type, data, contentType, metadataContentType, tags, subject } = event

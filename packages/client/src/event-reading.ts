@@ -97,11 +97,11 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
         this.#range.signal?.throwIfAborted()
         const stored = this.#page[this.#at]
         if (stored === undefined) {
-          await this.#turnPage()
+          await this.#awaitNextPage()
           continue
         }
         this.#at++
-        if (this.#at * 2 >= this.#page.length) this.#askNext()
+        if (this.#at * 2 >= this.#page.length) this.#requestNextPage()
         const decoded = this.#codec.decode(stored, this.#range.filter)
         const events = decoded instanceof Promise ? await abortable(decoded, this.#range.signal) : decoded
         this.#decoded.push(...(this.#step > 0 ? events : events.toReversed()))
@@ -123,7 +123,7 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
     return Promise.resolve({ done: true, value: undefined })
   }
 
-  #askNext(): void {
+  #requestNextPage(): void {
     if (this.#requested !== undefined || this.#left <= 0 || this.#isOver || this.#isAtEnd) return
     const { stream } = this.#range
     const reached = this.#reached
@@ -139,8 +139,8 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
     this.#requested.promise.catch(() => undefined)
   }
 
-  async #turnPage(): Promise<void> {
-    this.#askNext()
+  async #awaitNextPage(): Promise<void> {
+    this.#requestNextPage()
     const requested = this.#requested
     if (requested === undefined) return this.#end()
     const page = await requested.promise.catch((error: unknown) => {
@@ -204,8 +204,8 @@ export class EventReading implements AsyncIterator<RecordedEvent, undefined, und
   #end(): void {
     this.#isOver = true
     this.#page = []
-    // Cancel the request. No error object is needed, because `#turnPage` ignores the failure of a request that is no
-    // longer wanted.
+    // Cancel the request. No error object is needed, because `#awaitNextPage` ignores the failure of a request that is
+    // no longer wanted.
     this.#requested?.fail(undefined)
     this.#requested = undefined
   }

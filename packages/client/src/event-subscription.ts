@@ -19,7 +19,7 @@ import type { SubscriptionMessage } from './client.ts'
 import type { EventCodec } from './event-codec.ts'
 import type { RecordedEvent } from './event-types.ts'
 import { LongRequest, type CallerOptions, type LongRequestContext } from './long-request.ts'
-import { MessageBuffer, type Note } from './message-buffer.ts'
+import { MessageBuffer, type Notice } from './message-buffer.ts'
 import type { AnswerMessage } from './node-connection.ts'
 import type { EventFilter } from './vocabulary.ts'
 
@@ -29,7 +29,7 @@ export interface SubscriptionRange extends CallerOptions, SubscriptionStart {
   readonly filter: EventFilter | undefined
 }
 
-export class EventSubscription extends LongRequest<StoredRecord | Note, SubscriptionMessage> {
+export class EventSubscription extends LongRequest<StoredRecord | Notice, SubscriptionMessage> {
   readonly #range: SubscriptionRange
   readonly #codec: EventCodec
   readonly #buffer = new MessageBuffer()
@@ -63,20 +63,20 @@ export class EventSubscription extends LongRequest<StoredRecord | Note, Subscrip
       case 'fellBehind': {
         const reached = { position: answer.position, log: this.log, fingerprint: answer.fingerprint }
         const place = { position: BigInt(answer.position), checkpoint: checkpointText(reached) }
-        const note: Note =
+        const notice: Notice =
           answer.kind === 'fellBehind' ? { kind: answer.kind, ...place, lag: BigInt(answer.lag) } : { kind: answer.kind, ...place }
-        return this.#onNote(note, reached)
+        return this.#onNotice(notice, reached)
       }
       default:
         this.violate(`it answered with a message of kind ${answer.kind}`)
     }
   }
 
-  protected take(): StoredRecord | Note | undefined {
+  protected take(): StoredRecord | Notice | undefined {
     return this.#buffer.take()
   }
 
-  protected open(item: StoredRecord | Note): readonly SubscriptionMessage[] | Promise<readonly SubscriptionMessage[]> {
+  protected open(item: StoredRecord | Notice): readonly SubscriptionMessage[] | Promise<readonly SubscriptionMessage[]> {
     if ('kind' in item) return [item]
     this.giveCredit(item.record.length)
     const checkpoint = { position: item.position, log: this.#received?.log, fingerprint: fingerprintOf(item.record) }
@@ -133,10 +133,10 @@ export class EventSubscription extends LongRequest<StoredRecord | Note, Subscrip
     this.wakeReader()
   }
 
-  #onNote(note: Note, reached: Checkpoint): void {
+  #onNotice(notice: Notice, reached: Checkpoint): void {
     if (reached.position < this.#position) return this.violate(`it reported position ${reached.position} after position ${this.#position}`)
-    if (note.kind !== 'fellBehind') this.#received = reached
-    this.#buffer.addNote(note)
+    if (notice.kind !== 'fellBehind') this.#received = reached
+    this.#buffer.addNotice(notice)
     this.wakeReader()
   }
 

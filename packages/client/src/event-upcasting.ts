@@ -57,7 +57,7 @@ export class EventUpcasting {
    * acknowledge the stored events without handling them, and would never get the events that replace them.
    * @throws InvalidArgumentError
    */
-  requireToday({ items = [] }: EventFilter): void {
+  requireCurrentTypes({ items = [] }: EventFilter): void {
     for (const type of items.flatMap(({ types = [] }) => types)) {
       const today = this.#upcasters.get(type)?.map(([name]) => name)
       if (today === undefined || today.includes(type)) continue

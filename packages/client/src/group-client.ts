@@ -4,7 +4,7 @@
  */
 import { parseJsonExactly } from '@synod/codec'
 import type * as shared from '@synod/event-record'
-import type { AskCall, Call } from './call-request.ts'
+import type { SendCall, Call } from './call-request.ts'
 import { InvalidArgumentError, ProtocolViolationError } from './client-error.ts'
 import type {
   ConsumeOptions,
@@ -41,7 +41,7 @@ const concurrencyLimit = 1024
 
 export class GroupClient implements ConsumerGroups {
   readonly #codec: EventCodec
-  readonly #ask: AskCall
+  readonly #ask: SendCall
   readonly #join: Join
   /**
    * The filters of the groups for which this client has called `put`. A node can filter only by the types under which
@@ -50,7 +50,7 @@ export class GroupClient implements ConsumerGroups {
    */
   readonly #filters = new Map<string, EventFilter | undefined>()
 
-  constructor(codec: EventCodec, ask: AskCall, join: Join) {
+  constructor(codec: EventCodec, ask: SendCall, join: Join) {
     this.#codec = codec
     this.#ask = ask
     this.#join = join
@@ -60,7 +60,7 @@ export class GroupClient implements ConsumerGroups {
     const { from, ...rest } = toObject(definition, 'definition', '{ filter, partitionBy }')
     const filter = toFilter(rest['filter'])
     const start = from === 'end' ? from : toPlace(from, 'from')
-    if (filter !== undefined) this.#codec.upcasting.requireToday(filter)
+    if (filter !== undefined) this.#codec.upcasting.requireCurrentTypes(filter)
     const given = { ...rest, filter: filter && this.#codec.upcasting.widen(filter), from: start }
     const status = await this.#askGroup('putGroup', group, { definition: given }, 'repeatable', signal)
     this.#filters.set(group, filter)

@@ -30,7 +30,7 @@ type Handler = (event: RecordedEvent, delivery: GroupDelivery) => Promise<Reject
  * Events that wait for a delayed retry do not count, because they would then hold up events with other keys. The node
  * limits how many such retries there are.
  */
-const inHandMax = 512
+const unhandledMax = 512
 /**
  * The maximum number of events in `#unsettled`. An event is removed when it is redelivered to this
  * consumer. But most of these events are redelivered to other consumers, so without a limit the set would keep growing.
@@ -49,7 +49,7 @@ export class GroupHandling {
   readonly #ready: number[] = []
   /** Partitions whose first event is being handled. */
   readonly #running = new Set<number>()
-  #inHand = 0
+  #unhandled = 0
   /** The retry timers of failed events that are waiting for their next attempt, by key. */
   readonly #delays = new Map<string, ReturnType<typeof setTimeout>>()
   /** The keys of events that were handled but whose acknowledgement had no effect. */
@@ -106,19 +106,19 @@ export class GroupHandling {
   }
 
   /**
-   * Returns whether there is room for another event. If `inHandMax` is reached, first drops the waiting events of
+   * Returns whether there is room for another event. If `unhandledMax` is reached, first drops the waiting events of
    * earlier generations. Behind a hung handler, these events would otherwise take up room forever. The first event of
    * each queue is kept, because its handler may be running.
    */
   #makeRoom(): boolean {
-    if (this.#inHand < inHandMax) return true
+    if (this.#unhandled < unhandledMax) return true
     for (const queue of this.#queues.values()) {
       for (const waiting of queue.splice(1)) {
         if (waiting.delivery.isCurrent) queue.push(waiting)
-        else this.#inHand--
+        else this.#unhandled--
       }
     }
-    return this.#inHand < inHandMax
+    return this.#unhandled < unhandledMax
   }
 
   /** Starts no more handlers. Events that have not begun will be delivered again, to some consumer. */
@@ -138,7 +138,7 @@ export class GroupHandling {
     const queue = this.#queues.get(partition)
     if (queue?.[0]?.key === key) {
       if (queue[0].delivery.isCurrent) {
-        this.#inHand++
+        this.#unhandled++
         queue.splice(1, 0, waiting)
       } else {
         queue[0] = waiting
@@ -161,7 +161,7 @@ export class GroupHandling {
   }
 
   #enqueue(waiting: WaitingDelivery): void {
-    this.#inHand++
+    this.#unhandled++
     const { partition } = waiting.delivery
     const queue = this.#queues.get(partition)
     if (queue !== undefined) return void queue.push(waiting)
@@ -185,7 +185,7 @@ export class GroupHandling {
     let isDone = false
     try {
       await queue[0]!.begin()
-      if (queue[0]!.delivery.isCurrent) isDone = (await this.#judge(queue)) !== 'retry'
+      if (queue[0]!.delivery.isCurrent) isDone = (await this.#handleFirst(queue)) !== 'retry'
     } catch (error) {
       // `onFailure` threw, or returned something that is not a `Rejection`. That is a bug in the caller's program, so
       // the consumer stops.
@@ -193,7 +193,7 @@ export class GroupHandling {
     }
     this.#running.delete(partition)
     do {
-      this.#inHand--
+      this.#unhandled--
       queue.shift()
     } while (isDone && queue[0]?.key === key)
     if (queue.length === 0) this.#queues.delete(partition)
@@ -206,7 +206,7 @@ export class GroupHandling {
    * Handles the first event of the queue. By the time the handler is done, a newer delivery of the same event may have
    * taken its place in the queue. In that case, the newer delivery is acknowledged or rejected.
    */
-  async #judge(queue: readonly WaitingDelivery[]): Promise<Rejection | void> {
+  async #handleFirst(queue: readonly WaitingDelivery[]): Promise<Rejection | void> {
     const { parts, problem } = queue[0]!
     let rejection: Rejection | void = undefined
     let at = 0

@@ -10,7 +10,7 @@ export function toJson(value: unknown, what: string): string {
   try {
     const text = JSON.stringify(value) as string | undefined
     if (text === undefined) throw notJson(typeof value, undefined)
-    requireNothingLost(value)
+    requireSerializable(value)
     return text
   } catch (cause) {
     throw new InvalidArgumentError(`${what} cannot be represented as JSON (${(cause as Error).message.split('\n')[0]})`, { cause })
@@ -24,23 +24,23 @@ export function toJson(value: unknown, what: string): string {
  * `key` is the value's index or key in its parent, and is undefined for the top-level value. `isConverted` is true if
  * the value is the result of a `toJSON` call. JSON.stringify does not call `toJSON` again on that result.
  */
-function requireNothingLost(value: unknown, key?: string | number, isConverted = false): void {
+function requireSerializable(value: unknown, key?: string | number, isConverted = false): void {
   if (typeof value === 'function' || typeof value === 'symbol') throw notJson(typeof value, key)
   if (typeof value === 'number' && !Number.isFinite(value)) throw notJson(String(value), key)
   if (typeof value !== 'object' || value === null) return
   if (Array.isArray(value)) {
     for (let index = 0; index < value.length; index++) {
       if (value[index] === undefined) throw notJson('undefined', index)
-      requireNothingLost(value[index], index)
+      requireSerializable(value[index], index)
     }
     return
   }
   if (value instanceof Date && Number.isNaN(value.getTime())) throw notJson('an invalid Date', key)
   if (!isConverted && 'toJSON' in value && typeof value.toJSON === 'function')
-    return requireNothingLost(value.toJSON(String(key ?? '')), key, true)
+    return requireSerializable(value.toJSON(String(key ?? '')), key, true)
   const tag = Object.prototype.toString.call(value)
   if (tag !== '[object Object]') throw notJson(tag.slice('[object '.length, -1), key)
-  for (const name of Object.keys(value)) requireNothingLost((value as Readonly<Record<string, unknown>>)[name], name)
+  for (const name of Object.keys(value)) requireSerializable((value as Readonly<Record<string, unknown>>)[name], name)
 }
 
 /**

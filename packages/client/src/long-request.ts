@@ -11,7 +11,7 @@ import type { ClientCounters } from './client-status.ts'
 import type { ClusterConnections } from './cluster-connections.ts'
 import type { AnswerMessage, ConnectionRequest, NodeConnection } from './node-connection.ts'
 import { isRetryable, toClientError, type RequestSubject, type RefusedMessage } from './refusals.ts'
-import { restTicks, tickMilliseconds, type Ticker } from './ticker.ts'
+import { backoffTicks, tickMilliseconds, type Ticker } from './ticker.ts'
 
 /** The services of the client that a long request uses. */
 export interface LongRequestContext {
@@ -59,7 +59,7 @@ const notServingTicksMax = 3000 / tickMilliseconds
 const refusalTicks = 1000 / tickMilliseconds
 
 export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined, undefined>, ConnectionRequest {
-  patience = 0
+  graceTicks = 0
   protected readonly context: LongRequestContext
   readonly #options: LongRequestOptions
   #connection: NodeConnection | undefined
@@ -72,8 +72,8 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
   /** Whether a node has accepted the request. From then on, `timeout` no longer applies. */
   #wasTaken = false
   #dueTick = 0
-  #restsUntil = 0
-  #rests = 0
+  #backoffUntil = 0
+  #backoffs = 0
   #isOver = false
   #failure: { readonly error: unknown } | undefined
   /** Decoded items that the caller has not taken yet. */
@@ -124,7 +124,7 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
         this.#opened.push(...opened)
       }
     } catch (error) {
-      return Promise.reject(this.#cannotOpen(error))
+      return Promise.reject(this.#failToOpen(error))
     }
   }
 
@@ -146,14 +146,14 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
 
   /** Retries at once instead of waiting out the pause after a refusal. */
   wake(): void {
-    this.#restsUntil = 0
+    this.#backoffUntil = 0
     this.place()
   }
 
   /** Sends the request to a node, if a node is available and the buffer is less than half full. */
   place(): void {
     const { bytesMax } = this.#options
-    if (this.#isOver || this.#connection !== undefined || this.context.ticker.now < this.#restsUntil) return
+    if (this.#isOver || this.#connection !== undefined || this.context.ticker.now < this.#backoffUntil) return
     if (this.bufferedBytes() * 2 >= bytesMax) return
     const connection = this.context.connections.any()
     if (connection === undefined) return
@@ -181,18 +181,18 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
       this.#wasTaken = true
       // Only time resets the pauses after refusals. An answer does not, because a node may accept a consumer and then
       // refuse it at once, for example if it cannot read the group's next event.
-      this.#rests = 0
+      this.#backoffs = 0
     }
-    // Let `patience` expire even if no event arrives. A consumer may get no events for a long time, and as long as it
-    // has `patience`, the client takes longer to give up on a node that has failed.
-    if (age > 2 * this.patience) this.patience = 0
+    // Let `graceTicks` expire even if no event arrives. A consumer may get no events for a long time, and as long as it
+    // has `graceTicks`, the client takes longer to give up on a node that has failed.
+    if (age > 2 * this.graceTicks) this.graceTicks = 0
     if (connection.notServingTicks > notServingTicksMax && this.context.connections.serving() !== undefined) this.#leave()
   }
 
   onAnswer(answer: AnswerMessage): void {
-    // An answer shows that the link is fast enough, so `patience` is no longer needed. The exception is `assigned`, a
+    // An answer shows that the link is fast enough, so `graceTicks` is no longer needed. The exception is `assigned`, a
     // consumer's first answer on every connection. The events that follow it may take much longer to arrive.
-    if (answer.kind !== 'assigned') this.patience = 0
+    if (answer.kind !== 'assigned') this.graceTicks = 0
     if (answer.kind === 'refused') return this.#onRefused(answer)
     this.#wasTaken = true
     this.onMessage(answer)
@@ -281,13 +281,13 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
     try {
       this.#opened.push(...(await abortable(opening, this.#options.signal)))
     } catch (error) {
-      throw this.#cannotOpen(error)
+      throw this.#failToOpen(error)
     }
     return this.next()
   }
 
   /** Ends the request with an error when `open` has failed to convert an item. Returns the error. */
-  #cannotOpen(error: unknown): unknown {
+  #failToOpen(error: unknown): unknown {
     this.#dropItems()
     this.#finish(undefined)
     // The caller gets only one error, even if the request has also failed, for example because of the same abort.
@@ -323,7 +323,7 @@ export abstract class LongRequest<Item, T> implements AsyncIterator<T, undefined
     connection?.release(this.#number)
     this.onLost()
     // After the first refusal, try another node at once. After each further refusal, wait longer.
-    if (this.#rests++ > 0) this.#restsUntil = this.context.ticker.now + restTicks(this.#rests)
+    if (this.#backoffs++ > 0) this.#backoffUntil = this.context.ticker.now + backoffTicks(this.#backoffs)
     if (connection !== undefined) this.context.connections.suspect(connection, `${refused.code}: ${refused.message}`)
     this.place()
   }

@@ -2,7 +2,7 @@ import type { StoredRecord } from '@synod/client-protocol'
 import type { SubscriptionMessage } from './client.ts'
 
 /** A message of a subscription other than an event. */
-export type Note = Exclude<SubscriptionMessage, { readonly kind: 'event' }>
+export type Notice = Exclude<SubscriptionMessage, { readonly kind: 'event' }>
 
 /**
  * The messages that a subscription has received but its reader has not taken yet, in order. The total size of the
@@ -10,7 +10,7 @@ export type Note = Exclude<SubscriptionMessage, { readonly kind: 'event' }>
  * Among consecutive notes, the buffer keeps only the newest of each kind.
  */
 export class MessageBuffer {
-  #items: (StoredRecord | Note)[] = []
+  #items: (StoredRecord | Notice)[] = []
   #at = 0
   #bytes = 0
 
@@ -24,16 +24,16 @@ export class MessageBuffer {
     this.#bytes += stored.record.length
   }
 
-  addNote(note: Note): void {
+  addNotice(notice: Notice): void {
     for (let at = this.#items.length - 1; at >= this.#at; at--) {
       const item = this.#items[at]
       if (item === undefined || !('kind' in item)) break
-      if (item.kind === note.kind) this.#items.splice(at, 1)
+      if (item.kind === notice.kind) this.#items.splice(at, 1)
     }
-    this.#items.push(note)
+    this.#items.push(notice)
   }
 
-  take(): StoredRecord | Note | undefined {
+  take(): StoredRecord | Notice | undefined {
     const item = this.#items[this.#at]
     if (item === undefined) return undefined
     this.#at++

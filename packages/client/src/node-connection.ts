@@ -30,7 +30,7 @@ export interface ConnectionRequest {
    * wait twice as long on the next one. Otherwise, a large answer might never arrive. The request resets the value to 0
    * when it no longer needs the extra time.
    */
-  patience: number
+  graceTicks: number
   onAnswer(message: AnswerMessage): void
   /** The connection is gone. If the request was not answered, it may or may not have been carried out. */
   onLost(): void
@@ -63,8 +63,8 @@ const handshakeDoublingsMax = 2
 const balancedTicksMax = 5000 / tickMilliseconds
 /** The time limit for the caller's token function to return a token. */
 const tokenTicksMax = 10_000 / tickMilliseconds
-/** The maximum `patience` of a request. */
-const patienceTicksMax = 60_000 / tickMilliseconds
+/** The maximum `graceTicks` of a request. */
+const graceTicksMax = 60_000 / tickMilliseconds
 /**
  * A frame is sent after this many turns of the microtask queue without a new message. So if code awaits an answer and
  * immediately sends another request, that request still makes it into the frame that is being collected.
@@ -184,8 +184,8 @@ export class NodeConnection {
       return
     }
     const ticksMax = silenceTicksMax << Math.min(failures, handshakeDoublingsMax)
-    if (this.#silentTicks > ticksMax && [...this.#requests.values()].every(({ patience }) => this.#silentTicks > patience)) {
-      for (const request of this.#requests.values()) request.patience = Math.min(2 * this.#silentTicks, patienceTicksMax)
+    if (this.#silentTicks > ticksMax && [...this.#requests.values()].every(({ graceTicks }) => this.#silentTicks > graceTicks)) {
+      for (const request of this.#requests.values()) request.graceTicks = Math.min(2 * this.#silentTicks, graceTicksMax)
       this.#end(`it was silent for ${(this.#silentTicks * tickMilliseconds) / 1000} s`)
     } else if (this.notServingTicks > balancedTicksMax && !this.#topology?.members.some(({ url }) => url === this.url)) {
       this.#end('it is not serving')

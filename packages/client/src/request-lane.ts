@@ -30,10 +30,10 @@ export interface LaneOptions {
   readonly counters: ClientCounters
 }
 
-const restMillisecondsMin = 25
-const restMillisecondsMax = 1000
+const backoffMillisecondsMin = 25
+const backoffMillisecondsMax = 1000
 /** A busy node is avoided after this many pauses in which no request was answered. They take about a second in all. */
-const busyRestsMax = 6
+const busyBackoffsMax = 6
 
 export class RequestLane {
   readonly #options: LaneOptions
@@ -44,11 +44,11 @@ export class RequestLane {
   #open = new Set<PendingRequest<unknown>>()
   #submitted = 0
   readonly #waiting = new RequestQueue()
-  readonly #resting = new RequestQueue()
+  readonly #backingOff = new RequestQueue()
   /** Requests to be sent again as soon as there is room. */
   readonly #returned = new RequestQueue()
-  #restTimer: ReturnType<typeof setTimeout> | undefined
-  #rests = 0
+  #backoffTimer: ReturnType<typeof setTimeout> | undefined
+  #backoffs = 0
   #inFlight = 0
   #bytesInFlight = 0
   #onEmpty: (() => void) | undefined
@@ -102,9 +102,9 @@ export class RequestLane {
 
   /** Sends the refused requests again, without waiting for their pause to end. */
   wake(): void {
-    clearTimeout(this.#restTimer)
-    this.#restTimer = undefined
-    this.#resting.moveTo(this.#returned)
+    clearTimeout(this.#backoffTimer)
+    this.#backoffTimer = undefined
+    this.#backingOff.moveTo(this.#returned)
     this.pump()
   }
 
@@ -135,16 +135,16 @@ export class RequestLane {
     const { connection } = request
     if (connection !== undefined) {
       this.#leave(request, connection)
-      if (request.isAnswered) this.#rests = 0
+      if (request.isAnswered) this.#backoffs = 0
       else connection.send({ kind: 'cancel', request: request.number })
     }
     // Send more requests only if this request was answered. After an abort or a timeout, the queued requests may be
     // about to fail for the same reason, so leave them until the next answer or tick.
     if (request.isAnswered) this.pump()
     if (this.#open.size > 0) return
-    clearTimeout(this.#restTimer)
-    this.#restTimer = undefined
-    this.#rests = 0
+    clearTimeout(this.#backoffTimer)
+    this.#backoffTimer = undefined
+    this.#backoffs = 0
     this.#onEmpty?.()
   }
 
@@ -165,12 +165,12 @@ export class RequestLane {
   onRefused(request: PendingRequest<unknown>, problem: string, isBusy: boolean): void {
     const { connection } = request
     request.isAnswered = false
-    this.#resting.push(request)
-    this.#rest()
+    this.#backingOff.push(request)
+    this.#backOff()
     this.#options.counters.retries++
     if (connection === undefined) return
     this.#leave(request, connection)
-    if (!isBusy || this.#rests > busyRestsMax) this.#options.connections.suspect(connection, problem)
+    if (!isBusy || this.#backoffs > busyBackoffsMax) this.#options.connections.suspect(connection, problem)
   }
 
   #hasRoom(bytes: number): boolean {
@@ -197,9 +197,9 @@ export class RequestLane {
    * Starts the pause before refused requests are retried. The pauses grow, up to a limit, until some request is
    * answered. They are randomised so that clients do not retry in lockstep.
    */
-  #rest(): void {
-    if (this.#restTimer !== undefined) return
-    const milliseconds = Math.min(restMillisecondsMin * 2 ** this.#rests++, restMillisecondsMax)
-    this.#restTimer = setTimeout(() => this.wake(), milliseconds * (0.5 + Math.random() / 2))
+  #backOff(): void {
+    if (this.#backoffTimer !== undefined) return
+    const milliseconds = Math.min(backoffMillisecondsMin * 2 ** this.#backoffs++, backoffMillisecondsMax)
+    this.#backoffTimer = setTimeout(() => this.wake(), milliseconds * (0.5 + Math.random() / 2))
   }
 }

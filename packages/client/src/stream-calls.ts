@@ -9,7 +9,7 @@ import { abortable } from './abortable.ts'
 import type { Call } from './call-request.ts'
 import { InvalidArgumentError } from './client-error.ts'
 import type { EventCodec, EventJson } from './event-codec.ts'
-import { requireNothingElse, toChoice, toExpected, toLimit, toObject, toPlace, toStream, toText } from './arguments.ts'
+import { rejectUnknownKeys, toChoice, toExpected, toLimit, toObject, toPlace, toStream, toText } from './arguments.ts'
 import type { SignalOption } from './signal-option.ts'
 import type {
   DeleteStreamOptions,
@@ -75,7 +75,7 @@ export abstract class StreamCalls {
 
   async setStreamMetadata(stream: string, metadata: StreamMetadata, { signal }: SignalOption = {}): Promise<StreamMetadataState> {
     const { maxCount, maxAgeSeconds, truncateBefore, custom, ...rest } = toObject(metadata, 'metadata', '{ maxCount: 100 }')
-    requireNothingElse(rest, 'metadata', 'maxCount, maxAgeSeconds, truncateBefore and custom')
+    rejectUnknownKeys(rest, 'metadata', 'maxCount, maxAgeSeconds, truncateBefore and custom')
     const given = { maxCount, maxAgeSeconds, truncateBefore: toPlace(truncateBefore, 'truncateBefore'), custom }
     return this.#change('setStreamMetadata', stream, { metadata: given }, signal)
   }

@@ -41,12 +41,12 @@ export class Ticker {
  * The longest pause, in ticks, before the client redials a failed address or retries a refused subscription or group
  * membership.
  */
-export const restTicksMax = 2000 / tickMilliseconds
+export const backoffTicksMax = 2000 / tickMilliseconds
 
 /**
  * Returns how many ticks to wait after this many consecutive failures. The wait starts at 1 and doubles with each
- * failure, up to `restTicksMax`. Up to half of the wait is random, so that clients do not retry in lockstep.
+ * failure, up to `backoffTicksMax`. Up to half of the wait is random, so that clients do not retry in lockstep.
  */
-export function restTicks(failures: number): number {
-  return Math.ceil(Math.min(2 ** Math.max(0, failures - 1), restTicksMax) * (0.5 + Math.random() / 2))
+export function backoffTicks(failures: number): number {
+  return Math.ceil(Math.min(2 ** Math.max(0, failures - 1), backoffTicksMax) * (0.5 + Math.random() / 2))
 }

@@ -22,7 +22,7 @@ const oldestMajor = 15
 /** The version that is downloaded for a new data folder. */
 const fetchedMajor = 18
 /** Where installers put each version: `<folder>/<name><version>/bin`. */
-const placesOfInstallers = [
+const installLocations = [
   ['/usr/lib/postgresql', ''],
   ['/usr', 'pgsql-'],
   ['/opt/homebrew/opt', 'postgresql@'],
@@ -114,7 +114,7 @@ function installedFolders(): string[] {
   const onPath = (process.env.PATH ?? '').split(delimiter).map((folder) => join(folder, 'postgres'))
   // If `postgres` on the PATH is a link, the folder of its target also contains initdb.
   const linked = onPath.filter((path) => existsSync(path)).map((path) => dirname(realpathSync(path)))
-  return [...new Set([...linked, ...placesOfInstallers.flatMap(([folder, name]) => versionsIn(folder, name))])]
+  return [...new Set([...linked, ...installLocations.flatMap(([folder, name]) => versionsIn(folder, name))])]
 }
 
 function versionsIn(folder: string, name: string): string[] {

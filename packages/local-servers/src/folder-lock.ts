@@ -33,7 +33,7 @@ export function lockFolder(file: string): { release(): void } {
         `the data folder is in use by process ${pid} (${file}): stop it first, or use another folder`,
       )
     }
-    takeAway(file, held, aside)
+    removeStaleLock(file, held, aside)
   }
   throw new ServerError('data_folder_in_use', `several processes are trying to lock ${file} at the same time: try again`)
 }
@@ -42,7 +42,7 @@ export function lockFolder(file: string): { release(): void } {
  * Removes the lock file of a dead owner. If the removed file turns out to be a new lock file that another process has
  * just created, puts it back.
  */
-function takeAway(file: string, held: string, aside: string): void {
+function removeStaleLock(file: string, held: string, aside: string): void {
   try {
     renameSync(file, aside)
     if (readOwner(aside) !== held) linkSync(aside, file)

@@ -65,7 +65,7 @@ export async function ensureCluster(folder: string, programs: PostgresPrograms, 
   }
   const half = `${folder}.new-${process.pid}`
   mkdirSync(half, { mode: 0o700 })
-  giveToServer(half, folder)
+  chownToServer(half, folder)
   const template = templateOf(programs)
   const isCopy = template !== undefined && existsSync(template)
   if (isCopy) await copyFolder(template, half)
@@ -127,7 +127,7 @@ export function writeRecord(folder: string, record: ClusterRecord): Promise<void
   return writeWhole(join(folder, recordName), `${JSON.stringify(record)}\n`, { mode: 0o600, owner: unprivilegedUser(folder) })
 }
 
-function giveToServer(path: string, folder: string): void {
+function chownToServer(path: string, folder: string): void {
   const user = unprivilegedUser(folder)
   if (user !== undefined) chownSync(path, user.uid, user.gid)
 }
@@ -140,7 +140,7 @@ function giveToServer(path: string, folder: string): void {
 async function initdb(folder: string, programs: PostgresPrograms, password: string, durable: boolean): Promise<void> {
   const passwordFile = `${folder}.password`
   writeFileSync(passwordFile, password, { mode: 0o600, flag: 'wx' })
-  giveToServer(passwordFile, folder)
+  chownToServer(passwordFile, folder)
   const secret = openSync(passwordFile, 'r')
   const seen = openForServer(folder)
   try {

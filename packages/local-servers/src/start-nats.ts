@@ -96,7 +96,7 @@ export async function startNats(options: NatsOptions = {}): Promise<NatsServer> 
   return { url: `nats://${host}:${port}`, host, port, monitorPort, pid, dataDir, pidFile, exited, stop, kill, [Symbol.asyncDispose]: stop }
 }
 
-interface NatsPlaces {
+interface NatsLocation {
   readonly host: string
   readonly port: number
   readonly monitorPort: number
@@ -106,7 +106,7 @@ interface NatsPlaces {
   readonly configFile: string
 }
 
-function natsArguments({ jetstream, cluster }: NatsOptions, at: NatsPlaces): string[] {
+function natsArguments({ jetstream, cluster }: NatsOptions, at: NatsLocation): string[] {
   const named = ['--addr', at.host, '--port', String(at.port), '--http_port', String(at.monitorPort), '--name', at.name]
   named.push('--pid', at.pidFile, '--config', at.configFile)
   if (jetstream) named.push('--jetstream', '--store_dir', at.dataDir)

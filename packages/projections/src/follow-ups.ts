@@ -24,12 +24,12 @@ import { idempotencyKey } from './idempotency-key.ts'
 import { MessageQueue } from './message-queue.ts'
 import { OpenFollowUps, postpone, type FollowUp, type FollowUpEvent } from './open-follow-ups.ts'
 
-const anything = { '~standard': { version: 1, vendor: 'synod', validate: (value: unknown) => ({ value }) } } as const
+const anySchema = { '~standard': { version: 1, vendor: 'synod', validate: (value: unknown) => ({ value }) } } as const
 
 /** If a client has schemas and its reactors schedule follow-ups, add these schemas to its `events`. */
 export const followUpEvents: Readonly<Record<FollowUpEvent['type'], EventSchemas[string]>> = {
-  FollowUpScheduled: anything,
-  FollowUpAppended: anything,
+  FollowUpScheduled: anySchema,
+  FollowUpAppended: anySchema,
 }
 
 /** How many messages are read ahead. */
@@ -67,7 +67,7 @@ export class FollowUps {
     // forgotten together.
     const scheduled = { type: 'FollowUpScheduled', id, tags, data, ...(subject !== undefined && { subject }) }
     const condition = { failIfEventsMatch: { items: [{ types: ['FollowUpScheduled'], tags }] } }
-    await unlessDone(this.#client.append({ writes: [{ stream: this.#stream, events: scheduled }], condition }))
+    await ignoreDuplicate(this.#client.append({ writes: [{ stream: this.#stream, events: scheduled }], condition }))
   }
 
   /** Appends follow-ups when they are due, until the signal aborts. Calls `succeeded` after each pass. */
@@ -122,7 +122,7 @@ export class FollowUps {
       events: { type: 'FollowUpAppended', id: idempotencyKey(id, 'appended'), tags, data: { followUp: id } },
     }
     const append = (writes: readonly StreamWrite[]): Promise<void> =>
-      unlessDone(
+      ignoreDuplicate(
         this.#client.append(
           {
             writes,
@@ -182,7 +182,7 @@ function tagOf(id: string): string {
 }
 
 /** Waits for an append. Ignores errors that indicate that the same events have already been appended. */
-async function unlessDone(appending: Promise<unknown>): Promise<void> {
+async function ignoreDuplicate(appending: Promise<unknown>): Promise<void> {
   try {
     await appending
   } catch (error) {

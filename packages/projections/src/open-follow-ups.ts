@@ -41,19 +41,19 @@ export function postpone(followUp: FollowUp): void {
 export class OpenFollowUps {
   readonly #followUps = new Map<string, FollowUp>()
   /** The follow-ups that are due before `#horizon`. Only these are searched after each message. */
-  readonly #soon = new Map<string, FollowUp>()
+  readonly #dueSoon = new Map<string, FollowUp>()
   #horizon = -Infinity
   readonly #oldest = Date.now() - keptMs
   /** The first revision that was read. */
   first = 0n
   /** The revision of the first event that is too recent to hide (see `keptMs`). */
-  #young: bigint | undefined
+  #firstRecent: bigint | undefined
   #last = -1n
 
   /** The first revision that must stay visible. */
   get keptFrom(): bigint {
     const [oldest] = this.#followUps.values()
-    const young = this.#young ?? this.#last + 1n
+    const young = this.#firstRecent ?? this.#last + 1n
     return oldest === undefined || oldest.scheduled.revision > young ? young : oldest.scheduled.revision
   }
 
@@ -61,32 +61,32 @@ export class OpenFollowUps {
     const { id, revision, recordedAt } = event
     if (this.#last < 0n) this.first = revision
     this.#last = revision
-    if (recordedAt.getTime() > this.#oldest) this.#young ??= revision
+    if (recordedAt.getTime() > this.#oldest) this.#firstRecent ??= revision
     if (event.forgotten) return
     if (event.type === 'FollowUpAppended') return this.done(event.data.followUp)
     const due = Date.parse(event.data.due)
     const followUp = { ...event.data, due, attemptAt: due, failures: 0, scheduled: event }
     this.#followUps.set(id, followUp)
-    if (due < this.#horizon) this.#soon.set(id, followUp)
+    if (due < this.#horizon) this.#dueSoon.set(id, followUp)
   }
 
   done(id: string): void {
     this.#followUps.delete(id)
-    this.#soon.delete(id)
+    this.#dueSoon.delete(id)
   }
 
   /** Returns the time at which `due` has to be called again. */
   nextDue(): number {
     let next = this.#horizon
-    for (const { attemptAt } of this.#soon.values()) next = Math.min(next, attemptAt)
+    for (const { attemptAt } of this.#dueSoon.values()) next = Math.min(next, attemptAt)
     return next
   }
 
   due(now: number): readonly FollowUp[] {
     if (now >= this.#horizon) {
       this.#horizon = now + horizonMs
-      for (const [id, followUp] of this.#followUps) if (followUp.due < this.#horizon) this.#soon.set(id, followUp)
+      for (const [id, followUp] of this.#followUps) if (followUp.due < this.#horizon) this.#dueSoon.set(id, followUp)
     }
-    return [...this.#soon.values()].filter(({ attemptAt }) => attemptAt <= now).toSorted((one, other) => one.due - other.due)
+    return [...this.#dueSoon.values()].filter(({ attemptAt }) => attemptAt <= now).toSorted((one, other) => one.due - other.due)
   }
 }

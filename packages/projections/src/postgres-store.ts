@@ -21,7 +21,7 @@ const dialect: SqlDialect = {
   now: '(extract(epoch from clock_timestamp()) * 1000)::bigint',
   lockSchema: `select pg_advisory_xact_lock(hashtext('synod_projection'))`,
   // Without this limit, a process that is paused in the middle of a transaction would keep its locks forever.
-  limitPause: (milliseconds) => `set_config('idle_in_transaction_session_timeout', '${milliseconds}', true)`,
+  idleTimeoutSql: (milliseconds) => `set_config('idle_in_transaction_session_timeout', '${milliseconds}', true)`,
 }
 
 /**
@@ -40,7 +40,7 @@ export function postgresStore(client: PgPool<PgConnection> | SqlClient<unknown>)
  */
 const ignore = (): void => undefined
 /** The connections that already have `ignore` as an error listener. */
-const heard = new WeakSet<PgConnection>()
+const withErrorListener = new WeakSet<PgConnection>()
 
 /**
  * Takes a connection from the pool and adds an error listener to it, because an unhandled error event would crash the
@@ -52,8 +52,8 @@ function connect(pool: PgPool<PgConnection>): Promise<PgConnection> {
   return new Promise((resolve, reject) => {
     const onConnected = (error: Error | undefined, connection: PgConnection | undefined): void => {
       if (connection === undefined) return reject(error)
-      if (!heard.has(connection)) connection.on('error', ignore)
-      heard.add(connection)
+      if (!withErrorListener.has(connection)) connection.on('error', ignore)
+      withErrorListener.add(connection)
       resolve(connection)
     }
     pool.connect(onConnected as never)

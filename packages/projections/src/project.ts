@@ -61,7 +61,7 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
   constructor(options: ProjectionOptions<In, Out, Db> & { readonly version: number; readonly leaseMs: number }) {
     this.#options = options
     const { name, version, onError } = options
-    this.#work = new BackgroundWork(`version ${version} of the projection ${name}`, (...run) => this.#takeTurn(...run), onError)
+    this.#work = new BackgroundWork(`version ${version} of the projection ${name}`, (...run) => this.#runWithLease(...run), onError)
     this.#lag = new LagMetric(this.#tableOf(version), async () => (await this.progress()).lag)
   }
 
@@ -145,7 +145,7 @@ class RunningProjection<In extends EventType, Out extends EventType, Db> impleme
   }
 
   /** Handles events while this instance has the lease. If another instance has it, waits a moment. */
-  async #takeTurn(signal: AbortSignal, succeeded: () => void): Promise<void> {
+  async #runWithLease(signal: AbortSignal, succeeded: () => void): Promise<void> {
     const { store, create, leaseMs, name, version } = this.#options
     const table = this.#tableOf(version)
     const lease = await store.acquire({ name, version, leaseMs, create: async (db) => void (await create?.({ db, table })) })

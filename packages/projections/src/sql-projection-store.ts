@@ -38,7 +38,7 @@ export interface SqlDialect {
    * Returns an SQL expression that sets an idle timeout: the database ends the current transaction if the client
    * process does nothing for this long.
    */
-  readonly limitPause?: (milliseconds: number) => string
+  readonly idleTimeoutSql?: (milliseconds: number) => string
 }
 
 const table = 'synod_projection'
@@ -70,20 +70,20 @@ export class SqlProjectionStore<Db> implements ProjectionStore<Db> {
     const { name, version, leaseMs, create } = options
     const owner = randomUUID()
     const { now } = this.#dialect
-    const limitPause = pauseLimit(this.#dialect, leaseMs)
+    const idleTimeoutSql = idleTimeout(this.#dialect, leaseMs)
     const row = await this.#client.transaction(async (db) => {
       const added = await this.#client.query(
         db,
         `insert into ${table} (name, version, position, is_live, leased_until)
         select cast($1 as text), cast($2 as integer), 0, case when exists (select 1 from ${table} where name = $1) then 0 else 1 end, 0
-        where true on conflict do nothing returning ${limitPause}`,
+        where true on conflict do nothing returning ${idleTimeoutSql}`,
         [name, version],
       )
       if (added.length > 0) await create(db)
       const [taken] = await this.#client.query(
         db,
         `update ${table} set owner = $1, leased_until = ${now} + ${leaseMs}
-        where name = $2 and version = $3 and leased_until < ${now} returning position, checkpoint, ${liveColumn}, ${limitPause}`,
+        where name = $2 and version = $3 and leased_until < ${now} returning position, checkpoint, ${liveColumn}, ${idleTimeoutSql}`,
         [owner, name, version],
       )
       return taken
@@ -161,7 +161,7 @@ class SqlLease<Db> implements ProjectionLease<Db> {
   async release(): Promise<void> {
     const { name, version, leaseMs } = this.#options
     const statement = `update ${table} set leased_until = 0 where name = $1 and version = $2 and owner = $3
-      returning ${pauseLimit(this.#dialect, leaseMs)}`
+      returning ${idleTimeout(this.#dialect, leaseMs)}`
     await this.#client.transaction((db) => this.#client.query(db, statement, [name, version, this.#owner]))
   }
 
@@ -185,7 +185,7 @@ class SqlLease<Db> implements ProjectionLease<Db> {
       db,
       `update ${table} set ${[`leased_until = ${this.#dialect.now} + ${leaseMs}`, ...changes].join(', ')}
       where name = $1 and version = $2 and owner = $3 and position = $4
-      returning ${pauseLimit(this.#dialect, leaseMs)}`,
+      returning ${idleTimeout(this.#dialect, leaseMs)}`,
       [name, version, this.#owner, this.#position, ...values],
     )
     if (rows.length === 0) throw new LeaseLostError(this.#options)
@@ -196,8 +196,8 @@ class SqlLease<Db> implements ProjectionLease<Db> {
  * Returns an expression for a `returning` clause. If the dialect supports it, the expression limits how long the
  * transaction may be idle. Every transaction that locks the row needs this expression.
  */
-function pauseLimit({ limitPause }: SqlDialect, milliseconds: number): string {
-  return limitPause?.(milliseconds) ?? 'version'
+function idleTimeout({ idleTimeoutSql }: SqlDialect, milliseconds: number): string {
+  return idleTimeoutSql?.(milliseconds) ?? 'version'
 }
 
 /** Returns the identity of the log in a checkpoint such as `17@5ca1`. A restored cluster has a new identity. */

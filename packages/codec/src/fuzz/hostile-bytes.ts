@@ -6,7 +6,7 @@ import type { Bytes } from '../bytes.ts'
 import { seededDice } from '../random.ts'
 
 /** Wrong values that are substituted for a length or a count. Values close to the true one are tried as well. */
-const lies = [0, 1, 2, 0x7f, 0xff, 0xffff, 0x01_0000, 0x00ff_ffff, 0x7fff_ffff, 0x8000_0000, 0xffff_fffe, 0xffff_ffff]
+const wrongLengths = [0, 1, 2, 0x7f, 0xff, 0xffff, 0x01_0000, 0x00ff_ffff, 0x7fff_ffff, 0x8000_0000, 0xffff_fffe, 0xffff_ffff]
 
 export function* hostileBytes(samples: readonly Bytes[], count: number, seed: number): Generator<Bytes> {
   const roll = seededDice(seed)
@@ -19,22 +19,22 @@ export function* hostileBytes(samples: readonly Bytes[], count: number, seed: nu
         break
       case 1:
       case 2:
-        yield withLie(bytes, roll)
+        yield withWrongLength(bytes, roll)
         break
       case 3:
         yield bytes.subarray(0, roll(bytes.length + 1))
         break
       case 4:
-        yield joined(bytes, chance(1 + roll(32), roll))
+        yield joined(bytes, randomBytesOf(1 + roll(32), roll))
         break
       case 5:
         yield joined(bytes.subarray(0, roll(bytes.length + 1)), pick().subarray(roll(bytes.length + 1)))
         break
       case 6:
-        yield spoiled(bytes, roll)
+        yield withCorruptBytes(bytes, roll)
         break
       default:
-        yield chance(roll(64), roll)
+        yield randomBytesOf(roll(64), roll)
     }
   }
 }
@@ -49,21 +49,21 @@ function flipped(bytes: Bytes, roll: Dice): Bytes {
   return bytes
 }
 
-function spoiled(bytes: Bytes, roll: Dice): Bytes {
+function withCorruptBytes(bytes: Bytes, roll: Dice): Bytes {
   for (let left = 1 + roll(8); left > 0; left--) if (bytes.length > 0) bytes[roll(bytes.length)] = roll(256)
   return bytes
 }
 
-function withLie(bytes: Bytes, roll: Dice): Bytes {
+function withWrongLength(bytes: Bytes, roll: Dice): Bytes {
   if (bytes.length < 4) return bytes
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
   const at = roll(bytes.length - 3)
   const near = view.getUint32(at) + roll(5) - 2
-  view.setUint32(at, roll(3) === 0 ? near >>> 0 : (lies[roll(lies.length)] ?? 0))
+  view.setUint32(at, roll(3) === 0 ? near >>> 0 : (wrongLengths[roll(wrongLengths.length)] ?? 0))
   return bytes
 }
 
-function chance(length: number, roll: Dice): Bytes {
+function randomBytesOf(length: number, roll: Dice): Bytes {
   return Uint8Array.from({ length }, () => roll(256))
 }
 
